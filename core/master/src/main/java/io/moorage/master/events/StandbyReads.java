@@ -4,6 +4,7 @@ import io.moorage.grid.LeaderPosition;
 import io.moorage.master.identity.Visible;
 import io.moorage.master.loop.MasterLoop;
 import io.moorage.master.peers.MasterClientOptions;
+import io.moorage.master.peers.PeerClient;
 import io.moorage.master.peers.Peers;
 import io.moorage.master.server.Feature;
 import io.moorage.master.server.Routes;
@@ -39,7 +40,7 @@ public final class StandbyReads implements Feature {
     private final Peers peers;
     private final MasterLoop loop;
     private final EventRing events;
-    private final HttpClient client;
+    private final PeerClient client;
 
     /** The result of the last check. While it is false, reads are forwarded without waiting for the grid. */
     private volatile boolean keepsUp;
@@ -49,8 +50,7 @@ public final class StandbyReads implements Feature {
         this.peers = peers;
         this.loop = loop;
         this.events = events;
-        client = MasterClientOptions.client(
-                vertx, peers.clientOptions().setConnectTimeout((int) REQUEST_TIMEOUT.toMillis()), new PoolOptions());
+        client = new PeerClient(vertx, peers.clientOptions().setConnectTimeout((int) REQUEST_TIMEOUT.toMillis()));
     }
 
     @Override
@@ -69,9 +69,7 @@ public final class StandbyReads implements Feature {
     /** Completes with whether the copy reached the leader's position in time. Never fails. */
     public Future<Boolean> check(Consumer<LeaderPosition> onPosition) {
         long requested = System.nanoTime();
-        // The client throws once the master is shutting down; compose turns that into a failure.
-        return Future.succeededFuture()
-                .compose(ignored -> requestPosition())
+        return requestPosition()
                 .onSuccess(onPosition::accept)
                 .compose(position ->
                         Waits.until(vertx, CATCH_UP_MAX, () -> loop.standby().confirm(position, requested)))
@@ -85,11 +83,7 @@ public final class StandbyReads implements Feature {
         if (leader.isEmpty()) {
             return Future.failedFuture("No other master leads.");
         }
-        var options = leader.get().request(PATH).setTimeout(REQUEST_TIMEOUT.toMillis());
-        return client.request(options)
-                .compose(request ->
-                        request.send().expecting(HttpResponseExpectation.SC_OK).compose(HttpClientResponse::body))
-                .timeout(REQUEST_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
+        return client.get(leader.get(), PATH, REQUEST_TIMEOUT)
                 .map(Buffer::toJsonObject)
                 .map(json -> new LeaderPosition(json.getLong("term"), json.getLong("turn"), json.getLong("taskTurn")));
     }

@@ -1,5 +1,6 @@
 package io.moorage.master.membership;
 
+import io.moorage.master.peers.PeerClient;
 import io.moorage.link.Capabilities;
 import io.moorage.master.peers.MasterAddress;
 import io.vertx.core.Future;
@@ -47,9 +48,9 @@ final class MasterCapabilities {
         return common;
     }
 
-    Future<Void> poll(HttpClient client, MasterAddress other) {
-        return PeerInfo.get(client, other, "/moorage/v1/version", INTERVAL.toMillis())
-                .map(version -> PeerInfo.strings(version, "capabilities"))
+    Future<Void> poll(PeerClient client, MasterAddress other) {
+        return client.get(other, "/moorage/v1/version", INTERVAL)
+                .map(version -> PeerInfo.strings(version.toJsonObject(), "capabilities"))
                 .andThen(result -> {
                     if (result.succeeded()) {
                         put(other, result.result());

@@ -4,6 +4,7 @@ import io.moorage.api.ClusterId;
 import io.moorage.engine.registry.Registry;
 import io.moorage.master.peers.MasterAddress;
 import io.moorage.master.peers.MasterClientOptions;
+import io.moorage.master.peers.PeerClient;
 import io.moorage.master.peers.Peers;
 import io.moorage.protocol.api.MembershipApi;
 import io.moorage.registry.GroupAdmin;
@@ -46,7 +47,7 @@ public final class Membership {
             throw new IOException("The other masters know this master as %s, but it listens on port %d."
                     .formatted(peers.self(), listen.port()));
         }
-        var client = MasterClientOptions.client(vertx, peers.clientOptions(), new PoolOptions());
+        var client = new PeerClient(vertx, peers.clientOptions());
         changes = raft.map(registry -> new MembershipChanges(peers, registry, watch, capabilities, client, listen));
         vertx.setPeriodic(
                 1,

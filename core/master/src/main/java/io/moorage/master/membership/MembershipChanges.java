@@ -1,5 +1,6 @@
 package io.moorage.master.membership;
 
+import io.moorage.master.peers.PeerClient;
 import io.moorage.link.Capabilities;
 import io.moorage.master.peers.MasterAddress;
 import io.moorage.master.peers.Peers;
@@ -35,7 +36,7 @@ public final class MembershipChanges {
     private final RaftRegistry registry;
     private final MasterWatch watch;
     private final MasterCapabilities capabilities;
-    private final HttpClient client;
+    private final PeerClient client;
     private final ListenAddress listen;
 
     MembershipChanges(
@@ -43,7 +44,7 @@ public final class MembershipChanges {
             RaftRegistry registry,
             MasterWatch watch,
             MasterCapabilities capabilities,
-            HttpClient client,
+            PeerClient client,
             ListenAddress listen) {
         this.peers = peers;
         this.registry = registry;

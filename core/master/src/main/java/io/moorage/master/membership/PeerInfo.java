@@ -4,6 +4,7 @@ import io.moorage.api.ClusterId;
 import io.moorage.link.Capabilities;
 import io.moorage.master.peers.MasterAddress;
 import io.moorage.master.peers.MasterClientOptions;
+import io.moorage.master.peers.PeerClient;
 import io.moorage.master.peers.Peers;
 import io.moorage.protocol.api.PeerApi;
 import io.moorage.trust.MasterTrust;
@@ -42,7 +43,7 @@ public record PeerInfo(
         ClusterId clusterId, MasterAddress address, List<MasterAddress> members, Set<String> capabilities) {
     static final String PATH = PeerApi.GET_PEER.path();
 
-    private static final int TIMEOUT_MILLIS = 10_000;
+    private static final Duration TIMEOUT = Duration.ofSeconds(10);
     private static final Duration RETRY_INTERVAL = Duration.ofMillis(500);
     private static final int ROUNDS_PER_WARNING = 60;
     private static final Logger LOG = LoggerFactory.getLogger(PeerInfo.class);
@@ -69,7 +70,7 @@ public record PeerInfo(
     public static Optional<PeerInfo> discover(
             List<MasterAddress> masters, Optional<MasterTrust> trust, boolean required) throws IOException {
         var vertx = Vertx.vertx(new VertxOptions().setEventLoopPoolSize(1));
-        var client = vertx.createHttpClient(MasterClientOptions.of(trust));
+        var client = new PeerClient(vertx, MasterClientOptions.of(trust));
         try {
             for (int round = 0; ; round++) {
                 var errors = new ArrayList<IOException>();
@@ -100,7 +101,7 @@ public record PeerInfo(
     }
 
     private static Optional<PeerInfo> firstMember(
-            HttpClient client, List<MasterAddress> masters, List<IOException> errors) {
+            PeerClient client, List<MasterAddress> masters, List<IOException> errors) {
         for (var master : masters) {
             try {
                 var info = fetch(client, master);
@@ -120,7 +121,7 @@ public record PeerInfo(
         var cause = cause(error);
         return cause instanceof GeneralSecurityException
                 || cause instanceof NotSslRecordException
-                || cause instanceof RejectedException
+                || cause instanceof PeerClient.RejectedException
                 || (cause instanceof SSLException
                         && String.valueOf(cause.getMessage()).contains("fatal alert"));
     }
@@ -129,19 +130,10 @@ public record PeerInfo(
         return error.getCause() == null ? error : cause(error.getCause());
     }
 
-    /** A response with a 4xx status. */
-    private static final class RejectedException extends IOException {
-        private static final long serialVersionUID = 1L;
-
-        RejectedException(int status) {
-            super("status " + status);
-        }
-    }
-
     /** Requests another master's report. Blocks. */
-    static PeerInfo fetch(HttpClient client, MasterAddress master) throws IOException {
+    static PeerInfo fetch(PeerClient client, MasterAddress master) throws IOException {
         try {
-            return get(client, master, PATH, TIMEOUT_MILLIS)
+            return client.get(master, PATH, TIMEOUT).map(Buffer::toJsonObject)
                     .map(json -> new PeerInfo(
                             new ClusterId(json.getString("clusterId")),
                             MasterAddress.parse(json.getString("address")),
@@ -160,23 +152,6 @@ public record PeerInfo(
                                     Objects.requireNonNullElse(e.getCause(), e).getMessage()),
                     e);
         }
-    }
-
-    static Future<JsonObject> get(HttpClient client, MasterAddress master, String path, long timeoutMillis) {
-        return Future.succeededFuture(master.request(path).setTimeout(timeoutMillis))
-                .compose(client::request) // throws while this master shuts down
-                .compose(request -> {
-                    // Chained before sending: off the event loop, the body could otherwise arrive unobserved.
-                    var body = request.response()
-                            .expecting(HttpResponseExpectation.SC_OK.wrappingFailure(
-                                    (response, error) -> response.statusCode() / 100 == 4
-                                            ? new RejectedException(response.statusCode())
-                                            : error))
-                            .compose(HttpClientResponse::body);
-                    return request.end().compose(sent -> body);
-                })
-                .timeout(timeoutMillis, TimeUnit.MILLISECONDS)
-                .map(Buffer::toJsonObject);
     }
 
     static List<String> strings(JsonObject json, String field) {

@@ -4,6 +4,7 @@ import io.moorage.endpoints.BoundedBody;
 import io.moorage.engine.change.StoredSecret;
 import io.moorage.engine.state.Decided;
 import io.moorage.master.peers.MasterAddress;
+import io.moorage.master.peers.PeerClient;
 import io.moorage.master.peers.Peers;
 import io.moorage.master.server.Routes;
 import io.moorage.protocol.api.PeerApi;
@@ -17,6 +18,7 @@ import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.HttpResponseExpectation;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
+import java.time.Duration;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
@@ -32,14 +34,14 @@ import org.slf4j.LoggerFactory;
 public final class KeyExchange {
     private static final Logger LOG = LoggerFactory.getLogger(KeyExchange.class);
     private static final String PATH = PeerApi.LIST_PEER_KEYS.path();
-    private static final int TIMEOUT_MILLIS = 2_000;
+    private static final Duration TIMEOUT = Duration.ofSeconds(2);
     private static final int BODY_BYTES_MAX = 1024;
 
     private final Vertx vertx;
     private final Peers peers;
     private final Keyring keys;
     private final Supplier<Decided> decided;
-    private final HttpClient client;
+    private final PeerClient client;
     private volatile boolean currentUsed;
 
     public KeyExchange(Vertx vertx, Peers peers, Keyring keys, Supplier<Decided> decided) {
@@ -47,7 +49,7 @@ public final class KeyExchange {
         this.peers = peers;
         this.keys = keys;
         this.decided = decided;
-        client = vertx.createHttpClient(peers.clientOptions());
+        client = new PeerClient(vertx, peers.clientOptions());
     }
 
     public void mount(Routes routes) {
@@ -98,23 +100,12 @@ public final class KeyExchange {
     }
 
     private Future<?> share(Set<String> ids, MasterAddress master) {
-        return send(master, HttpMethod.GET, "")
+        return client.get(master, PATH, TIMEOUT)
                 .map(Buffer::toJsonArray)
                 .compose(known -> Future.join(ids.stream()
                         .filter(id -> !known.contains(id))
                         .flatMap(id -> keys.exportKey(id).stream())
-                        .map(key -> send(master, HttpMethod.PUT, key))
+                        .map(key -> client.put(master, PATH, key, TIMEOUT))
                         .toList()));
-    }
-
-    private Future<Buffer> send(MasterAddress master, HttpMethod method, String text) {
-        return client.request(master.request(PATH).setMethod(method).setTimeout(TIMEOUT_MILLIS))
-                .compose(request -> {
-                    var body = request.response()
-                            .expecting(HttpResponseExpectation.SC_OK)
-                            .compose(HttpClientResponse::body);
-                    return request.end(text).compose(sent -> body);
-                })
-                .timeout(TIMEOUT_MILLIS, TimeUnit.MILLISECONDS);
     }
 }

@@ -1,5 +1,7 @@
 package io.moorage.master.membership;
 
+import io.vertx.core.http.HttpClientOptions;
+import io.moorage.master.peers.PeerClient;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.moorage.link.Capabilities;
@@ -15,7 +17,7 @@ class MasterCapabilitiesTest {
     private static final String NEWER = "{\"capabilities\":[\"capabilities\",\"unknown\"]}";
 
     private final Vertx vertx = Vertx.vertx();
-    private final HttpClient client = vertx.createHttpClient();
+    private final PeerClient client = new PeerClient(vertx, new HttpClientOptions());
 
     private final MasterAddress second = listen();
     private final MasterAddress third = listen();

@@ -4,6 +4,7 @@ import io.moorage.hosting.PluginRefusedException;
 import io.moorage.hosting.PluginZip;
 import io.moorage.master.peers.MasterAddress;
 import io.moorage.master.peers.MasterClientOptions;
+import io.moorage.master.peers.PeerClient;
 import io.moorage.master.peers.Peers;
 import io.moorage.master.server.Feature;
 import io.moorage.master.server.Routes;
@@ -20,6 +21,7 @@ import io.vertx.core.http.PoolOptions;
 import io.vertx.ext.web.RoutingContext;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionException;
@@ -31,19 +33,16 @@ import org.slf4j.LoggerFactory;
 final class ZipTransfer implements Feature {
     private static final Logger LOG = LoggerFactory.getLogger(ZipTransfer.class);
     private static final String PATH = PeerApi.DOWNLOAD_PLUGIN.url("");
-    private static final long SILENCE_MILLIS = 3_000;
+    private static final Duration SILENCE = Duration.ofSeconds(3);
     private static final int IDLE_SECONDS = 10;
 
     private final Vertx vertx;
-    private final Context context;
-    private final HttpClient client;
+    private final PeerClient client;
     private final ZipStore store;
 
     ZipTransfer(Vertx vertx, Peers peers, ZipStore store) {
         this.vertx = vertx;
-        this.context = vertx.getOrCreateContext();
-        this.client = MasterClientOptions.client(
-                vertx, peers.clientOptions().setIdleTimeout(IDLE_SECONDS), new PoolOptions());
+        this.client = new PeerClient(vertx, peers.clientOptions().setIdleTimeout(IDLE_SECONDS));
         this.store = store;
     }
 
@@ -66,7 +65,7 @@ final class ZipTransfer implements Feature {
 
     /** Completes normally if the master has the zip. */
     Future<Void> probe(MasterAddress master, String sha256) {
-        return get(master, sha256 + "/present", HttpClientResponse::end);
+        return client.download(master, PATH + sha256 + "/present", SILENCE, HttpClientResponse::end);
     }
 
     /** Downloads a zip from the first master that has it. Blocks. */
@@ -74,7 +73,7 @@ final class ZipTransfer implements Feature {
         for (var master : masters) {
             var download = store.newDownload();
             try {
-                get(master, sha256, response -> {
+                client.download(master, PATH + sha256, SILENCE, response -> {
                             var pipe = response.pipe();
                             return vertx.fileSystem()
                                     .open(download.toString(), new OpenOptions())
@@ -95,15 +94,5 @@ final class ZipTransfer implements Feature {
             }
         }
         return Optional.empty();
-    }
-
-    private Future<Void> get(MasterAddress master, String path, Function<HttpClientResponse, Future<Void>> read) {
-        var done = Promise.<Void>promise();
-        context.runOnContext(ignored -> client.request(
-                        master.request(PATH + path).setTimeout(SILENCE_MILLIS))
-                .compose(request ->
-                        request.send().expecting(HttpResponseExpectation.SC_OK).compose(read))
-                .onComplete(done));
-        return done.future();
     }
 }

@@ -2,6 +2,7 @@ package io.moorage.master.usage.history;
 
 import io.moorage.master.peers.MasterAddress;
 import io.moorage.master.peers.MasterClientOptions;
+import io.moorage.master.peers.PeerClient;
 import io.moorage.master.peers.Peers;
 import io.moorage.master.server.Feature;
 import io.moorage.master.server.Routes;
@@ -17,6 +18,7 @@ import io.vertx.core.http.HttpResponseExpectation;
 import io.vertx.core.http.PoolOptions;
 import io.vertx.ext.web.RoutingContext;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.ExecutionException;
@@ -30,20 +32,17 @@ import org.slf4j.LoggerFactory;
 final class BlockExchange implements Feature {
     private static final Logger LOG = LoggerFactory.getLogger(BlockExchange.class);
     private static final String PATH = PeerApi.GET_PEER_USAGE.path();
-    private static final int SILENCE_MILLIS = 2_000;
+    private static final Duration SILENCE = Duration.ofSeconds(2);
     private static final int TRANSFER_SECONDS_MAX = 30;
 
-    private final Context context;
     private final Peers peers;
     private final UsageStore store;
-    private final HttpClient client;
+    private final PeerClient client;
 
     BlockExchange(Vertx vertx, Peers peers, UsageStore store) {
-        this.context = vertx.getOrCreateContext();
         this.peers = peers;
         this.store = store;
-        client = MasterClientOptions.client(
-                vertx, peers.clientOptions().setIdleTimeout(TRANSFER_SECONDS_MAX), new PoolOptions());
+        client = new PeerClient(vertx, peers.clientOptions().setIdleTimeout(TRANSFER_SECONDS_MAX));
     }
 
     @Override
@@ -98,11 +97,6 @@ final class BlockExchange implements Feature {
 
     private Buffer get(MasterAddress master, String path)
             throws ExecutionException, TimeoutException, InterruptedException {
-        var body = Promise.<Buffer>promise();
-        context.runOnContext(ignored -> client.request(master.request(path).setTimeout(SILENCE_MILLIS))
-                .compose(request ->
-                        request.send().expecting(HttpResponseExpectation.SC_OK).compose(HttpClientResponse::body))
-                .onComplete(body));
-        return body.future().toCompletionStage().toCompletableFuture().get(TRANSFER_SECONDS_MAX, TimeUnit.SECONDS);
+        return client.download(master, path, SILENCE, HttpClientResponse::body).toCompletionStage().toCompletableFuture().get(TRANSFER_SECONDS_MAX, TimeUnit.SECONDS);
     }
 }
