@@ -1,6 +1,5 @@
 package io.moorage.simulation;
 
-import io.moorage.link.ExponentialBackoff;
 import io.moorage.agent.engine.AgentConfig;
 import io.moorage.agent.engine.AgentEngine;
 import io.moorage.agent.engine.AgentImage;
@@ -22,6 +21,7 @@ import io.moorage.api.TaskInfo;
 import io.moorage.api.containerizer.ContainerConfig;
 import io.moorage.api.containerizer.ContainerEvent;
 import io.moorage.codec.RecordCodec;
+import io.moorage.link.ExponentialBackoff;
 import io.moorage.link.Frame;
 import io.moorage.link.LinkMessage;
 import io.moorage.link.ToAgent;

@@ -1,12 +1,12 @@
 package io.moorage.agent.daemon;
 
-import io.moorage.link.ExponentialBackoff;
 import io.moorage.agent.daemon.AgentSettings.Address;
 import io.moorage.api.Blob;
 import io.moorage.api.Epoch;
 import io.moorage.codec.CodecException;
 import io.moorage.codec.RecordCodec;
 import io.moorage.link.ExecFrame;
+import io.moorage.link.ExponentialBackoff;
 import io.moorage.link.Frame;
 import io.moorage.link.FrameOrder;
 import io.moorage.link.FrameSender;

@@ -1,6 +1,7 @@
 package io.moorage.agent.engine;
 
 import static io.moorage.link.ExponentialBackoff.RESEND;
+
 import io.moorage.api.ExitStatus;
 import io.moorage.api.FrameworkId;
 import io.moorage.api.TaskKey;

@@ -1,6 +1,5 @@
 package io.moorage.agent.engine;
 
-import io.moorage.link.ExponentialBackoff;
 import static io.moorage.agent.engine.EngineHarness.FRAMEWORK;
 import static io.moorage.agent.engine.EngineHarness.task;
 import static io.moorage.agent.engine.EngineHarness.told;
@@ -10,6 +9,7 @@ import io.moorage.api.ExitStatus;
 import io.moorage.api.Role;
 import io.moorage.api.TaskId;
 import io.moorage.api.TaskState;
+import io.moorage.link.ExponentialBackoff;
 import io.moorage.link.LaunchTerms;
 import io.moorage.link.ToAgent;
 import java.time.Duration;

@@ -1,16 +1,10 @@
 package io.moorage.agent.runtime;
 
-import io.moorage.api.ContainerId;
 import io.moorage.api.Resources;
 import io.moorage.api.TaskInfo;
 import io.moorage.api.TaskLimits;
 import io.moorage.api.containerizer.ContainerConfig;
-import io.moorage.api.containerizer.ContainerListener;
 import io.moorage.api.containerizer.Containerizer;
-import io.moorage.api.containerizer.ExecProcess;
-import io.moorage.api.containerizer.ExecRequest;
-import java.io.IOException;
-import java.util.List;
 import java.util.Optional;
 
 /**

@@ -1,11 +1,11 @@
 package io.moorage.engine.offer;
 
-import io.moorage.link.ExponentialBackoff;
 import io.moorage.engine.allocation.Snapshot;
 import io.moorage.engine.change.LiveChange.OffersMade;
 import io.moorage.engine.effect.Effect.PlanJudged;
 import io.moorage.engine.explain.Elsewhere;
 import io.moorage.engine.offer.Allocators.Outside;
+import io.moorage.link.ExponentialBackoff;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;

@@ -1,6 +1,5 @@
 package io.moorage.engine.state;
 
-import java.util.function.Consumer;
 import io.moorage.api.AgentId;
 import io.moorage.api.FrameworkId;
 import io.moorage.api.PluginId;
@@ -11,6 +10,7 @@ import io.moorage.engine.change.SecretId;
 import io.moorage.engine.change.StoredSecret;
 import java.util.Comparator;
 import java.util.Optional;
+import java.util.function.Consumer;
 import org.pcollections.HashTreePMap;
 import org.pcollections.PMap;
 
@@ -67,9 +67,9 @@ public record Decided(
     /** Numbers never go back. */
     Decided withNumbers(int nextAgent, long nextFramework) {
         return copy(next -> {
-next.nextAgentNumber = Math.max(nextAgentNumber, nextAgent);
-next.nextFrameworkNumber = Math.max(nextFrameworkNumber, nextFramework);
-});
+            next.nextAgentNumber = Math.max(nextAgentNumber, nextAgent);
+            next.nextFrameworkNumber = Math.max(nextFrameworkNumber, nextFramework);
+        });
     }
 
     Decided with(AdmittedAgent agent) {
@@ -110,7 +110,8 @@ next.nextFrameworkNumber = Math.max(nextFrameworkNumber, nextFramework);
 
     /** One that has neither put anything nor a framework is not kept: it is the same as one never heard of. */
     Decided with(PluginId id, PluginState plugin) {
-        return copy(next -> next.plugins = plugin.equals(PluginState.EMPTY) ? plugins.minus(id) : plugins.plus(id, plugin));
+        return copy(
+                next -> next.plugins = plugin.equals(PluginState.EMPTY) ? plugins.minus(id) : plugins.plus(id, plugin));
     }
 
     public DecidedRole role(Role role) {
@@ -165,7 +166,18 @@ next.nextFrameworkNumber = Math.max(nextFrameworkNumber, nextFramework);
     private Decided copy(Consumer<Builder> change) {
         var next = new Builder();
         change.accept(next);
-        return new Decided(next.nextAgentNumber, next.nextFrameworkNumber, next.agents, next.frameworks, next.killIntents, next.plugins, next.roles, next.maintenance, next.tokens, next.hold, next.secrets);
+        return new Decided(
+                next.nextAgentNumber,
+                next.nextFrameworkNumber,
+                next.agents,
+                next.frameworks,
+                next.killIntents,
+                next.plugins,
+                next.roles,
+                next.maintenance,
+                next.tokens,
+                next.hold,
+                next.secrets);
     }
 
     /** A mutable copy of the components. */

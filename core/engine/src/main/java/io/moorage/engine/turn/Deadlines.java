@@ -1,6 +1,5 @@
 package io.moorage.engine.turn;
 
-import io.moorage.link.ExponentialBackoff;
 import io.moorage.api.FrameworkId;
 import io.moorage.engine.EngineConfig;
 import io.moorage.engine.change.Change;
@@ -75,6 +74,7 @@ import io.moorage.engine.command.Deadline;
 import io.moorage.engine.command.agents.DrainMoves;
 import io.moorage.engine.state.AdmittedAgent;
 import io.moorage.engine.state.Decided;
+import io.moorage.link.ExponentialBackoff;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;

@@ -1,10 +1,10 @@
 package io.moorage.engine.turn;
 
-import io.moorage.link.ExponentialBackoff;
 import io.moorage.api.FrameworkId;
 import io.moorage.api.OperationId;
 import io.moorage.engine.command.Deadline;
 import io.moorage.engine.state.Decided;
+import io.moorage.link.ExponentialBackoff;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -84,7 +84,10 @@ final class OperationReminders {
         while (!byTime.isEmpty() && !byTime.firstKey().at().isAfter(now)) {
             var first = byTime.pollFirstEntry();
             due.add(first.getValue());
-            remind(first.getValue(), now, ExponentialBackoff.RESEND.after(first.getKey().pause()));
+            remind(
+                    first.getValue(),
+                    now,
+                    ExponentialBackoff.RESEND.after(first.getKey().pause()));
         }
         return due;
     }

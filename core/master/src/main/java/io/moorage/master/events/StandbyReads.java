@@ -3,7 +3,6 @@ package io.moorage.master.events;
 import io.moorage.grid.LeaderPosition;
 import io.moorage.master.identity.Visible;
 import io.moorage.master.loop.MasterLoop;
-import io.moorage.master.peers.MasterClientOptions;
 import io.moorage.master.peers.PeerClient;
 import io.moorage.master.peers.Peers;
 import io.moorage.master.server.Feature;
@@ -14,14 +13,9 @@ import io.moorage.protocol.api.PeerApi;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
-import io.vertx.core.http.HttpClient;
-import io.vertx.core.http.HttpClientResponse;
 import io.vertx.core.http.HttpMethod;
-import io.vertx.core.http.HttpResponseExpectation;
-import io.vertx.core.http.PoolOptions;
 import io.vertx.ext.web.RoutingContext;
 import java.time.Duration;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 /**

@@ -1,10 +1,9 @@
 package io.moorage.master.membership;
 
-import io.moorage.master.peers.PeerClient;
 import io.moorage.link.Capabilities;
 import io.moorage.master.peers.MasterAddress;
+import io.moorage.master.peers.PeerClient;
 import io.vertx.core.Future;
-import io.vertx.core.http.HttpClient;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.HashSet;

@@ -1,12 +1,11 @@
 package io.moorage.master.membership;
 
-import io.moorage.master.peers.PeerClient;
 import io.moorage.link.Capabilities;
 import io.moorage.master.peers.MasterAddress;
+import io.moorage.master.peers.PeerClient;
 import io.moorage.master.peers.Peers;
 import io.moorage.registry.GroupAdmin;
 import io.moorage.registry.RaftRegistry;
-import io.vertx.core.http.HttpClient;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;

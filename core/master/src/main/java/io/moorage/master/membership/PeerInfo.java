@@ -9,13 +9,9 @@ import io.moorage.master.peers.Peers;
 import io.moorage.protocol.api.PeerApi;
 import io.moorage.trust.MasterTrust;
 import io.netty.handler.ssl.NotSslRecordException;
-import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
 import io.vertx.core.buffer.Buffer;
-import io.vertx.core.http.HttpClient;
-import io.vertx.core.http.HttpClientResponse;
-import io.vertx.core.http.HttpResponseExpectation;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
@@ -27,7 +23,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletionException;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.stream.Collectors;
 import javax.net.ssl.SSLException;
@@ -133,7 +128,8 @@ public record PeerInfo(
     /** Requests another master's report. Blocks. */
     static PeerInfo fetch(PeerClient client, MasterAddress master) throws IOException {
         try {
-            return client.get(master, PATH, TIMEOUT).map(Buffer::toJsonObject)
+            return client.get(master, PATH, TIMEOUT)
+                    .map(Buffer::toJsonObject)
                     .map(json -> new PeerInfo(
                             new ClusterId(json.getString("clusterId")),
                             MasterAddress.parse(json.getString("address")),

@@ -37,20 +37,27 @@ public final class PeerClient {
 
     /** Returns the body of the response, which must be complete within the timeout. */
     public Future<Buffer> get(MasterAddress master, String path, Duration timeout) {
-        return download(master, path, timeout, HttpClientResponse::body).timeout(timeout.toMillis(), TimeUnit.MILLISECONDS);
+        return download(master, path, timeout, HttpClientResponse::body)
+                .timeout(timeout.toMillis(), TimeUnit.MILLISECONDS);
     }
 
     public Future<Buffer> put(MasterAddress master, String path, String body, Duration timeout) {
-        return send(master.request(path).setMethod(HttpMethod.PUT), Buffer.buffer(body), timeout, HttpClientResponse::body)
+        return send(
+                        master.request(path).setMethod(HttpMethod.PUT),
+                        Buffer.buffer(body),
+                        timeout,
+                        HttpClientResponse::body)
                 .timeout(timeout.toMillis(), TimeUnit.MILLISECONDS);
     }
 
     /** Reads a response that may take long. The timeout limits only the wait for it to start. */
-    public <T> Future<T> download(MasterAddress master, String path, Duration timeout, Function<HttpClientResponse, Future<T>> read) {
+    public <T> Future<T> download(
+            MasterAddress master, String path, Duration timeout, Function<HttpClientResponse, Future<T>> read) {
         return send(master.request(path), NO_BODY, timeout, read);
     }
 
-    private <T> Future<T> send(RequestOptions options, Buffer body, Duration timeout, Function<HttpClientResponse, Future<T>> read) {
+    private <T> Future<T> send(
+            RequestOptions options, Buffer body, Duration timeout, Function<HttpClientResponse, Future<T>> read) {
         try {
             return client.request(options.setTimeout(timeout.toMillis())).compose(request -> {
                 // Chained before sending: off the event loop, the body could otherwise arrive unobserved.

@@ -1,13 +1,12 @@
 package io.moorage.master.membership;
 
-import io.vertx.core.http.HttpClientOptions;
-import io.moorage.master.peers.PeerClient;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.moorage.link.Capabilities;
 import io.moorage.master.peers.MasterAddress;
+import io.moorage.master.peers.PeerClient;
 import io.vertx.core.Vertx;
-import io.vertx.core.http.HttpClient;
+import io.vertx.core.http.HttpClientOptions;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;

@@ -10,8 +10,6 @@ import io.moorage.api.containerizer.ContainerConfig;
 import io.moorage.api.containerizer.ContainerEvent;
 import io.moorage.api.containerizer.ContainerListener;
 import io.moorage.api.containerizer.Containerizer;
-import io.moorage.api.containerizer.ExecProcess;
-import io.moorage.api.containerizer.ExecRequest;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -12,8 +12,6 @@ import io.moorage.api.containerizer.ContainerConfig;
 import io.moorage.api.containerizer.ContainerEvent;
 import io.moorage.api.containerizer.ContainerListener;
 import io.moorage.api.containerizer.Containerizer;
-import io.moorage.api.containerizer.ExecProcess;
-import io.moorage.api.containerizer.ExecRequest;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.HashMap;

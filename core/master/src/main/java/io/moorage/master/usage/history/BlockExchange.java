@@ -1,21 +1,15 @@
 package io.moorage.master.usage.history;
 
 import io.moorage.master.peers.MasterAddress;
-import io.moorage.master.peers.MasterClientOptions;
 import io.moorage.master.peers.PeerClient;
 import io.moorage.master.peers.Peers;
 import io.moorage.master.server.Feature;
 import io.moorage.master.server.Routes;
 import io.moorage.protocol.api.PeerApi;
-import io.vertx.core.Context;
 import io.vertx.core.Future;
-import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
-import io.vertx.core.http.HttpClient;
 import io.vertx.core.http.HttpClientResponse;
-import io.vertx.core.http.HttpResponseExpectation;
-import io.vertx.core.http.PoolOptions;
 import io.vertx.ext.web.RoutingContext;
 import java.io.IOException;
 import java.time.Duration;
@@ -97,6 +91,9 @@ final class BlockExchange implements Feature {
 
     private Buffer get(MasterAddress master, String path)
             throws ExecutionException, TimeoutException, InterruptedException {
-        return client.download(master, path, SILENCE, HttpClientResponse::body).toCompletionStage().toCompletableFuture().get(TRANSFER_SECONDS_MAX, TimeUnit.SECONDS);
+        return client.download(master, path, SILENCE, HttpClientResponse::body)
+                .toCompletionStage()
+                .toCompletableFuture()
+                .get(TRANSFER_SECONDS_MAX, TimeUnit.SECONDS);
     }
 }
