@@ -1,174 +1,98 @@
 package io.moorage.codec;
 
-import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonGenerator;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.moorage.api.Disk;
-import io.moorage.api.Reservation;
 import io.moorage.api.Resource;
 import io.moorage.api.Resources;
 import io.moorage.api.Value;
 import java.io.IOException;
-import java.io.StringWriter;
-import java.io.UncheckedIOException;
 import java.util.Map;
-import java.util.Optional;
 
-/** Writes a resource with its kind as Mesos' JSON has it, reservations in the newer form. */
+/** Writes resources in Mesos' JSON, with reservations as a list, and a {@code count} for a repeated resource. */
 public final class ResourceJsonWriter {
-    private static final JsonFactory FACTORY = new JsonFactory();
-
-    private final JsonGenerator out;
-
-    private ResourceJsonWriter(JsonGenerator out) {
-        this.out = out;
-    }
+    private ResourceJsonWriter() {}
 
     public static void write(Resource resource, JsonGenerator out) throws IOException {
-        new ResourceJsonWriter(out).write(resource);
+        try (var tokens = json(resource).traverse()) {
+            tokens.nextToken();
+            out.copyCurrentStructure(tokens);
+        }
     }
 
-    /** All that is not plain, as an array that {@link ResourceJsonReader} reads. */
+    /** Returns the resources that are not plain, as an array that {@link ResourceJsonReader} reads. */
     public static String text(Resources resources) {
-        var text = new StringWriter();
-        try (var out = FACTORY.createGenerator(text)) {
-            out.writeStartArray();
-            for (var resource : resources.special()) {
-                write(resource, out);
-            }
-            out.writeEndArray();
-        } catch (IOException impossible) {
-            throw new UncheckedIOException(impossible);
-        }
-        return text.toString();
+        var array = JsonNodeFactory.instance.arrayNode();
+        resources.special().forEach(resource -> array.add(json(resource)));
+        return array.toString();
     }
 
-    private void write(Resource resource) throws IOException {
+    private static ObjectNode json(Resource resource) {
         var kind = resource.kind();
-        out.writeStartObject();
-        out.writeStringField("name", resource.name());
-        value(resource.value());
-        if (!kind.reservations().isEmpty()) {
-            out.writeArrayFieldStart("reservations");
-            for (var reservation : kind.reservations()) {
-                reservation(reservation);
-            }
-            out.writeEndArray();
+        var json = JsonNodeFactory.instance.objectNode().put("name", resource.name());
+        putValue(json, resource.value());
+        for (var reservation : kind.reservations()) {
+            var entry = json.withArrayProperty("reservations")
+                    .addObject()
+                    .put("type", reservation.type().name())
+                    .put("role", reservation.role().value());
+            reservation.principal().ifPresent(principal -> entry.put("principal", principal));
+            putLabels(entry, "labels", reservation.labels());
         }
-        if (kind.disk().isPresent()) {
-            disk(kind.disk().get());
-        }
+        kind.disk().ifPresent(disk -> putDisk(json.putObject("disk"), disk));
         if (kind.shared()) {
-            out.writeObjectFieldStart("shared");
-            out.writeEndObject();
+            json.putObject("shared");
         }
         if (kind.revocable()) {
-            out.writeObjectFieldStart("revocable");
-            out.writeEndObject();
+            json.putObject("revocable");
         }
-        if (resource.count() > 1) {
-            out.writeNumberField("count", resource.count());
-        }
-        out.writeEndObject();
+        return resource.count() > 1 ? json.put("count", resource.count()) : json;
     }
 
-    private void value(Value value) throws IOException {
+    private static void putValue(ObjectNode json, Value value) {
         switch (value) {
-            case Value.Scalar scalar -> {
-                out.writeStringField("type", "SCALAR");
-                out.writeObjectFieldStart("scalar");
-                out.writeNumberField("value", scalar.units());
-                out.writeEndObject();
-            }
+            case Value.Scalar scalar ->
+                json.put("type", "SCALAR").putObject("scalar").put("value", scalar.units());
             case Value.Ranges ranges -> {
-                out.writeStringField("type", "RANGES");
-                out.writeObjectFieldStart("ranges");
-                out.writeArrayFieldStart("range");
-                for (var range : ranges.ranges()) {
-                    out.writeStartObject();
-                    out.writeNumberField("begin", range.begin());
-                    out.writeNumberField("end", range.end());
-                    out.writeEndObject();
-                }
-                out.writeEndArray();
-                out.writeEndObject();
+                var list = json.put("type", "RANGES").putObject("ranges").putArray("range");
+                ranges.ranges()
+                        .forEach(range ->
+                                list.addObject().put("begin", range.begin()).put("end", range.end()));
             }
-            case Value.Items items -> {
-                out.writeStringField("type", "SET");
-                out.writeObjectFieldStart("set");
-                out.writeArrayFieldStart("item");
-                for (var item : items.items()) {
-                    out.writeString(item);
-                }
-                out.writeEndArray();
-                out.writeEndObject();
-            }
+            case Value.Items items ->
+                items.items().forEach(json.put("type", "SET").putObject("set").putArray("item")::add);
             case Value.Text text -> throw new IllegalStateException("A resource cannot have a text value: " + text);
         }
     }
 
-    private void reservation(Reservation reservation) throws IOException {
-        out.writeStartObject();
-        out.writeStringField("type", reservation.type().name());
-        out.writeStringField("role", reservation.role().value());
-        text("principal", reservation.principal());
-        labels("labels", reservation.labels());
-        out.writeEndObject();
+    private static void putDisk(ObjectNode json, Disk disk) {
+        disk.persistence().ifPresent(persistence -> {
+            var entry = json.putObject("persistence").put("id", persistence.id());
+            persistence.principal().ifPresent(principal -> entry.put("principal", principal));
+        });
+        disk.volume()
+                .ifPresent(volume -> json.putObject("volume")
+                        .put("container_path", volume.containerPath())
+                        .put("mode", volume.mode().name()));
+        disk.source().ifPresent(source -> putSource(json.putObject("source"), source));
     }
 
-    private void disk(Disk disk) throws IOException {
-        out.writeObjectFieldStart("disk");
-        if (disk.persistence().isPresent()) {
-            out.writeObjectFieldStart("persistence");
-            out.writeStringField("id", disk.persistence().get().id());
-            text("principal", disk.persistence().get().principal());
-            out.writeEndObject();
-        }
-        if (disk.volume().isPresent()) {
-            out.writeObjectFieldStart("volume");
-            out.writeStringField("container_path", disk.volume().get().containerPath());
-            out.writeStringField("mode", disk.volume().get().mode().name());
-            out.writeEndObject();
-        }
-        if (disk.source().isPresent()) {
-            source(disk.source().get());
-        }
-        out.writeEndObject();
+    private static void putSource(ObjectNode json, Disk.Source source) {
+        json.put("type", source.type().name());
+        var rootField = source.type() == Disk.Source.Type.MOUNT ? "mount" : "path";
+        source.root().ifPresent(root -> json.putObject(rootField).put("root", root));
+        source.vendor().ifPresent(vendor -> json.put("vendor", vendor));
+        source.id().ifPresent(id -> json.put("id", id));
+        source.profile().ifPresent(profile -> json.put("profile", profile));
+        putLabels(json, "metadata", source.metadata());
     }
 
-    private void source(Disk.Source source) throws IOException {
-        out.writeObjectFieldStart("source");
-        out.writeStringField("type", source.type().name());
-        if (source.root().isPresent()) {
-            out.writeObjectFieldStart(source.type() == Disk.Source.Type.MOUNT ? "mount" : "path");
-            text("root", source.root());
-            out.writeEndObject();
-        }
-        text("vendor", source.vendor());
-        text("id", source.id());
-        text("profile", source.profile());
-        labels("metadata", source.metadata());
-        out.writeEndObject();
-    }
-
-    private void text(String field, Optional<String> value) throws IOException {
-        if (value.isPresent()) {
-            out.writeStringField(field, value.get());
-        }
-    }
-
-    private void labels(String field, Map<String, String> labels) throws IOException {
-        if (labels.isEmpty()) {
-            return;
-        }
-        out.writeObjectFieldStart(field);
-        out.writeArrayFieldStart("labels");
-        for (var label : labels.entrySet()) {
-            out.writeStartObject();
-            out.writeStringField("key", label.getKey());
-            out.writeStringField("value", label.getValue());
-            out.writeEndObject();
-        }
-        out.writeEndArray();
-        out.writeEndObject();
+    private static void putLabels(ObjectNode json, String field, Map<String, String> labels) {
+        labels.forEach((key, value) -> json.withObjectProperty(field)
+                .withArrayProperty("labels")
+                .addObject()
+                .put("key", key)
+                .put("value", value));
     }
 }

@@ -23,8 +23,4 @@ public record RingBounds(int entriesMax, int entryBytes, int gatheredBytesMax) {
     int entriesBetweenManifests() {
         return entriesMax / 4;
     }
-
-    public RingBounds withEntriesMax(int entries) {
-        return new RingBounds(entries, entryBytes, gatheredBytesMax);
-    }
 }

@@ -8,7 +8,6 @@ import io.moorage.api.containerizer.ContainerConfig;
 import io.moorage.api.containerizer.ContainerEvent;
 import io.moorage.api.containerizer.ContainerListener;
 import java.time.Duration;
-import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -95,10 +94,6 @@ public final class SimHost {
                     .toList();
         }
         return running;
-    }
-
-    Collection<Kept> processes() {
-        return List.copyOf(processes.values());
     }
 
     /** The agent of a new life wants to know about these; what it does not know is ended. */

@@ -30,11 +30,4 @@ public final class SimLog<T> {
         records.subList(kept, records.size()).clear();
         synced = kept;
     }
-
-    /** Replaces all by what a snapshot holds, on disk at once. */
-    public void replace(List<T> snapshot) {
-        records.clear();
-        records.addAll(snapshot);
-        sync();
-    }
 }

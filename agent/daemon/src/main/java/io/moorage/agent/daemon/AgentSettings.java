@@ -5,7 +5,6 @@ import io.moorage.agent.engine.ExecutorTimeouts;
 import io.moorage.api.FaultDomain;
 import io.moorage.api.Resources;
 import io.moorage.api.Value;
-import io.moorage.codec.ResourceText;
 import io.moorage.endpoints.MesosDuration;
 import io.vertx.core.net.KeyCertOptions;
 import java.io.IOException;
@@ -61,7 +60,6 @@ public record AgentSettings(
     public static final Duration MASTER_SILENCE_DEFAULT = Duration.ofSeconds(75);
 
     public static final int PORT_DEFAULT = 5051;
-    private static final String PATH_DEFAULT = "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin";
 
     public AgentSettings {
         dataDirectory = dataDirectory.toAbsolutePath().normalize();
@@ -72,89 +70,6 @@ public record AgentSettings(
         if (masters.isEmpty()) {
             throw new IllegalArgumentException("At least one master is required. Specify --master HOST:PORT.");
         }
-    }
-
-    /**
-     * What can be found out on this host: all it has, on loopback, with a plain PATH for tasks.
-     *
-     * @throws IOException if the host does not tell, with a sentence
-     */
-    public static AgentSettings detect(Path dataDirectory, List<Address> masters, String version) throws IOException {
-        var work = dataDirectory.toAbsolutePath().resolve("work");
-        var environment = new TreeMap<String, String>();
-        environment.put("PATH", PATH_DEFAULT);
-        return new AgentSettings(
-                dataDirectory,
-                work,
-                masters,
-                new Address("127.0.0.1", PORT_DEFAULT),
-                false,
-                Host.name(),
-                "127.0.0.1",
-                Host.resources(work),
-                new TreeMap<>(),
-                environment,
-                version,
-                MASTER_SILENCE_DEFAULT,
-                Optional.empty(),
-                Optional.empty(),
-                false,
-                SandboxRetention.DEFAULT,
-                ExecutorTimeouts.DEFAULT);
-    }
-
-    /** Resources as {@code --resources} has them; they win name by name over what was found. */
-    public AgentSettings withResources(String text) {
-        var all = ResourceText.over(resources, text);
-        return with(http, insecureListen, hostname, ip, all, attributes, environment);
-    }
-
-    /** Attributes as {@code --attributes} has them. */
-    public AgentSettings withAttributes(String text) {
-        return with(http, insecureListen, hostname, ip, resources, ResourceText.attributes(text), environment);
-    }
-
-    /** Where the agent's endpoints listen, and whether that may lie beyond loopback. */
-    public AgentSettings withHttp(Address address, boolean insecure) {
-        return with(address, insecure, hostname, ip, resources, attributes, environment);
-    }
-
-    /** How users and tasks' clients reach the host. */
-    public AgentSettings withHost(String name, String address) {
-        return with(http, insecureListen, name, address, resources, attributes, environment);
-    }
-
-    /** What every task is given besides its own. */
-    public AgentSettings withEnvironment(SortedMap<String, String> all) {
-        return with(http, insecureListen, hostname, ip, resources, attributes, all);
-    }
-
-    private AgentSettings with(
-            Address newHttp,
-            boolean insecure,
-            String newHostname,
-            String newIp,
-            Resources newResources,
-            SortedMap<String, Value> newAttributes,
-            SortedMap<String, String> newEnvironment) {
-        return new AgentSettings(
-                dataDirectory,
-                workDirectory,
-                masters,
-                newHttp,
-                insecure,
-                newHostname,
-                newIp,
-                newResources,
-                newAttributes,
-                newEnvironment,
-                version,
-                masterSilence,
-                domain,
-                identity,
-                authenticate,
-                retention,
-                executors);
     }
 
     /**

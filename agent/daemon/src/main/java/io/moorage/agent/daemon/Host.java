@@ -3,8 +3,6 @@ package io.moorage.agent.daemon;
 import io.moorage.api.Resources;
 import io.moorage.api.Value;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.UnknownHostException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
@@ -34,15 +32,6 @@ public final class Host {
                         memMib >= 2048 ? memMib - 1024 : memMib / 2.0,
                         diskMib >= 10 * 1024 ? diskMib - 5 * 1024 : diskMib / 2.0)
                 .with(Resources.PORTS, Value.Ranges.of(31000, 32000));
-    }
-
-    /** What users see; a host that cannot name itself is localhost. */
-    static String name() {
-        try {
-            return InetAddress.getLocalHost().getHostName();
-        } catch (UnknownHostException e) {
-            return "localhost";
-        }
     }
 
     private static long memMib() throws IOException {

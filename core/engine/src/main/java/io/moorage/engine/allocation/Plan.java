@@ -59,10 +59,6 @@ public final class Plan {
         return part == null ? agents.free(slots[row]) : part;
     }
 
-    public boolean isEmpty() {
-        return size == 0;
-    }
-
     /** The same with names, a column for each claimant. */
     public List<ClaimantOffers> columns(AllocationIndex index) {
         var starts = new int[index.claimants().numbers() + 1];

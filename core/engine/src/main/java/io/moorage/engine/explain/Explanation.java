@@ -1,7 +1,6 @@
 package io.moorage.engine.explain;
 
 import io.moorage.engine.allocation.QuotaStanding;
-import io.moorage.engine.change.Claimant;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -31,12 +30,5 @@ public record Explanation(
         public NobodyThere {
             quotas = List.copyOf(quotas);
         }
-    }
-
-    /** What was asked about in that role. */
-    public Optional<ClaimantExplanation> of(Claimant claimant) {
-        return claimants.stream()
-                .filter(explained -> explained.claimant().equals(claimant))
-                .findFirst();
     }
 }

@@ -334,8 +334,4 @@ public final class Subscriptions {
             subscription.framework.ifPresent(id -> byFramework.remove(id, subscription));
         }
     }
-
-    public synchronized int size() {
-        return byIncarnation.size();
-    }
 }

@@ -349,10 +349,6 @@ public final class WireFramework implements AutoCloseable {
                         .build());
     }
 
-    static Message task(String taskId, Message agentId) {
-        return task(taskId, agentId, Optional.empty());
-    }
-
     private static Message task(String taskId, Message agentId, Optional<Message> executor) {
         return builder("TaskInfo")
                 .set("name", taskId)
