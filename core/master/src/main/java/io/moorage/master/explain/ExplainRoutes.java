@@ -59,7 +59,8 @@ public record ExplainRoutes(MasterContext master) implements Feature {
             var sight = master.visible().sight(request);
             master.vertx()
                     .executeBlocking(
-                            () -> Redaction.of(ExplanationJson.of(explanation, new AgentNames(state)), state, sight),
+                            () -> Redaction.of(
+                                    new ExplanationJson(new AgentNames(state)).of(explanation), state, sight),
                             false)
                     .onSuccess(json -> Answers.json(request, 200, json))
                     .onFailure(request::fail);

@@ -1,125 +1,91 @@
 package io.moorage.master.explain;
 
-import io.moorage.api.Quota;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.moorage.api.Resources;
+import io.moorage.api.Value;
 import io.moorage.api.Value.Scalar;
 import io.moorage.engine.allocation.QuotaStanding;
 import io.moorage.engine.explain.Advice;
 import io.moorage.engine.explain.ClaimantExplanation;
-import io.moorage.engine.explain.ClaimantExplanation.AgentAnswer;
 import io.moorage.engine.explain.ClaimantExplanation.Answers;
 import io.moorage.engine.explain.Decision;
 import io.moorage.engine.explain.Explanation;
-import io.moorage.engine.explain.StarvedNote;
-import io.vertx.core.json.JsonArray;
+import io.moorage.protocol.api.ExplainApi;
+import io.moorage.protocol.api.RoleApi;
+import io.moorage.protocol.json.RecordWriter;
 import io.vertx.core.json.JsonObject;
+import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.SortedMap;
-import java.util.function.Function;
+import java.util.Map;
 
-/** An explanation as readers of the API get it. Amounts are in units, mem and disk in MiB. */
-final class ExplanationJson {
-    private ExplanationJson() {}
-
-    static JsonObject of(Explanation explanation, AgentNames names) {
-        var json = of(explanation);
-        nameAgents(json, names);
-        return json;
+/** Builds the response for an explanation, with agents named by hostname. Memory and disk are in MiB. */
+record ExplanationJson(AgentNames names) {
+    JsonObject of(Explanation explanation) {
+        var response = new ExplainApi.OfferExplanation(
+                explanation.at(),
+                explanation.claimants().stream().map(this::of).toList(),
+                explanation.claimantsInAll(),
+                explanation
+                        .nobody()
+                        .map(role -> new ExplainApi.IdleRole(names.rewrite(role.sentence()), quotas(role.quotas()))));
+        return new JsonObject(RecordWriter.write(response).toString());
     }
 
-    private static void nameAgents(Object value, AgentNames names) {
-        if (value instanceof JsonArray array) {
-            array.forEach(item -> nameAgents(item, names));
-        } else if (value instanceof JsonObject object) {
-            if (object.getValue("sentence") instanceof String sentence) {
-                object.put("sentence", names.rewrite(sentence));
-            }
-            object.forEach(field -> nameAgents(field.getValue(), names));
-        }
+    private ExplainApi.Claimant of(ClaimantExplanation explained) {
+        return new ExplainApi.Claimant(
+                explained.claimant().frameworkId().value(),
+                explained.claimant().role().value(),
+                explained.share(),
+                explained.weight(),
+                explained.before(),
+                explained.wanting(),
+                explained.outstanding(),
+                explained.agents(),
+                of(explained.offered()),
+                explained.refusals().stream()
+                        .map(one -> new ExplainApi.RuleVerdicts(of(one.agents()), one.rule()))
+                        .toList(),
+                quotas(explained.quotas()),
+                explained
+                        .starved()
+                        .map(note -> new ExplainApi.Starvation(
+                                note.role().value(),
+                                note.since(),
+                                note.preempted(),
+                                note.at(),
+                                names.rewrite(note.sentence()))),
+                explained.lately().stream().map(this::of).toList());
     }
 
-    static JsonObject of(Explanation explanation) {
-        return new JsonObject()
-                .put("at", explanation.at().toString())
-                .put("claimants", array(explanation.claimants(), ExplanationJson::of))
-                .put("claimantsInAll", explanation.claimantsInAll())
-                .put("nobody", explanation.nobody().map(ExplanationJson::of).orElse(null));
+    private ExplainApi.AgentVerdicts of(Answers answers) {
+        var examples = answers.examples().stream()
+                .map(one -> new ExplainApi.AgentVerdict(
+                        one.agentId(),
+                        one.hostname(),
+                        amounts(one.amounts()),
+                        names.rewrite(one.sentence()),
+                        one.advice().stream().map(this::of).toList()));
+        return new ExplainApi.AgentVerdicts(answers.count(), examples.toList());
     }
 
-    private static JsonObject of(Explanation.NobodyThere nobody) {
-        return new JsonObject()
-                .put("sentence", nobody.sentence())
-                .put("quotas", array(nobody.quotas(), ExplanationJson::of));
+    private static List<RoleApi.QuotaUse> quotas(List<QuotaStanding> standings) {
+        return standings.stream()
+                .map(one -> new RoleApi.QuotaUse(
+                        one.role().value(),
+                        units(one.quota().guarantees()),
+                        units(one.quota().limits()),
+                        units(one.consumed())))
+                .toList();
     }
 
-    private static JsonObject of(ClaimantExplanation explained) {
-        return new JsonObject()
-                .put("frameworkId", explained.claimant().frameworkId().value())
-                .put("role", explained.claimant().role().value())
-                .put("share", explained.share())
-                .put("weight", explained.weight())
-                .put("before", explained.before())
-                .put("wanting", explained.wanting())
-                .put("outstanding", explained.outstanding())
-                .put("agents", explained.agents())
-                .put("offered", of(explained.offered()))
-                .put(
-                        "refusals",
-                        array(
-                                explained.refusals(),
-                                refusal -> of(refusal.agents()).put("rule", refusal.rule())))
-                .put("quotas", array(explained.quotas(), ExplanationJson::of))
-                .put("starved", explained.starved().map(ExplanationJson::of).orElse(null))
-                .put("lately", array(explained.lately(), ExplanationJson::of));
+    private ExplainApi.OfferDecision of(Decision one) {
+        return new ExplainApi.OfferDecision(one.at(), one.kind().name(), one.count(), names.rewrite(one.sentence()));
     }
 
-    private static <T> JsonArray array(List<T> some, Function<T, JsonObject> json) {
-        return new JsonArray(some.stream().map(json).toList());
-    }
-
-    private static JsonObject of(Answers answers) {
-        return new JsonObject()
-                .put("count", answers.count())
-                .put("examples", array(answers.examples(), ExplanationJson::of));
-    }
-
-    private static JsonObject of(AgentAnswer answer) {
-        return new JsonObject()
-                .put("agentId", answer.agentId())
-                .put("hostname", answer.hostname())
-                .put("amounts", amounts(answer.amounts()))
-                .put("sentence", answer.sentence())
-                .put("advice", array(answer.advice(), ExplanationJson::of));
-    }
-
-    private static JsonObject of(QuotaStanding standing) {
-        Quota quota = standing.quota();
-        return new JsonObject()
-                .put("role", standing.role().value())
-                .put("guarantees", amounts(quota.guarantees()))
-                .put("limits", amounts(quota.limits()))
-                .put("consumed", amounts(standing.consumed()));
-    }
-
-    private static JsonObject of(StarvedNote note) {
-        return new JsonObject()
-                .put("role", note.role().value())
-                .put("since", note.since().toString())
-                .put("preempted", note.preempted())
-                .put("at", note.at().toString())
-                .put("sentence", note.sentence());
-    }
-
-    private static JsonObject of(Decision decision) {
-        return new JsonObject()
-                .put("at", decision.at().toString())
-                .put("kind", decision.kind().name())
-                .put("count", decision.count())
-                .put("sentence", decision.sentence());
-    }
-
-    private static JsonObject of(Advice advice) {
-        var json = new JsonObject().put("sentence", advice.sentence());
+    private JsonNode of(Advice advice) {
+        var json = JsonNodeFactory.instance.objectNode().put("sentence", names.rewrite(advice.sentence()));
         return switch (advice) {
             case Advice.Connect a -> json.put("action", "connect");
             case Advice.Subscribe a ->
@@ -132,14 +98,18 @@ final class ExplanationJson {
                 json.put("action", "reactivate-agent")
                         .put("agentId", a.agentId().value());
             case Advice.PassRule a -> json.put("action", "pass-rule").put("rule", a.rule());
-            case Advice.AskForLess a -> json.put("action", "ask-for-less").put("amounts", amounts(a.atMost()));
-            case Advice.AskForLargerOffers a ->
-                json.put("action", "ask-for-larger-offers").put("amounts", amounts(a.atLeast()));
-            case Advice.FreeOnAgent a ->
-                json.put("action", "free-on-agent")
-                        .put("agentId", a.agentId().value())
-                        .put("amounts", amounts(a.amounts()))
-                        .put("tasks", array(a.holders(), ExplanationJson::of));
+            case Advice.AskForLess a -> withAmounts(json.put("action", "ask-for-less"), a.atMost());
+            case Advice.AskForLargerOffers a -> withAmounts(json.put("action", "ask-for-larger-offers"), a.atLeast());
+            case Advice.FreeOnAgent a -> {
+                json.put("action", "free-on-agent").put("agentId", a.agentId().value());
+                var tasks = withAmounts(json, a.amounts()).putArray("tasks");
+                for (var holder : a.holders()) {
+                    var task = tasks.addObject()
+                            .put("frameworkId", holder.task().frameworkId().value());
+                    withAmounts(task.put("taskId", holder.task().taskId().value()), holder.amounts());
+                }
+                yield json;
+            }
             case Advice.AnswerOffer a ->
                 json.put("action", "answer-offer").put("offerId", a.offerId().value());
             case Advice.WaitForTurn a ->
@@ -158,30 +128,26 @@ final class ExplanationJson {
         };
     }
 
-    private static JsonObject quota(JsonObject json, String role, String resource, Scalar by) {
+    private static ObjectNode quota(ObjectNode json, String role, String resource, Scalar by) {
         return json.put("role", role).put("resource", resource).put("by", by.units());
     }
 
-    private static JsonObject of(Advice.Holder holder) {
-        return new JsonObject()
-                .put("frameworkId", holder.task().frameworkId().value())
-                .put("taskId", holder.task().taskId().value())
-                .put("amounts", amounts(holder.amounts()));
+    private static ObjectNode withAmounts(ObjectNode json, Resources resources) {
+        amounts(resources).forEach(json.putObject("amounts")::put);
+        return json;
     }
 
-    private static JsonObject amounts(Resources some) {
-        var json = new JsonObject();
-        some.flattened().scalars().byName().forEach((name, value) -> {
+    private static Map<String, Double> amounts(Resources resources) {
+        return units(resources.flattened().byName());
+    }
+
+    private static Map<String, Double> units(Map<String, ? extends Value> values) {
+        var units = new LinkedHashMap<String, Double>();
+        values.forEach((name, value) -> {
             if (value instanceof Scalar scalar) {
-                json.put(name, scalar.units());
+                units.put(name, scalar.units());
             }
         });
-        return json;
-    }
-
-    private static JsonObject amounts(SortedMap<String, Scalar> amounts) {
-        var json = new JsonObject();
-        amounts.forEach((name, amount) -> json.put(name, amount.units()));
-        return json;
+        return units;
     }
 }

@@ -115,7 +115,8 @@ class RedactionTest {
                 new Question.Subject.OfFramework(waiting.id(), Optional.of(ENG)),
                 Optional.empty(),
                 Resources.of(4, 0, 0));
-        var json = ExplanationJson.of(scene.explain(question).orElseThrow());
+        var json = new ExplanationJson(new AgentNames(scene.state()))
+                .of(scene.explain(question).orElseThrow());
 
         assertThat(json.encode()).contains("payroll");
         assertThat(Redaction.of(json, scene.state(), new OnlyRole("eng")).encode())
@@ -229,7 +230,10 @@ class RedactionTest {
     }
 
     private void assertNamesHidden(Scene scene, Explanation explanation, String when) {
-        var json = Redaction.of(ExplanationJson.of(explanation), scene.state(), new OnlyRole("*"))
+        var json = Redaction.of(
+                        new ExplanationJson(new AgentNames(scene.state())).of(explanation),
+                        scene.state(),
+                        new OnlyRole("*"))
                 .encode();
         assertThat(json).as(when).doesNotContainPattern(NAMES);
         for (var id : scene.state().live().frameworks().keySet()) {

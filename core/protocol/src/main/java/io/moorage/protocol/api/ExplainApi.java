@@ -4,9 +4,15 @@ import static io.moorage.protocol.Consistency.DECISIONS;
 import static io.moorage.protocol.Content.schema;
 import static io.moorage.protocol.Permission.READ;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.moorage.protocol.Empty;
 import io.moorage.protocol.Operation;
 import io.moorage.protocol.Parameter;
+import io.moorage.protocol.json.Field;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 
 /** Why work is waiting. */
 public final class ExplainApi {
@@ -17,20 +23,61 @@ public final class ExplainApi {
     private static final Parameter GPUS =
             Parameter.number("gpus", "GPUs per task. Specify other resources as `resource.NAME`.");
 
-    public static final Operation<Empty, Void> EXPLAIN_FRAMEWORK = Operation.get(
+    public static final Operation<Empty, OfferExplanation> EXPLAIN_FRAMEWORK = Operation.get(
                     "/explain/frameworks/{frameworkId}", READ, "Explain why a framework is not offered more")
             .with(AGENT, CPUS, MEM, DISK, GPUS, Parameter.text("role", ""))
-            .returns(schema("OfferExplanation"));
+            .returns(OfferExplanation.class);
 
-    public static final Operation<Empty, Void> EXPLAIN_ROLE = Operation.get(
+    public static final Operation<Empty, OfferExplanation> EXPLAIN_ROLE = Operation.get(
                     "/explain/roles/{role*}", READ, "Explain why a role is not offered more")
             .with(AGENT, CPUS, MEM, DISK, GPUS)
-            .returns(schema("OfferExplanation"));
+            .returns(OfferExplanation.class);
 
     public static final Operation<Empty, Void> EXPLAIN_WORKLOAD = Operation.get(
                     "/explain/workloads/{kind}/{workloadId*}", READ, "Explain the state of a workload of any kind")
             .needs(DECISIONS)
             .returns(schema("WorkloadExplanation"));
+
+    public record OfferExplanation(
+            Instant at,
+            List<Claimant> claimants,
+            int claimantsInAll,
+
+            @Field(value = "Set if no framework is subscribed to the role.", nullable = true)
+            Optional<IdleRole> nobody) {}
+
+    public record IdleRole(String sentence, List<RoleApi.QuotaUse> quotas) {}
+
+    /** A framework in one of its roles. */
+    public record Claimant(
+            String frameworkId,
+            String role,
+            double share,
+            double weight,
+            int before,
+            int wanting,
+            int outstanding,
+            int agents,
+            AgentVerdicts offered,
+            List<RuleVerdicts> refusals,
+            List<RoleApi.QuotaUse> quotas,
+            @Field(nullable = true) Optional<Starvation> starved,
+            @Field("Recent offers.") List<OfferDecision> lately) {}
+
+    public record AgentVerdicts(int count, List<AgentVerdict> examples) {}
+
+    public record RuleVerdicts(@Field(inline = true) AgentVerdicts agents, String rule) {}
+
+    public record AgentVerdict(
+            String agentId,
+            String hostname,
+            Map<String, Double> amounts,
+            String sentence,
+            @Field(schema = "Advice") List<JsonNode> advice) {}
+
+    public record Starvation(String role, Instant since, int preempted, Instant at, String sentence) {}
+
+    public record OfferDecision(Instant at, String kind, int count, String sentence) {}
 
     private ExplainApi() {}
 }

@@ -26,4 +26,7 @@ public @interface Field {
 
     /** Whether the fields of this nested record appear in the enclosing object. */
     boolean inline() default false;
+
+    /** Whether an empty {@code Optional} is written as null instead of being left out. */
+    boolean nullable() default false;
 }

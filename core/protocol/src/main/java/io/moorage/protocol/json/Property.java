@@ -39,6 +39,10 @@ record Property(RecordComponent component, String name, Type type, boolean optio
         return details.isPresent() && details.get().inline();
     }
 
+    boolean nullable() {
+        return details.isPresent() && details.get().nullable();
+    }
+
     static Class<?> raw(Type type) {
         return (Class<?>) (type instanceof ParameterizedType generic ? generic.getRawType() : type);
     }

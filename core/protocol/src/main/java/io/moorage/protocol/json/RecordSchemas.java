@@ -42,13 +42,14 @@ public final class RecordSchemas {
                 schema.withArray("/allOf").add(add(Property.raw(property.type())));
                 continue;
             }
-            var field = schema(property.type(), property.details());
+            var value = schema(property.type(), property.details());
+            var field = property.nullable() ? orNull(value) : value;
             property.details()
                     .map(Field::value)
                     .filter(description -> !description.isEmpty())
                     .ifPresent(description -> field.put("description", description));
             properties.set(property.name(), field);
-            if (!property.optional()) {
+            if (!property.optional() || property.nullable()) {
                 own.withArray("/required").add(property.name());
             }
         }
@@ -57,6 +58,12 @@ public final class RecordSchemas {
         } else {
             schema.setAll(own);
         }
+    }
+
+    private static ObjectNode orNull(ObjectNode schema) {
+        var union = schema.objectNode();
+        union.putArray("oneOf").add(schema).addObject().put("type", "null");
+        return union;
     }
 
     private ObjectNode schema(Type type, Optional<Field> details) {

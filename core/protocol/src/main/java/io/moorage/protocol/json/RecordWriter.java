@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Converts a record to JSON. An empty {@code Optional} is left out. */
+/** Converts a record to JSON. An empty {@code Optional} is left out, unless its field is nullable. */
 public final class RecordWriter {
     private static final JsonNodeFactory NODES = JsonNodeFactory.instance;
 
@@ -18,6 +18,9 @@ public final class RecordWriter {
         var json = NODES.objectNode();
         for (var property : Property.of(value.getClass())) {
             var field = get(value, property);
+            if (property.nullable()) {
+                json.putNull(property.name());
+            }
             (field instanceof Optional<?> optional ? optional : Optional.of(field)).ifPresent(present -> {
                 if (property.inline()) {
                     json.setAll(write((Record) present));

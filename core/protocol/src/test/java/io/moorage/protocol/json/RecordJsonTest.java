@@ -33,6 +33,8 @@ class RecordJsonTest {
             List<Name> parts,
             @Field(expected = "amounts by name") Map<String, Double> amounts) {}
 
+    public record Parent(@Field(nullable = true) Optional<Name> child) {}
+
     private static JsonNode json(String text) throws JsonProcessingException {
         return MAPPER.readTree(text.replace('\'', '"'));
     }
@@ -49,6 +51,13 @@ class RecordJsonTest {
                         .mapToObj(id -> new Name("n" + id))
                         .toList(),
                 Map.of("cpus", random.nextDouble()));
+    }
+
+    @Test
+    void shouldWriteNullForAnEmptyNullableField() throws Exception {
+        assertThat(RecordWriter.write(new Parent(Optional.empty()))).isEqualTo(json("{'child': null}"));
+        assertThat(RecordWriter.write(new Parent(Optional.of(new Name("a")))))
+                .isEqualTo(json("{'child': {'id': 'a'}}"));
     }
 
     @Test

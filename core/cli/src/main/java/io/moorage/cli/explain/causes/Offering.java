@@ -2,17 +2,17 @@ package io.moorage.cli.explain.causes;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.moorage.cli.client.Answer;
+import io.moorage.cli.client.ApiRequest;
 import io.moorage.cli.client.Json;
 import io.moorage.cli.client.MasterClient;
 import io.moorage.cli.text.TaskResources;
+import io.moorage.protocol.api.ExplainApi;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Asks the master why a framework or a role is not offered more. */
 public record Offering(MasterClient master) {
-    private static final String ROOT = "/moorage/v1/explain";
-
     /** Frameworks of that id or name. */
     public List<String> frameworks(String idOrName) {
         Answer state = master.get("/moorage/v1/state?partial=true")
@@ -37,7 +37,7 @@ public record Offering(MasterClient master) {
                 .map(listed -> listed.path("id").asText())
                 .filter(name -> plugin.isEmpty() || plugin.get().equals(name))
                 .flatMap(name -> {
-                    Answer answer = master.get(ROOT + MasterClient.path("work", name, id));
+                    Answer answer = master.get("/moorage/v1/explain/work" + MasterClient.path(name, id));
                     return answer.ok() && answer.json().has("waiting")
                             ? Stream.of(new WaitingWork(name, answer.json()))
                             : Stream.empty();
@@ -47,42 +47,32 @@ public record Offering(MasterClient master) {
 
     /** Absent if no framework is in that role. */
     public Optional<OfferExplanation> role(String role, Optional<String> agent) {
-        Answer answer = master.get(ROOT + MasterClient.path("roles", role) + query(agent, Json.object()));
-        return found(answer);
+        return explain(ApiRequest.of(ExplainApi.EXPLAIN_ROLE, role), agent, Json.object());
     }
 
     /** In all of its roles; absent if there is no such framework. */
     public Optional<OfferExplanation> framework(String id, Optional<String> agent) {
-        return found(master.get(ROOT + MasterClient.path("frameworks", id) + query(agent, Json.object())));
+        return explain(ApiRequest.of(ExplainApi.EXPLAIN_FRAMEWORK, id), agent, Json.object());
     }
 
     /** What the master says of one task of it; absent if it does not know the framework yet. */
     public Optional<OfferExplanation> work(WaitingWork work, Optional<String> agent) {
         return work.frameworkId()
-                .flatMap(id -> found(master.get(ROOT
-                        + MasterClient.path("frameworks", id)
-                        + "?role="
-                        + MasterClient.query(work.role())
-                        + query(agent, work.wants()).replaceFirst("^\\?", "&"))));
+                .map(id -> ApiRequest.of(ExplainApi.EXPLAIN_FRAMEWORK, id).query("role", work.role()))
+                .flatMap(request -> explain(request, agent, work.wants()));
     }
 
-    private static Optional<OfferExplanation> found(Answer answer) {
+    private Optional<OfferExplanation> explain(
+            ApiRequest<?, ExplainApi.OfferExplanation> subject, Optional<String> agent, JsonNode wants) {
+        var request = agent.isPresent() ? subject.query("agent", agent.get()) : subject;
+        for (var wanted : wants.properties()) {
+            var prefix = TaskResources.BUILT_IN.contains(wanted.getKey()) ? "" : "resource.";
+            double amount = wanted.getValue().asDouble();
+            request = amount > 0 ? request.query(prefix + MasterClient.query(wanted.getKey()), amount) : request;
+        }
+        var answer = master.send(request);
         return answer.ok() && answer.json().has("claimants")
-                ? Optional.of(new OfferExplanation(answer.json()))
+                ? Optional.of(new OfferExplanation(request.read(answer), answer.json()))
                 : Optional.empty();
-    }
-
-    private static String query(Optional<String> agent, JsonNode wanted) {
-        var query = new StringBuilder();
-        agent.ifPresent(id -> query.append("&agent=").append(MasterClient.query(id)));
-        wanted.forEachEntry((name, amount) -> {
-            if (amount.asDouble() > 0) {
-                query.append(TaskResources.BUILT_IN.contains(name) ? "&" : "&resource.")
-                        .append(MasterClient.query(name))
-                        .append('=')
-                        .append(amount.asDouble());
-            }
-        });
-        return query.isEmpty() ? "" : "?" + query.substring(1);
     }
 }
