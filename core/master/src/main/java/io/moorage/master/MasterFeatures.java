@@ -239,7 +239,7 @@ final class MasterFeatures implements LoopOutlet {
                 new ExecRoutes(context, links),
                 new FileRoutes(vertx, loop, links.files(), authority),
                 new ListRoutes(new Lists(vertx, sources)),
-                new DiscoveryRoute(visible, context.peers(), config.http().hostname()),
+                new DiscoveryRoute(context.peers(), config.http().hostname()),
                 new MetricsRoutes(
                         context,
                         plugins,

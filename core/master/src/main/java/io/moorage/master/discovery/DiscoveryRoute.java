@@ -7,16 +7,13 @@ import io.moorage.api.TaskState;
 import io.moorage.api.TaskStatus;
 import io.moorage.engine.state.LiveAgent;
 import io.moorage.engine.state.LiveTask;
-import io.moorage.master.identity.Visible;
 import io.moorage.master.loop.Published;
 import io.moorage.master.peers.MasterAddress;
 import io.moorage.master.peers.Peers;
-import io.moorage.master.server.Answers;
 import io.moorage.master.server.Feature;
 import io.moorage.master.server.Routes;
 import io.moorage.protocol.api.DiscoveryApi;
-import io.vertx.core.json.JsonArray;
-import io.vertx.core.json.JsonObject;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.LongStream;
@@ -27,7 +24,7 @@ import java.util.stream.LongStream;
  *
  * @param hostname the advertised name, used while this master is the only one
  */
-public record DiscoveryRoute(Visible visible, Peers peers, String hostname) implements Feature {
+public record DiscoveryRoute(Peers peers, String hostname) implements Feature {
     /** This plugin has its own catalog, because only it knows whether an instance is ready or about to stop. */
     private static final Optional<PluginId> SERVICES = Optional.of(new PluginId("service"));
 
@@ -35,47 +32,33 @@ public record DiscoveryRoute(Visible visible, Peers peers, String hostname) impl
 
     @Override
     public void mount(Routes routes) {
-        routes.add(DiscoveryApi.GET_DISCOVERY, context -> Answers.rendered(context, visible, this::json));
+        routes.read(
+                DiscoveryApi.GET_DISCOVERY, call -> addresses(call.published().seenBy(call.sight())));
     }
 
-    private JsonObject json(Published published) {
-        var agents = new JsonArray();
-        var tasks = new JsonArray();
+    private DiscoveryApi.Discovery addresses(Published published) {
+        var agents = new ArrayList<DiscoveryApi.DiscoveredAgent>();
+        var tasks = new ArrayList<DiscoveryApi.DiscoveredTask>();
         var state = published.state();
         for (var agent : state.agents()) {
-            agents.add(JsonObject.of(
-                    "id",
-                    agent.id().value(),
-                    "ip",
-                    agent.info().ip(),
-                    "port",
-                    agent.info().port()));
+            var info = agent.info();
+            agents.add(new DiscoveryApi.DiscoveredAgent(agent.id().value(), info.ip(), info.port()));
             for (var task : agent.tasks().values()) {
                 var framework = state.decided().frameworks().get(task.key().frameworkId());
                 if (framework != null
                         && !framework.plugin().equals(SERVICES)
                         && discoverable(task)
                         && !state.decided().killIntents().containsKey(task.key())) {
-                    tasks.add(
-                            task(task, agent).put("framework", framework.info().name()));
+                    tasks.add(task(task, agent, framework.info().name()));
                 }
             }
         }
-        return JsonObject.of(
-                "leader",
-                master(peers.self()),
-                "masters",
-                new JsonArray(peers.members().stream().map(this::master).toList()),
-                "complete",
-                published.knowsAllTasks(),
-                "agents",
-                agents,
-                "tasks",
-                tasks);
+        var masters = peers.members().stream().map(this::master).toList();
+        return new DiscoveryApi.Discovery(master(peers.self()), masters, published.knowsAllTasks(), agents, tasks);
     }
 
-    private JsonObject master(MasterAddress address) {
-        return JsonObject.of("host", peers.others().isEmpty() ? hostname : address.host(), "port", address.port());
+    private DiscoveryApi.HostAndPort master(MasterAddress address) {
+        return new DiscoveryApi.HostAndPort(peers.others().isEmpty() ? hostname : address.host(), address.port());
     }
 
     private static boolean discoverable(LiveTask task) {
@@ -94,18 +77,13 @@ public record DiscoveryRoute(Visible visible, Peers peers, String hostname) impl
                 .toList();
     }
 
-    private static JsonObject task(LiveTask task, LiveAgent agent) {
+    private static DiscoveryApi.DiscoveredTask task(LiveTask task, LiveAgent agent, String framework) {
         var discovery = task.info().discovery();
         var ports = discovery.stream()
                 .flatMap(info -> info.ports().stream())
                 .limit(PORTS_MAX)
-                .map(port -> JsonObject.of(
-                        "name",
-                        port.name().orElse(""),
-                        "protocol",
-                        port.protocol().orElse("tcp,udp"),
-                        "number",
-                        port.number()));
+                .map(port -> new DiscoveryApi.DiscoveredPort(
+                        port.name().orElse(""), port.protocol().orElse("tcp,udp"), port.number()));
         boolean ownAddress = task.info()
                 .container()
                 .filter(container -> !container.networks().isEmpty())
@@ -114,16 +92,13 @@ public record DiscoveryRoute(Visible visible, Peers peers, String hostname) impl
                 .flatMap(TaskStatus::container)
                 .map(ContainerStatus::ip)
                 .filter(address -> ownAddress);
-        return new JsonObject()
-                .put("id", task.key().taskId().value())
-                .put(
-                        "name",
-                        discovery
-                                .flatMap(DiscoveryInfo::name)
-                                .orElse(task.info().name()))
-                .put("agentId", agent.id().value())
-                .put("ip", ip.orElse(agent.info().ip()))
-                .put("hostPorts", new JsonArray(hostPorts(task)))
-                .put("ports", new JsonArray(ports.toList()));
+        return new DiscoveryApi.DiscoveredTask(
+                task.key().taskId().value(),
+                discovery.flatMap(DiscoveryInfo::name).orElse(task.info().name()),
+                agent.id().value(),
+                ip.orElse(agent.info().ip()),
+                hostPorts(task),
+                ports.toList(),
+                framework);
     }
 }

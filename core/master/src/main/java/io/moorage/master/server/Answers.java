@@ -1,14 +1,11 @@
 package io.moorage.master.server;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.moorage.master.identity.Visible;
-import io.moorage.master.loop.Published;
 import io.moorage.protocol.json.RecordWriter;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpServerResponse;
 import io.vertx.core.json.JsonObject;
 import io.vertx.ext.web.RoutingContext;
-import java.util.function.Function;
 
 /** How the native routes answer: JSON, and a sentence in {@code message} for everything that is not a success. */
 public final class Answers {
@@ -75,21 +72,5 @@ public final class Answers {
     /** The same, once the request is in the audit log. */
     public static void unknown(RoutingContext context, String sentence) {
         later(context, sentence + UNKNOWN);
-    }
-
-    /** Responds with a document that is built, off the event loop, from the state that the caller may see. */
-    public static void rendered(RoutingContext context, Visible visible, Function<Published, JsonObject> document) {
-        var published = visible.unfiltered(context);
-        if (!published.leads()) {
-            later(context, "This master is not the leader.");
-            return;
-        }
-        var sight = visible.sight(context);
-        context.vertx()
-                .executeBlocking(() -> document.apply(published.seenBy(sight)).toBuffer())
-                .onSuccess(body -> context.response()
-                        .putHeader("content-type", "application/json")
-                        .end(body))
-                .onFailure(context::fail);
     }
 }

@@ -2,7 +2,6 @@ package io.moorage.protocol.api;
 
 import static io.moorage.protocol.Consistency.LEADER;
 import static io.moorage.protocol.Content.media;
-import static io.moorage.protocol.Content.schema;
 import static io.moorage.protocol.Permission.OWN_CREDENTIAL;
 import static io.moorage.protocol.Permission.READ;
 import static io.moorage.protocol.Permission.WRITE;
@@ -13,6 +12,8 @@ import io.moorage.protocol.Empty;
 import io.moorage.protocol.Operation;
 import io.moorage.protocol.Parameter;
 import io.moorage.protocol.json.Field;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -54,10 +55,10 @@ public final class TaskApi {
             .with(Parameter.text("ticket", "").required())
             .returns(101, "A WebSocket with the protocol of docs/workloads/exec.md.");
 
-    public static final Operation<Empty, Void> LIST_TASK_USAGE = Operation.get(
+    public static final Operation<Empty, TaskUsageList> LIST_TASK_USAGE = Operation.get(
                     "/usage/tasks", READ, "List the measured resource usage of tasks")
             .needs(LEADER)
-            .returns(200, "The latest sample of each task.", schema("TaskUsageList"));
+            .returns(200, "The latest sample of each task.", TaskUsageList.class);
 
     public record FileList(List<FileEntry> files) {}
 
@@ -71,6 +72,21 @@ public final class TaskApi {
     public record ExecTicket(
             @Field("Open a WebSocket to this path within 30 seconds.")
             String path) {}
+
+    public record TaskUsageList(List<TaskUsageSample> tasks) {}
+
+    public record TaskUsageSample(
+            String id,
+            String frameworkId,
+            String name,
+            String role,
+            String agentId,
+            Instant at,
+            Duration intervalSeconds,
+            MeasuredAmounts allocated,
+            MeasuredAmounts used) {}
+
+    public record MeasuredAmounts(double cpus, double mem) {}
 
     private TaskApi() {}
 }

@@ -1,11 +1,5 @@
 components:
   schemas:
-    MeasuredAmounts:
-      type: object
-      required: [cpus, mem]
-      properties:
-        cpus: {type: number}
-        mem: {type: number}
     UsageAmounts:
       type: object
       required: [cpus, mem, disk, gpus]

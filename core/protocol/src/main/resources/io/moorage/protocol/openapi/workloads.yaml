@@ -90,28 +90,6 @@ paths:
                 additionalProperties: true
 components:
   schemas:
-    WorkloadCatalog:
-      type: object
-      required: [kinds, pages, loading]
-      properties:
-        kinds: {type: array, items: {$ref: '#/components/schemas/WorkloadKind'}}
-        pages: {type: array, items: {$ref: '#/components/schemas/PluginTab'}}
-        loading: {type: boolean, description: True while the lists may be incomplete.}
-    WorkloadKind:
-      type: object
-      required: [name, plugin, frameworkId]
-      properties:
-        name: {type: string}
-        plugin: {type: string}
-        frameworkId: {type: string}
-    PluginTab:
-      type: object
-      required: [plugin, title, path, paths]
-      properties:
-        plugin: {type: string}
-        title: {type: string}
-        path: {type: string}
-        paths: {type: array, items: {type: string}}
     WorkloadList:
       type: object
       required: [workloads]

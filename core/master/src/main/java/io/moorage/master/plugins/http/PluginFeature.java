@@ -66,7 +66,7 @@ public final class PluginFeature implements Feature {
         routes.add(
                 AgentLinkApi.CONNECT_SCHEDULER_HOST,
                 context -> WebSockets.accept(context, "scheduler host", links.open(), links::accept));
-        routes.add(WorkloadApi.LIST_WORKLOAD_KINDS, new WorkloadKindsRoute(host, master.authority())::handle);
+        routes.handle(WorkloadApi.LIST_WORKLOAD_KINDS, new WorkloadKindsRoute(host, master.authority())::handle);
         routes.handle(StatusApi.GET_ALLOCATOR, call -> Answers.json(call.context(), 200, allocator()));
         new PluginRoutes(host).mount(routes);
         replication.ifPresent(zips -> zips.start(routes));

@@ -44,7 +44,7 @@ public final class UsageReportRoutes implements Feature {
         routes.add(UsageApi.GET_USAGE_SERIES, this::series);
         routes.add(UsageApi.GET_USAGE_REPORT, context -> report(context, reports::hours));
         routes.add(UsageApi.LIST_OVERSIZED_REQUESTS, context -> report(context, reports::oversized));
-        routes.add(TaskApi.LIST_TASK_USAGE, new UsageRoute(master.visible(), table)::handle);
+        routes.read(TaskApi.LIST_TASK_USAGE, new UsageRoute(table)::read);
     }
 
     private void top(RoutingContext context) {

@@ -2,46 +2,34 @@ package io.moorage.master.usage.report;
 
 import io.moorage.api.Resources;
 import io.moorage.engine.state.LiveTask;
-import io.moorage.master.identity.Visible;
-import io.moorage.master.server.Answers;
+import io.moorage.master.server.Call;
 import io.moorage.master.usage.UsageTable;
-import io.vertx.core.json.JsonArray;
-import io.vertx.core.json.JsonObject;
-import io.vertx.ext.web.RoutingContext;
+import io.moorage.protocol.api.TaskApi;
+import io.moorage.protocol.api.TaskApi.MeasuredAmounts;
 
 /** Lists the allocated and used resources of the measured tasks that the caller may see. */
-record UsageRoute(Visible visible, UsageTable table) {
+record UsageRoute(UsageTable table) {
     private static final double BYTES_PER_MIB = 1024 * 1024;
 
-    void handle(RoutingContext context) {
-        Answers.rendered(context, visible, published -> {
-            var tasks = published.state().agents().stream()
-                    .flatMap(agent -> agent.tasks().values().stream())
-                    .filter(task -> !task.latest().terminal())
-                    .flatMap(task -> table.find(task.key()).map(sample -> json(task, sample)).stream());
-            return new JsonObject().put("tasks", new JsonArray(tasks.toList()));
-        });
+    TaskApi.TaskUsageList read(Call<?, ?> call) {
+        return new TaskApi.TaskUsageList(call.state().agents().stream()
+                .flatMap(agent -> agent.tasks().values().stream())
+                .filter(task -> !task.latest().terminal())
+                .flatMap(task -> table.find(task.key()).map(sample -> row(task, sample)).stream())
+                .toList());
     }
 
-    private static JsonObject json(LiveTask task, UsageTable.Sample sample) {
+    private static TaskApi.TaskUsageSample row(LiveTask task, UsageTable.Sample sample) {
         var allocated = task.info().resources().flattened();
-        return new JsonObject()
-                .put("id", task.key().taskId().value())
-                .put("frameworkId", task.key().frameworkId().value())
-                .put("name", task.info().name())
-                .put("role", task.role().value())
-                .put("agentId", task.agentId().value())
-                .put("at", sample.at().toString())
-                .put("intervalSeconds", sample.interval().toMillis() / 1000.0)
-                .put(
-                        "allocated",
-                        JsonObject.of("cpus", allocated.units(Resources.CPUS), "mem", allocated.units(Resources.MEM)))
-                .put(
-                        "used",
-                        JsonObject.of(
-                                "cpus",
-                                sample.usage().cpus(),
-                                "mem",
-                                sample.usage().memBytes() / BYTES_PER_MIB));
+        return new TaskApi.TaskUsageSample(
+                task.key().taskId().value(),
+                task.key().frameworkId().value(),
+                task.info().name(),
+                task.role().value(),
+                task.agentId().value(),
+                sample.at(),
+                sample.interval(),
+                new MeasuredAmounts(allocated.units(Resources.CPUS), allocated.units(Resources.MEM)),
+                new MeasuredAmounts(sample.usage().cpus(), sample.usage().memBytes() / BYTES_PER_MIB));
     }
 }
