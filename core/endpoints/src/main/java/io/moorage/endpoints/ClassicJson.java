@@ -76,6 +76,16 @@ public final class ClassicJson implements AutoCloseable {
         return this;
     }
 
+    /** Writes the value's string form, or nothing if it is empty. */
+    public ClassicJson text(String name, Optional<?> value) throws IOException {
+        return value.isPresent() ? text(name, value.get().toString()) : this;
+    }
+
+    /** Returns the generator, for values that are not in Mesos' format. */
+    public JsonGenerator generator() {
+        return out;
+    }
+
     public ClassicJson flag(String name, boolean value) throws IOException {
         out.writeBooleanField(name, value);
         return this;

@@ -1,13 +1,16 @@
 package io.moorage.master.state;
 
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.JsonGenerator;
 import io.moorage.api.AgentId;
 import io.moorage.api.AgentInfo;
+import io.moorage.api.ExecutorId;
+import io.moorage.api.ExecutorInfo;
 import io.moorage.api.FrameworkId;
+import io.moorage.api.PluginId;
 import io.moorage.api.Resources;
+import io.moorage.api.Role;
 import io.moorage.api.Value;
 import io.moorage.codec.ResourceJsonWriter;
+import io.moorage.endpoints.ClassicJson;
 import io.moorage.engine.change.MadeOffer;
 import io.moorage.engine.state.AdmittedAgent;
 import io.moorage.engine.state.ClusterState;
@@ -19,23 +22,21 @@ import io.moorage.link.RunningExecutor;
 import io.moorage.master.loop.Published;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
-import java.io.StringWriter;
 import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
 /** Writes the whole published state as JSON, piece by piece. */
 public final class StateJson {
-    private static final JsonFactory FACTORY = new JsonFactory();
-
-    private final JsonGenerator out;
+    private final ClassicJson out;
     private final ClusterState state;
     private final List<MadeOffer> offers;
     private final Map<AgentId, List<MadeOffer>> offersByAgent;
@@ -43,7 +44,7 @@ public final class StateJson {
     private final Map<FrameworkId, Integer> shared = new HashMap<>();
     private final Set<String> excluded;
 
-    private StateJson(JsonGenerator out, ClusterState state, Set<String> excluded) {
+    private StateJson(ClassicJson out, ClusterState state, Set<String> excluded) {
         this.out = out;
         this.excluded = excluded;
         this.state = state;
@@ -55,25 +56,20 @@ public final class StateJson {
 
     /** Writes the state. The resources named in {@code excluded} count in nobody's share. */
     public static void write(Published published, Set<String> excluded, OutputStream bytes) throws IOException {
-        try (var out = FACTORY.createGenerator(bytes)) {
-            new StateJson(out, published.state(), excluded).write(published);
+        try (var out = new ClassicJson(bytes)) {
+            out.object(() -> new StateJson(out, published.state(), excluded).write(published));
         }
     }
 
     /** Returns the executors of an agent as the state shows them. */
     public static JsonArray executors(LiveAgent agent) {
-        var text = new StringWriter();
-        try (var out = FACTORY.createGenerator(text)) {
-            var writer = new StateJson(out, ClusterState.EMPTY, Set.of());
-            out.writeStartArray();
-            for (var executor : agent.executors().values()) {
-                writer.writeExecutor(executor);
-            }
-            out.writeEndArray();
+        var bytes = new ByteArrayOutputStream();
+        try (var out = new ClassicJson(bytes)) {
+            out.list(agent.executors().values(), new StateJson(out, ClusterState.EMPTY, Set.of())::writeExecutor);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
-        return new JsonArray(text.toString());
+        return new JsonArray(bytes.toString(StandardCharsets.UTF_8));
     }
 
     public static JsonArray runtimes(AgentInfo agent) {
@@ -88,184 +84,127 @@ public final class StateJson {
     }
 
     private void write(Published published) throws IOException {
-        out.writeStartObject();
         if (published.epoch().isPresent()) {
-            out.writeStringField(
-                    "clusterId", published.epoch().get().clusterId().value());
-            out.writeNumberField("term", published.epoch().get().term());
+            var epoch = published.epoch().get();
+            out.text("clusterId", epoch.clusterId().value()).whole("term", epoch.term());
         }
-        out.writeNumberField("sequence", published.sequence());
-        out.writeArrayFieldStart("agents");
-        var total = Resources.NONE;
-        for (var agent : sortedAgents()) {
-            var live = state.live().agent(agent);
-            total = total.plus(
-                    live.map(known -> known.info().resources().scalars()).orElse(Resources.NONE));
-            writeAgent(agent, live);
-        }
-        out.writeEndArray();
-        out.writeArrayFieldStart("frameworks");
-        for (var framework : state.decided().frameworks().values()) {
-            if (framework.tornDownAt().isEmpty()) {
-                writeFramework(framework, state.live().framework(framework.id()), total);
-            }
-        }
-        out.writeEndArray();
-        writeOffers();
-        out.writeEndObject();
-    }
-
-    private java.util.List<AdmittedAgent> sortedAgents() {
-        return state.decided().agents().values().stream()
+        var agents = state.decided().agents().values().stream()
                 .sorted(Comparator.comparingInt(AdmittedAgent::slot))
                 .toList();
+        var total = agents.stream()
+                .flatMap(agent -> state.live().agent(agent).stream())
+                .map(agent -> agent.info().resources().scalars())
+                .reduce(Resources.NONE, Resources::plus);
+        var frameworks = state.decided().frameworks().values().stream()
+                .filter(framework -> framework.tornDownAt().isEmpty())
+                .toList();
+        out.whole("sequence", published.sequence())
+                .list("agents", agents, agent -> out.object(() -> writeAgent(agent)))
+                .list("frameworks", frameworks, framework -> out.object(() -> writeFramework(framework, total)))
+                .list("offers", offers, offer -> out.object(() -> writeOffer(offer)));
     }
 
-    private void writeAgent(AdmittedAgent agent, Optional<LiveAgent> live) throws IOException {
-        out.writeStartObject();
-        out.writeStringField("id", agent.id().value());
-        out.writeStringField("hostname", agent.hostname());
-        out.writeStringField("standing", agent.standing().name());
-        out.writeStringField("since", agent.since().toString());
-        out.writeBooleanField("connected", live.filter(LiveAgent::connected).isPresent());
-        out.writeBooleanField("awaited", state.live().awaited().containsKey(agent.id()));
-        var whyNotOffered = state.whyNotOffered(agent.id());
-        if (whyNotOffered.isPresent()) {
-            out.writeStringField("whyNotOffered", whyNotOffered.get());
-        }
-        writeDuty(agent);
+    private void writeAgent(AdmittedAgent agent) throws IOException {
+        var live = state.live().agent(agent);
+        out.text("id", agent.id().value())
+                .text("hostname", agent.hostname())
+                .text("standing", agent.standing().name())
+                .text("since", agent.since().toString())
+                .flag("connected", live.filter(LiveAgent::connected).isPresent())
+                .flag("awaited", state.live().awaited().containsKey(agent.id()))
+                .text("whyNotOffered", state.whyNotOffered(agent.id()))
+                .text("deactivatedAt", agent.deactivatedAt())
+                .text("drain", agent.drain().map(drain -> drain.state().name()));
         if (live.isPresent()) {
-            var known = live.get();
-            writeMaintenance(known);
-            out.writeStringField("ip", known.info().ip());
-            out.writeNumberField("port", known.info().port());
-            out.writeStringField("version", known.info().version());
-            out.writeArrayFieldStart("capabilities");
-            for (var capability : known.info().capabilities()) {
-                out.writeString(capability);
-            }
-            out.writeEndArray();
-            out.writeFieldName("plugins");
-            out.writeRawValue(AgentPluginsJson.of(known).encode());
-            out.writeFieldName("runtimes");
-            out.writeRawValue(runtimes(known.info()).encode());
-            writeResources("resources", known.info().resources());
-            writeResources("used", known.used());
-            writeResources("offered", sum(offersByAgent.getOrDefault(agent.id(), List.of())));
-            writeValues("attributes", known.info().attributes());
-            if (known.info().domain().isPresent()) {
-                out.writeStringField("domain", known.info().domain().get().toString());
-            }
-            out.writeArrayFieldStart("tasks");
-            for (var task : known.tasks().values()) {
-                writeTask(task);
-            }
-            out.writeEndArray();
-            out.writeArrayFieldStart("executors");
-            for (var executor : known.executors().values()) {
-                writeExecutor(executor);
-            }
-            out.writeEndArray();
+            writeMaintenance(live.get());
+            writeLiveAgent(live.get());
         }
-        out.writeEndObject();
     }
 
-    /** What operators decided of it, if anything. */
-    private void writeDuty(AdmittedAgent agent) throws IOException {
-        if (agent.deactivatedAt().isPresent()) {
-            out.writeStringField("deactivatedAt", agent.deactivatedAt().get().toString());
-        }
-        if (agent.drain().isPresent()) {
-            out.writeStringField("drain", agent.drain().get().state().name());
-        }
+    private void writeLiveAgent(LiveAgent agent) throws IOException {
+        var info = agent.info();
+        out.text("ip", info.ip())
+                .whole("port", info.port())
+                .text("version", info.version())
+                .texts("capabilities", info.capabilities());
+        out.generator().writeFieldName("plugins");
+        out.generator().writeRawValue(AgentPluginsJson.of(agent).encode());
+        out.generator().writeFieldName("runtimes");
+        out.generator().writeRawValue(runtimes(info).encode());
+        writeResources("resources", info.resources());
+        writeResources("used", agent.used());
+        writeResources("offered", sum(offersByAgent.getOrDefault(agent.id(), List.of())));
+        writeValues("attributes", info.attributes());
+        out.text("domain", info.domain())
+                .list("tasks", agent.tasks().values(), task -> out.object(() -> writeTask(task)))
+                .list("executors", agent.executors().values(), this::writeExecutor);
     }
 
     private void writeMaintenance(LiveAgent agent) throws IOException {
         var window = state.decided().maintenance().windowOf(agent.info());
         if (window.isPresent()) {
-            out.writeObjectFieldStart("maintenance");
-            out.writeStringField("start", window.get().start().toString());
-            if (window.get().duration().isPresent()) {
-                out.writeNumberField(
-                        "durationSeconds", window.get().duration().get().toMillis() / 1000.0);
-            }
-            out.writeEndObject();
+            out.object("maintenance", () -> {
+                out.text("start", window.get().start().toString());
+                var duration = window.get().duration();
+                if (duration.isPresent()) {
+                    out.generator()
+                            .writeNumberField("durationSeconds", duration.get().toMillis() / 1000.0);
+                }
+            });
         }
     }
 
     private void writeTask(LiveTask task) throws IOException {
-        out.writeStartObject();
-        out.writeStringField("id", task.key().taskId().value());
-        out.writeStringField("frameworkId", task.key().frameworkId().value());
-        out.writeStringField("name", task.info().name());
-        out.writeStringField("state", task.latest().name());
-        if (task.info().executor().isPresent()) {
-            out.writeStringField(
-                    "executorId", task.info().executor().get().executorId().value());
-        }
-        out.writeBooleanField("accepted", task.acceptedByAgent());
-        out.writeBooleanField("killing", state.decided().killIntents().containsKey(task.key()));
+        out.text("id", task.key().taskId().value())
+                .text("frameworkId", task.key().frameworkId().value())
+                .text("name", task.info().name())
+                .text("state", task.latest().name())
+                .text(
+                        "executorId",
+                        task.info().executor().map(ExecutorInfo::executorId).map(ExecutorId::value))
+                .flag("accepted", task.acceptedByAgent())
+                .flag("killing", state.decided().killIntents().containsKey(task.key()));
         writeResources("resources", task.info().resources());
-        out.writeObjectFieldStart("labels");
-        for (var label : task.info().labels().entrySet()) {
-            out.writeStringField(label.getKey(), label.getValue());
-        }
-        out.writeEndObject();
+        out.object("labels", () -> {
+            for (var label : task.info().labels().entrySet()) {
+                out.text(label.getKey(), label.getValue());
+            }
+        });
         if (task.status().isPresent()) {
             var status = task.status().get();
-            out.writeStringField("message", status.message());
-            out.writeStringField("at", status.timestamp().toString());
+            out.text("message", status.message()).text("at", status.timestamp().toString());
             if (status.healthy().isPresent()) {
-                out.writeBooleanField("healthy", status.healthy().get());
+                out.flag("healthy", status.healthy().get());
             }
-            if (status.reason().isPresent()) {
-                out.writeStringField("reason", status.reason().get().name());
-            }
+            out.text("reason", status.reason().map(Enum::name));
         }
-        out.writeEndObject();
     }
 
-    private void writeFramework(DecidedFramework framework, Optional<LiveFramework> live, Resources total)
-            throws IOException {
-        out.writeStartObject();
-        out.writeStringField("id", framework.id().value());
-        out.writeStringField("name", framework.info().name());
-        out.writeStringField("user", framework.info().user());
-        out.writeStringField("webuiUrl", framework.info().webuiUrl());
-        if (framework.plugin().isPresent()) {
-            out.writeStringField("plugin", framework.plugin().get().value());
-        }
-        if (framework.failoverDeadline().isPresent()) {
-            out.writeStringField(
-                    "failoverDeadline", framework.failoverDeadline().get().toString());
-        }
-        out.writeArrayFieldStart("roles");
-        for (var role : framework.info().roles()) {
-            out.writeString(role.value());
-        }
-        out.writeEndArray();
-        out.writeBooleanField("connected", live.filter(LiveFramework::connected).isPresent());
+    private void writeFramework(DecidedFramework framework, Resources total) throws IOException {
+        var live = state.live().framework(framework.id());
+        out.text("id", framework.id().value())
+                .text("name", framework.info().name())
+                .text("user", framework.info().user())
+                .text("webuiUrl", framework.info().webuiUrl())
+                .text("plugin", framework.plugin().map(PluginId::value))
+                .text("failoverDeadline", framework.failoverDeadline())
+                .texts(
+                        "roles",
+                        framework.info().roles().stream().map(Role::value).toList())
+                .flag("connected", live.filter(LiveFramework::connected).isPresent());
         var used = live.map(LiveFramework::used).orElse(Resources.NONE);
         var its = offersByFramework.getOrDefault(framework.id(), List.of());
         var offered = sum(its).scalars();
         writeResources("used", used);
         writeResources("offered", offered);
-        out.writeNumberField("share", share(used.plus(offered), total));
-        out.writeNumberField("tasks", live.map(known -> known.tasks().size()).orElse(0));
-        out.writeNumberField("offers", its.size());
+        out.generator().writeNumberField("share", share(used.plus(offered), total));
+        out.whole("tasks", live.map(known -> known.tasks().size()).orElse(0)).whole("offers", its.size());
         if (shared.containsKey(framework.id())) { // it may accept these, too, unless their holder does first
-            out.writeNumberField("sharedOffers", shared.get(framework.id()));
+            out.whole("sharedOffers", shared.get(framework.id()));
         }
-        var oldest = its.stream().map(MadeOffer::madeAt).min(Comparator.naturalOrder());
-        if (oldest.isPresent()) {
-            out.writeStringField("oldestOffer", oldest.get().toString());
-        }
-        out.writeArrayFieldStart("suppressed");
-        for (var role : live.map(LiveFramework::suppressed).orElse(org.pcollections.HashTreePSet.empty())) {
-            out.writeString(role.value());
-        }
-        out.writeEndArray();
-        out.writeEndObject();
+        var suppressed = live.stream().flatMap(known -> known.suppressed().stream());
+        out.text("oldestOffer", its.stream().map(MadeOffer::madeAt).min(Comparator.naturalOrder()))
+                .texts("suppressed", suppressed.map(Role::value).toList());
     }
 
     private static Resources sum(List<MadeOffer> offers) {
@@ -282,60 +221,49 @@ public final class StateJson {
         return share;
     }
 
-    private void writeOffers() throws IOException {
-        out.writeArrayFieldStart("offers");
-        for (var offer : offers) {
-            out.writeStartObject();
-            out.writeStringField("id", offer.id().value());
-            out.writeStringField("frameworkId", offer.frameworkId().value());
-            out.writeStringField("agentId", offer.agentId().value());
-            out.writeStringField("role", offer.role().value());
-            out.writeStringField("madeAt", offer.madeAt().toString());
-            writeResources("resources", offer.resources());
-            if (!offer.sharers().isEmpty()) { // an optimistic offer
-                out.writeArrayFieldStart("sharedWith");
-                for (var sharer : offer.sharers()) {
-                    out.writeString(sharer.frameworkId().value());
-                }
-                out.writeEndArray();
-            }
-            out.writeEndObject();
+    private void writeOffer(MadeOffer offer) throws IOException {
+        out.text("id", offer.id().value())
+                .text("frameworkId", offer.frameworkId().value())
+                .text("agentId", offer.agentId().value())
+                .text("role", offer.role().value())
+                .text("madeAt", offer.madeAt().toString());
+        writeResources("resources", offer.resources());
+        if (!offer.sharers().isEmpty()) { // an optimistic offer
+            var ids =
+                    offer.sharers().stream().map(sharer -> sharer.frameworkId().value());
+            out.texts("sharedWith", ids.toList());
         }
-        out.writeEndArray();
     }
 
     /** All kinds by name, and under {@code FIELDByKind} what is not plain, if there is some. */
     private void writeResources(String field, Resources resources) throws IOException {
         writeValues(field, resources.flattened().byName());
         if (!resources.special().isEmpty()) {
-            out.writeArrayFieldStart(field + "ByKind");
-            for (var resource : resources.special()) {
-                ResourceJsonWriter.write(resource, out);
-            }
-            out.writeEndArray();
+            out.list(field + "ByKind", resources.special(), one -> ResourceJsonWriter.write(one, out.generator()));
         }
     }
 
+    /** Numbers and sets are not formatted as {@link ClassicJson#values} formats them. */
     private void writeValues(String field, Map<String, Value> values) throws IOException {
-        out.writeObjectFieldStart(field);
-        for (var entry : values.entrySet()) {
-            switch (entry.getValue()) {
-                case Value.Scalar scalar -> out.writeNumberField(entry.getKey(), scalar.units());
-                case Value.Ranges ranges -> out.writeStringField(entry.getKey(), ranges.toString());
-                case Value.Items items -> out.writeStringField(entry.getKey(), items.toString());
-                case Value.Text text -> out.writeStringField(entry.getKey(), text.text());
+        out.object(field, () -> {
+            for (var entry : values.entrySet()) {
+                switch (entry.getValue()) {
+                    case Value.Scalar scalar -> out.generator().writeNumberField(entry.getKey(), scalar.units());
+                    case Value.Ranges ranges -> out.text(entry.getKey(), ranges.toString());
+                    case Value.Items items -> out.text(entry.getKey(), items.toString());
+                    case Value.Text text -> out.text(entry.getKey(), text.text());
+                }
             }
-        }
-        out.writeEndObject();
+        });
     }
 
     private void writeExecutor(RunningExecutor executor) throws IOException {
-        out.writeStartObject();
-        out.writeStringField("id", executor.info().executorId().value());
-        out.writeStringField("frameworkId", executor.frameworkId().value());
-        out.writeStringField("name", executor.info().name());
-        out.writeStringField("role", executor.role().value());
-        writeResources("resources", executor.info().resources());
-        out.writeEndObject();
+        out.object(() -> {
+            out.text("id", executor.info().executorId().value())
+                    .text("frameworkId", executor.frameworkId().value())
+                    .text("name", executor.info().name())
+                    .text("role", executor.role().value());
+            writeResources("resources", executor.info().resources());
+        });
     }
 }

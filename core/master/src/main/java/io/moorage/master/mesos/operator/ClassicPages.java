@@ -9,7 +9,6 @@ import io.moorage.master.loop.Published;
 import io.moorage.wire.StatusMessages;
 import io.moorage.wire.scheduler.MasterFacts;
 import java.io.IOException;
-import java.io.OutputStream;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -53,43 +52,35 @@ final class ClassicPages {
         return new Cluster(published, chronicle);
     }
 
-    void state(Published published, OutputStream bytes) throws IOException {
+    void state(Published published, ClassicJson out) throws IOException {
         var cluster = cluster(published);
-        try (var out = new ClassicJson(bytes)) {
-            var agents = new AgentPages(out);
-            var frameworks = new FrameworkPages(out);
-            out.object(() -> {
-                about(out, published);
-                long active =
-                        cluster.agents().stream().filter(Cluster.Agent::active).count();
-                out.decimal("activated_slaves", active)
-                        .decimal("deactivated_slaves", cluster.agents().size() - active)
-                        .decimal("unreachable_slaves", cluster.unreachableAgents());
-                name(out);
-                out.text("leader", master.pid())
-                        .object(
-                                "leader_info",
-                                () -> out.text("id", id(published))
-                                        .text("pid", master.pid())
-                                        .whole("port", master.port())
-                                        .text("hostname", master.hostname()));
-                if (published.sight().flags()) {
-                    flags(out);
-                }
-                out.list("slaves", cluster.agents(), agent -> out.object(() -> agents.summary(agent)))
-                        .list("recovered_slaves", cluster.awaited(), agents::awaited)
-                        .list("frameworks", cluster.frameworks(), frameworks::whole)
-                        .list("completed_frameworks", cluster.completedFrameworks(), frameworks::whole)
-                        .list("orphan_tasks", List.of(), nothing -> {})
-                        .list("unregistered_frameworks", List.of(), nothing -> {});
-            });
-        }
-    }
-
-    private void name(ClassicJson out) throws IOException {
-        if (master.cluster().isPresent()) {
-            out.text("cluster", master.cluster().get());
-        }
+        var agents = new AgentPages(out);
+        var frameworks = new FrameworkPages(out);
+        out.object(() -> {
+            about(out, published);
+            long active =
+                    cluster.agents().stream().filter(Cluster.Agent::active).count();
+            out.decimal("activated_slaves", active)
+                    .decimal("deactivated_slaves", cluster.agents().size() - active)
+                    .decimal("unreachable_slaves", cluster.unreachableAgents())
+                    .text("cluster", master.cluster())
+                    .text("leader", master.pid())
+                    .object(
+                            "leader_info",
+                            () -> out.text("id", id(published))
+                                    .text("pid", master.pid())
+                                    .whole("port", master.port())
+                                    .text("hostname", master.hostname()));
+            if (published.sight().flags()) {
+                flagsField(out);
+            }
+            out.list("slaves", cluster.agents(), agent -> out.object(() -> agents.summary(agent)))
+                    .list("recovered_slaves", cluster.awaited(), agents::awaited)
+                    .list("frameworks", cluster.frameworks(), frameworks::whole)
+                    .list("completed_frameworks", cluster.completedFrameworks(), frameworks::whole)
+                    .list("orphan_tasks", List.of(), nothing -> {})
+                    .list("unregistered_frameworks", List.of(), nothing -> {});
+        });
     }
 
     private void about(ClassicJson out, Published published) throws IOException {
@@ -106,7 +97,7 @@ final class ClassicPages {
         return published.epoch().map(epoch -> epoch.clusterId().value()).orElse("");
     }
 
-    private void flags(ClassicJson out) throws IOException {
+    private void flagsField(ClassicJson out) throws IOException {
         out.object("flags", () -> {
             for (var flag : master.flags().entrySet()) {
                 out.text(flag.getKey(), flag.getValue());
@@ -114,7 +105,7 @@ final class ClassicPages {
         });
     }
 
-    void summary(Published published, OutputStream bytes) throws IOException {
+    void summary(Published published, ClassicJson out) throws IOException {
         var cluster = cluster(published);
         var tasks = cluster.everyFramework().stream()
                 .flatMap(Cluster.Framework::everyTask)
@@ -123,32 +114,30 @@ final class ClassicPages {
                 .collect(Collectors.groupingBy(task -> task.agentId().value()));
         var byFramework = tasks.stream()
                 .collect(Collectors.groupingBy(task -> task.key().frameworkId().value()));
-        try (var out = new ClassicJson(bytes)) {
-            var agents = new AgentPages(out);
-            var frameworks = new FrameworkPages(out);
-            out.object(() -> {
-                out.text("hostname", master.hostname());
-                name(out);
-                out.list(
-                                "slaves",
-                                cluster.agents(),
-                                agent -> out.object(() -> {
-                                    agents.summary(agent);
-                                    var its = byAgent.getOrDefault(agent.id(), List.of());
-                                    counts(out, its);
-                                    out.texts("framework_ids", frameworkIds(its));
-                                }))
-                        .list(
-                                "frameworks",
-                                cluster.frameworks(),
-                                framework -> out.object(() -> {
-                                    frameworks.summary(framework);
-                                    var its = byFramework.getOrDefault(framework.id(), List.of());
-                                    counts(out, its);
-                                    out.texts("slave_ids", agentIds(its));
-                                }));
-            });
-        }
+        var agents = new AgentPages(out);
+        var frameworks = new FrameworkPages(out);
+        out.object(() -> {
+            out.text("hostname", master.hostname())
+                    .text("cluster", master.cluster())
+                    .list(
+                            "slaves",
+                            cluster.agents(),
+                            agent -> out.object(() -> {
+                                agents.summary(agent);
+                                var its = byAgent.getOrDefault(agent.id(), List.of());
+                                counts(out, its);
+                                out.texts("framework_ids", frameworkIds(its));
+                            }))
+                    .list(
+                            "frameworks",
+                            cluster.frameworks(),
+                            framework -> out.object(() -> {
+                                frameworks.summary(framework);
+                                var its = byFramework.getOrDefault(framework.id(), List.of());
+                                counts(out, its);
+                                out.texts("slave_ids", agentIds(its));
+                            }));
+        });
     }
 
     private static void counts(ClassicJson out, List<TaskStory> tasks) throws IOException {
@@ -171,41 +160,35 @@ final class ClassicPages {
         return ids;
     }
 
-    void agents(Published published, Query query, OutputStream bytes) throws IOException {
+    void agents(Published published, Query query, ClassicJson out) throws IOException {
         var cluster = cluster(published);
-        try (var out = new ClassicJson(bytes)) {
-            var agents = new AgentPages(out);
-            out.object(() -> out.list(
-                            "slaves",
-                            query.page(query.only(cluster.agents(), "slave_id", Cluster.Agent::id)),
-                            agents::full)
-                    .list(
-                            "recovered_slaves",
-                            query.only(
-                                    cluster.awaited(),
-                                    "slave_id",
-                                    agent -> agent.id().value()),
-                            agents::awaited));
-        }
+        var agents = new AgentPages(out);
+        out.object(() -> out.list(
+                        "slaves", query.page(query.only(cluster.agents(), "slave_id", Cluster.Agent::id)), agents::full)
+                .list(
+                        "recovered_slaves",
+                        query.only(
+                                cluster.awaited(),
+                                "slave_id",
+                                agent -> agent.id().value()),
+                        agents::awaited));
     }
 
-    void frameworks(Published published, Query query, OutputStream bytes) throws IOException {
+    void frameworks(Published published, Query query, ClassicJson out) throws IOException {
         var cluster = cluster(published);
-        try (var out = new ClassicJson(bytes)) {
-            var frameworks = new FrameworkPages(out);
-            out.object(() -> out.list(
-                            "frameworks",
-                            query.page(query.only(cluster.frameworks(), "framework_id", Cluster.Framework::id)),
-                            frameworks::whole)
-                    .list(
-                            "completed_frameworks",
-                            query.only(cluster.completedFrameworks(), "framework_id", Cluster.Framework::id),
-                            frameworks::whole)
-                    .list("unregistered_frameworks", List.of(), nothing -> {}));
-        }
+        var frameworks = new FrameworkPages(out);
+        out.object(() -> out.list(
+                        "frameworks",
+                        query.page(query.only(cluster.frameworks(), "framework_id", Cluster.Framework::id)),
+                        frameworks::whole)
+                .list(
+                        "completed_frameworks",
+                        query.only(cluster.completedFrameworks(), "framework_id", Cluster.Framework::id),
+                        frameworks::whole)
+                .list("unregistered_frameworks", List.of(), nothing -> {}));
     }
 
-    void tasks(Published published, Query query, OutputStream bytes) throws IOException {
+    void tasks(Published published, Query query, ClassicJson out) throws IOException {
         var tasks = new ArrayList<>(query.only(
                 query.only(
                         cluster(published).everyFramework().stream()
@@ -217,15 +200,11 @@ final class ClassicPages {
                 task -> task.key().taskId().value()));
         tasks.sort(query.ascending() ? BY_TIME : BY_TIME.reversed());
         var page = query.page().of(tasks);
-        try (var out = new ClassicJson(bytes)) {
-            out.object(() -> out.list("tasks", page, new FrameworkPages(out)::task));
-        }
+        out.object(() -> out.list("tasks", page, new FrameworkPages(out)::task));
     }
 
-    void roles(Published published, OutputStream bytes) throws IOException {
-        try (var out = new ClassicJson(bytes)) {
-            out.object(() -> out.list("roles", cluster(published).roles(), role -> role(out, role)));
-        }
+    void roles(Published published, ClassicJson out) throws IOException {
+        out.object(() -> out.list("roles", cluster(published).roles(), role -> role(out, role)));
     }
 
     private static void role(ClassicJson out, Cluster.RoleStanding role) throws IOException {
@@ -247,53 +226,37 @@ final class ClassicPages {
                         role.frameworks().stream().map(id -> id.value()).toList()));
     }
 
-    void weights(Published published, OutputStream bytes) throws IOException {
-        try (var out = new ClassicJson(bytes)) {
-            out.list(
-                    OperatorMessages.weighed(published.state()),
-                    role -> out.object(
-                            () -> out.text("role", role.role().value()).decimal("weight", role.weight())));
-        }
+    void weights(Published published, ClassicJson out) throws IOException {
+        out.list(
+                OperatorMessages.weighed(published.state()),
+                role -> out.object(() -> out.text("role", role.role().value()).decimal("weight", role.weight())));
     }
 
-    void quota(Published published, OutputStream bytes) throws IOException {
-        try (var out = new ClassicJson(bytes)) {
-            out.message(OperatorMessages.quota(published.state()));
-        }
+    void quota(Published published, ClassicJson out) throws IOException {
+        out.message(OperatorMessages.quota(published.state()));
     }
 
-    void schedule(Published published, OutputStream bytes) throws IOException {
-        try (var out = new ClassicJson(bytes)) {
-            out.message(OperatorMessages.schedule(published.state()));
-        }
+    void schedule(Published published, ClassicJson out) throws IOException {
+        out.message(OperatorMessages.schedule(published.state()));
     }
 
-    void maintenance(Published published, OutputStream bytes) throws IOException {
-        try (var out = new ClassicJson(bytes)) {
-            out.message(OperatorMessages.maintenance(published.state()));
-        }
+    void maintenance(Published published, ClassicJson out) throws IOException {
+        out.message(OperatorMessages.maintenance(published.state()));
     }
 
-    void version(OutputStream bytes) throws IOException {
-        try (var out = new ClassicJson(bytes)) {
-            out.object(() -> BuildInfo.CURRENT.write(out));
-        }
+    void version(ClassicJson out) throws IOException {
+        out.object(() -> BuildInfo.CURRENT.write(out));
     }
 
-    void flags(OutputStream bytes) throws IOException {
-        try (var out = new ClassicJson(bytes)) {
-            out.object(() -> flags(out));
-        }
+    void flags(ClassicJson out) throws IOException {
+        out.object(() -> flagsField(out));
     }
 
-    void metrics(Published published, OutputStream bytes) throws IOException {
-        try (var out = new ClassicJson(bytes)) {
-            out.object(() -> {
-                for (var metric :
-                        MetricsSnapshot.of(master, chronicle, published).entrySet()) {
-                    out.decimal(metric.getKey(), metric.getValue());
-                }
-            });
-        }
+    void metrics(Published published, ClassicJson out) throws IOException {
+        out.object(() -> {
+            for (var metric : MetricsSnapshot.of(master, chronicle, published).entrySet()) {
+                out.decimal(metric.getKey(), metric.getValue());
+            }
+        });
     }
 }

@@ -1,6 +1,7 @@
 package io.moorage.master.mesos.operator;
 
 import io.moorage.api.Epoch;
+import io.moorage.endpoints.ClassicJson;
 import io.moorage.endpoints.Jsonp;
 import io.moorage.engine.state.Sight;
 import io.moorage.master.history.Chronicle;
@@ -24,7 +25,6 @@ import io.vertx.core.WorkerExecutor;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.ext.web.RoutingContext;
 import java.io.IOException;
-import java.io.OutputStream;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -47,9 +47,13 @@ public final class ClassicRoutes implements Feature {
     private final ClassicPages pages;
     private final ClassicOrders orders;
 
+    private interface Document {
+        void write(Published published, ClassicJson out) throws IOException;
+    }
+
     /** A body that depends on what is asked for besides the path. */
     private interface Page {
-        void write(Published published, Query query, OutputStream bytes) throws IOException;
+        void write(Published published, Query query, ClassicJson out) throws IOException;
     }
 
     public ClassicRoutes(
@@ -117,8 +121,8 @@ public final class ClassicRoutes implements Feature {
         leading(routes, path, Map.of(HttpMethod.POST, order));
     }
 
-    private void shared(Routes routes, String path, Writer writer) {
-        shared(routes, path, writer, Map.of());
+    private void shared(Routes routes, String path, Document document) {
+        shared(routes, path, document, Map.of());
     }
 
     /** To the leader, which is this master. */
@@ -128,9 +132,10 @@ public final class ClassicRoutes implements Feature {
     }
 
     /** One that everybody sees alike, and orders at the same path. */
-    private void shared(Routes routes, String path, Writer writer, Map<HttpMethod, Handler<RoutingContext>> orders) {
-        var plain = new SharedRendering(loop::published, writer);
-        var zipped = new SharedRendering(loop::published, Gzip.of(writer));
+    private void shared(
+            Routes routes, String path, Document document, Map<HttpMethod, Handler<RoutingContext>> orders) {
+        var plain = new SharedRendering(loop::published, writer(document));
+        var zipped = new SharedRendering(loop::published, Gzip.of(writer(document)));
         var handlers = new HashMap<>(orders);
         handlers.put(HttpMethod.GET, context -> {
             var asked = visible.unfiltered(context);
@@ -159,9 +164,7 @@ public final class ClassicRoutes implements Feature {
             var query = Query.of(context.queryParams());
             var shown = visible.to(context);
             unlessKnown(
-                    context,
-                    shown,
-                    gzip -> once(shown, (published, bytes) -> page.write(published, query, bytes), gzip));
+                    context, shown, gzip -> once(shown, (published, out) -> page.write(published, query, out), gzip));
         }));
     }
 
@@ -217,17 +220,17 @@ public final class ClassicRoutes implements Feature {
     }
 
     private interface Fixed {
-        void write(OutputStream bytes) throws IOException;
+        void write(ClassicJson out) throws IOException;
     }
 
     private Body body(Fixed fixed) {
-        return gzip -> untagged((published, bytes) -> fixed.write(bytes), gzip);
+        return gzip -> untagged((published, out) -> fixed.write(out), gzip);
     }
 
     /** Of something that changes, or does not, whatever is decided. */
-    private Rendered untagged(Writer writer, boolean gzip) {
+    private Rendered untagged(Document document, boolean gzip) {
         return new Rendered(
-                Published.NOTHING, once(loop.published(), writer, gzip).body());
+                Published.NOTHING, once(loop.published(), document, gzip).body());
     }
 
     /** What is answered; made on a worker. */
@@ -235,7 +238,16 @@ public final class ClassicRoutes implements Feature {
         Rendered make(boolean gzip);
     }
 
-    private static Rendered once(Published shown, Writer writer, boolean gzip) {
+    private static Writer writer(Document document) {
+        return (published, bytes) -> {
+            try (var out = new ClassicJson(bytes)) {
+                document.write(published, out);
+            }
+        };
+    }
+
+    private static Rendered once(Published shown, Document document, boolean gzip) {
+        var writer = writer(document);
         return new Rendered(shown, SharedRendering.render(shown, gzip ? Gzip.of(writer) : writer, 0));
     }
 

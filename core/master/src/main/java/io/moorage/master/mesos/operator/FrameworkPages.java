@@ -44,11 +44,9 @@ final class FrameworkPages {
                     .decimal("failover_timeout", info.failoverTimeout().toMillis() / 1000.0)
                     .flag("checkpoint", info.profile().checkpoint())
                     .time("registered_time", framework.past().registered())
-                    .time("unregistered_time", framework.decided().tornDownAt());
-            if (info.principal().isPresent()) {
-                out.text("principal", info.principal().get());
-            }
-            out.resources("resources", framework.used().plus(framework.offered()));
+                    .time("unregistered_time", framework.decided().tornDownAt())
+                    .text("principal", info.principal())
+                    .resources("resources", framework.used().plus(framework.offered()));
             if (!framework.past().reregistered().equals(framework.past().registered())) {
                 out.time("reregistered_time", framework.past().reregistered());
             }
