@@ -163,35 +163,9 @@ public record Decided(
         return copy(next -> next.secrets = others);
     }
 
-    private Decided copy(Consumer<Builder> change) {
-        var next = new Builder();
+    private Decided copy(Consumer<DecidedDraft> change) {
+        var next = new DecidedDraft(this);
         change.accept(next);
-        return new Decided(
-                next.nextAgentNumber,
-                next.nextFrameworkNumber,
-                next.agents,
-                next.frameworks,
-                next.killIntents,
-                next.plugins,
-                next.roles,
-                next.maintenance,
-                next.tokens,
-                next.hold,
-                next.secrets);
-    }
-
-    /** A mutable copy of the components. */
-    private final class Builder {
-        int nextAgentNumber = Decided.this.nextAgentNumber;
-        long nextFrameworkNumber = Decided.this.nextFrameworkNumber;
-        PMap<AgentId, AdmittedAgent> agents = Decided.this.agents;
-        PMap<FrameworkId, DecidedFramework> frameworks = Decided.this.frameworks;
-        PMap<TaskKey, KillIntent> killIntents = Decided.this.killIntents;
-        PMap<PluginId, PluginState> plugins = Decided.this.plugins;
-        PMap<Role, DecidedRole> roles = Decided.this.roles;
-        Maintenance maintenance = Decided.this.maintenance;
-        PMap<String, IssuedToken> tokens = Decided.this.tokens;
-        Optional<RestoreHold> hold = Decided.this.hold;
-        PMap<SecretId, StoredSecret> secrets = Decided.this.secrets;
+        return next.build();
     }
 }
