@@ -13,6 +13,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -114,6 +115,20 @@ class TokensTest {
             assertThat(ofTeam.ask("POST", TOKENS, "{\"principal\":\"ann\",\"ttlSeconds\":600}")
                             .statusCode())
                     .isEqualTo(403);
+        }
+    }
+
+    @Test
+    void shouldNotReadNullAsAllRolesOrWriteAccess() throws IOException {
+        try (var master = Asker.start(data, Acls.NONE, "ops")) {
+            for (var field : List.of("roles", "readOnly")) {
+                var body = "{\"principal\":\"ann\",\"ttlSeconds\":600,\"%s\":null}".formatted(field);
+
+                var response = Asker.basic(master, "ops").ask("POST", TOKENS, body);
+
+                assertThat(response.statusCode()).isEqualTo(400);
+                assertThat(response.body()).contains("'%s' must be".formatted(field));
+            }
         }
     }
 

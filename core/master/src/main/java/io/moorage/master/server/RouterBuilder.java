@@ -84,8 +84,9 @@ public final class RouterBuilder {
         var byMethod = ofPath.stream()
                 .collect(Collectors.toMap(route -> route.operation().method(), route -> route));
         var first = ofPath.getFirst().operation();
-        var otherMethods = byMethod.getOrDefault(
-                Operation.ANY_METHOD, rejecting(405, first.path(), first.permission(), first.standby()));
+        var access = first.permission().scheme() == Permission.Scheme.NATIVE ? Permission.READ : first.permission();
+        var otherMethods =
+                byMethod.getOrDefault(Operation.ANY_METHOD, rejecting(405, first.path(), access, first.standby()));
         // PUT /secrets/ is a request for /secrets/{name*} with an empty name, although /secrets matches first.
         var methodsBelow = operations().stream()
                 .filter(operation -> operation.path().startsWith(first.path())

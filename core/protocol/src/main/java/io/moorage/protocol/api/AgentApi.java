@@ -47,10 +47,10 @@ public final class AgentApi {
     public record DrainRequest(
             Optional<Boolean> markGone,
 
-            @Field("How long services may take to move. The default is 300.")
+            @Field(value = "How long services may take to move. The default is 300.", acceptsNull = true)
             Optional<Duration> deadlineSeconds,
 
-            Optional<Duration> maxGracePeriodSeconds) {}
+            @Field(acceptsNull = true) Optional<Duration> maxGracePeriodSeconds) {}
 
     private AgentApi() {}
 }

@@ -46,11 +46,14 @@ public final class MaintenanceApi {
             .accepts(MachineList.class, BYTES_MAX)
             .commits();
 
-    public record Machine(Optional<String> hostname, Optional<String> ip) {}
+    public record Machine(
+            @Field(acceptsNull = true) Optional<String> hostname,
+            @Field(acceptsNull = true) Optional<String> ip) {}
 
     public record MachineList(List<Machine> machines) {}
 
-    public record Unavailability(Instant start, Optional<Duration> durationSeconds) {}
+    public record Unavailability(
+            Instant start, @Field(acceptsNull = true) Optional<Duration> durationSeconds) {}
 
     public record MaintenanceWindow(@Field(inline = true) Unavailability time, List<Machine> machines) {}
 

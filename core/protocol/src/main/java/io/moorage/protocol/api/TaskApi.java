@@ -64,7 +64,10 @@ public final class TaskApi {
 
     public record FileEntry(String path, boolean directory, long size, long modifiedMillis) {}
 
-    public record ExecRequest(List<String> command, Optional<Map<String, String>> env, Optional<ExecTerminal> tty)
+    public record ExecRequest(
+            List<String> command,
+            Optional<Map<String, String>> env,
+            @Field(acceptsNull = true) Optional<ExecTerminal> tty)
             implements Confidential {}
 
     public record ExecTerminal(int rows, int columns) {}

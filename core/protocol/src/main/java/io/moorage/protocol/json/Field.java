@@ -29,4 +29,7 @@ public @interface Field {
 
     /** Whether an empty {@code Optional} is written as null instead of being left out. */
     boolean nullable() default false;
+
+    /** Whether a request may give null for an empty {@code Optional}. Otherwise a script's missing value is an error. */
+    boolean acceptsNull() default false;
 }

@@ -39,6 +39,10 @@ record Property(RecordComponent component, String name, Type type, boolean optio
         return details.isPresent() && details.get().inline();
     }
 
+    boolean acceptsNull() {
+        return details.isPresent() && details.get().acceptsNull();
+    }
+
     boolean nullable() {
         return details.isPresent() && details.get().nullable();
     }

@@ -77,7 +77,8 @@ public enum RecordReader {
             return record(object, Property.raw(property.type()));
         }
         var json = object.path(property.name());
-        if (property.optional() && (json.isMissingNode() || json.isNull())) {
+        boolean absent = json.isMissingNode() || (json.isNull() && (this == RESPONSE || property.acceptsNull()));
+        if (property.optional() && absent) {
             return Optional.empty();
         }
         var expected = property.details().map(Field::expected).orElse("");

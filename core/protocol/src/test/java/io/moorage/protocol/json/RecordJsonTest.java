@@ -29,7 +29,7 @@ class RecordJsonTest {
             int count,
             Optional<Long> size,
             Optional<Duration> timeoutSeconds,
-            Optional<Instant> at,
+            @Field(acceptsNull = true) Optional<Instant> at,
             List<Name> parts,
             @Field(expected = "amounts by name") Map<String, Double> amounts) {}
 
@@ -97,6 +97,7 @@ class RecordJsonTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
             {'is_on': 'true'}        | 'is_on' must be true or false.
+            {'size': null}           | 'size' must be a number.
             {'count': 1.5}           | 'count' must be an integer.
             {'count': '1'}           | 'count' must be a number.
             {'at': 'today'}          | 'at' must be a timestamp such as 2026-01-31T22:00:00Z.
@@ -110,6 +111,13 @@ class RecordJsonTest {
 
         assertThatThrownBy(() -> RecordReader.REQUEST.read(request, Sample.class))
                 .hasMessage(message);
+    }
+
+    @Test
+    void shouldReadNullAsAbsentWhereTheFieldAcceptsIt() {
+        var request = RecordWriter.write(sample(new Random(3))).putNull("at");
+
+        assertThat(RecordReader.REQUEST.read(request, Sample.class).at()).isEmpty();
     }
 
     @Test
