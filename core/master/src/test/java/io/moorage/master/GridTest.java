@@ -6,6 +6,7 @@ import com.hazelcast.core.Hazelcast;
 import io.moorage.api.Resources;
 import io.moorage.grid.RingBounds;
 import io.moorage.testing.Await;
+import io.moorage.testing.Ports;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -134,7 +135,7 @@ class GridTest {
     }
 
     private static MasterConfig withGrid(Path data) throws IOException {
-        return RunningMaster.config(data, Map.of()).withGridPort(RunningMaster.freePort());
+        return RunningMaster.config(data, Map.of()).withGridPort(Ports.free());
     }
 
     private static void awaitGrid(RunningMaster master, String phase) {

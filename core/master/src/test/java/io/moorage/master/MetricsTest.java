@@ -8,6 +8,7 @@ import io.moorage.api.Role;
 import io.moorage.master.plugins.allocator.ChosenAllocator;
 import io.moorage.master.zipped.AnyAllocator;
 import io.moorage.testing.Await;
+import io.moorage.testing.Ports;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -27,7 +28,7 @@ class MetricsTest {
                 .with("classes/mode.txt", "well")
                 .writeTo(data.resolve("plugins/mine.zip"));
         var config = RunningMaster.config(data, Map.of())
-                .withGridPort(RunningMaster.freePort())
+                .withGridPort(Ports.free())
                 .withAllocator(Optional.of(ChosenAllocator.parse("mine")));
         try (var master = RunningMaster.start(config);
                 var agent = FakeAgent.registered(master.port(), "host", RESERVED)) {

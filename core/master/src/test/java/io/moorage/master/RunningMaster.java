@@ -6,12 +6,11 @@ import io.moorage.engine.EngineConfig;
 import io.moorage.grid.RingBounds;
 import io.moorage.master.agents.AgentLinkConfig;
 import io.moorage.master.server.HttpConfig;
+import io.moorage.testing.Ports;
 import io.moorage.testing.RatisShutdown;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -63,7 +62,7 @@ public final class RunningMaster implements AutoCloseable {
         schedulers.forEach((id, factory) -> hosted.put(new PluginId(id), factory));
         return MasterConfig.in(data)
                 .listeningOn(HttpConfig.on("127.0.0.1", 0))
-                .withRegistryPort(freePort())
+                .withRegistryPort(Ports.free())
                 .withGridPort(0)
                 .withPlugins(new MasterConfig.Plugins(List.of(), hosted, Map.of(), Set.of()))
                 .withLimits(LIMITS);
@@ -82,12 +81,6 @@ public final class RunningMaster implements AutoCloseable {
                         LIMITS.eventTurnsMax(),
                         LIMITS.eventChangesMax(),
                         LIMITS.ring()));
-    }
-
-    static int freePort() throws IOException {
-        try (var socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            return Math.min(socket.getLocalPort(), 65_000);
-        }
     }
 
     void awaitReady() {

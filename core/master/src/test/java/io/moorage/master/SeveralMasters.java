@@ -3,6 +3,7 @@ package io.moorage.master;
 import io.moorage.master.peers.MasterAddress;
 import io.moorage.master.server.HttpConfig;
 import io.moorage.testing.Await;
+import io.moorage.testing.Ports;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -41,7 +42,7 @@ final class SeveralMasters implements AutoCloseable {
     static List<MasterAddress> freePlaces(int count) throws IOException {
         var free = new ArrayList<MasterAddress>();
         while (free.size() < count) {
-            int port = RunningMaster.freePort();
+            int port = Ports.free();
             try (var registry = new ServerSocket(port + 2, 1, InetAddress.getLoopbackAddress())) {
                 var place = new MasterAddress("127.0.0.1", registry.getLocalPort() - 2);
                 if (free.stream().allMatch(other -> Math.abs(other.port() - place.port()) > 2)) {

@@ -7,6 +7,7 @@ import io.moorage.api.ClusterId;
 import io.moorage.engine.registry.AppendResult;
 import io.moorage.registry.RegistryConfig.Member;
 import io.moorage.testing.Await;
+import io.moorage.testing.Ports;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -36,7 +37,7 @@ class RaftRegistryGroupTest {
 
     private final ClusterId clusterId = new ClusterId(UUID.randomUUID().toString());
     private final List<Member> members = Stream.of("m1", "m2", "m3")
-            .map(name -> new Member(name, "127.0.0.1", RegistryFolder.freePort()))
+            .map(name -> new Member(name, "127.0.0.1", Ports.free()))
             .toList();
     private final List<OneLife> lives = new ArrayList<>();
 
@@ -217,7 +218,7 @@ class RaftRegistryGroupTest {
     @Tag("faults")
     void shouldGrowASingleMemberAndRememberTheGroupAfterARestart() throws Exception {
         // given
-        var single = RegistryConfig.alone(folder.resolve("m1"), "master", "127.0.0.1", RegistryFolder.freePort())
+        var single = RegistryConfig.alone(folder.resolve("m1"), "master", "127.0.0.1", Ports.free())
                 .snapshotAfter(SNAPSHOT_ENTRIES, Long.MAX_VALUE);
         var first = OneLife.begin(single);
         lives.add(first);

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.moorage.api.ClusterId;
 import io.moorage.registry.RegistryConfig.Member;
 import io.moorage.testing.Await;
+import io.moorage.testing.Ports;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
@@ -263,7 +264,7 @@ class RaftRegistryStartTest {
     void shouldRefuseTheLogOfAnotherCluster() throws Exception {
         // given
         var other = new ClusterId(UUID.randomUUID().toString());
-        var member = new Member("m1", "127.0.0.1", RegistryFolder.freePort());
+        var member = new Member("m1", "127.0.0.1", Ports.free());
 
         // when, then
         assertRefused(RegistryConfig.among(crashed(), "m1", List.of(member), other))
@@ -276,9 +277,7 @@ class RaftRegistryStartTest {
         // given
         var id = new ClusterId(
                 Files.readAllLines(crashed().resolve(ClusterIdFile.NAME)).getLast());
-        var members = List.of(
-                new Member("m1", "127.0.0.1", RegistryFolder.freePort()),
-                new Member("m2", "127.0.0.1", RegistryFolder.freePort()));
+        var members = List.of(new Member("m1", "127.0.0.1", Ports.free()), new Member("m2", "127.0.0.1", Ports.free()));
 
         // when, then
         assertRefused(RegistryConfig.among(dir(), "m1", members, id))

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.moorage.api.ClusterId;
 import io.moorage.registry.RegistryConfig.Member;
 import io.moorage.testing.Await;
+import io.moorage.testing.Ports;
 import io.moorage.trust.ClusterSecret;
 import io.moorage.trust.MasterTrust;
 import io.moorage.trust.PeerRole;
@@ -27,7 +28,7 @@ class RaftRegistryTlsTest {
 
     private final ClusterId clusterId = new ClusterId(UUID.randomUUID().toString());
     private final List<Member> members = Stream.of("m1", "m2", "foreign")
-            .map(name -> new Member(name, "127.0.0.1", RegistryFolder.freePort()))
+            .map(name -> new Member(name, "127.0.0.1", Ports.free()))
             .toList();
     private final List<OneLife> lives = new ArrayList<>();
 

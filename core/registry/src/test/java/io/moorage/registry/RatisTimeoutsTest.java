@@ -3,6 +3,7 @@ package io.moorage.registry;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.moorage.api.ClusterId;
+import io.moorage.testing.Ports;
 import java.nio.file.Path;
 import java.util.UUID;
 import org.apache.ratis.statemachine.impl.BaseStateMachine;
@@ -12,7 +13,7 @@ import org.junit.jupiter.api.io.TempDir;
 class RatisTimeoutsTest {
     @Test
     void shouldChangeTheTimeoutsThatRatisUses(@TempDir Path dir) throws Exception {
-        var config = RegistryConfig.alone(dir, "m1", "127.0.0.1", RegistryFolder.freePort());
+        var config = RegistryConfig.alone(dir, "m1", "127.0.0.1", Ports.free());
         var group = new RaftGroupOnDisk(config, new ClusterId(UUID.randomUUID().toString()));
         var timeouts = new ElectionTimeouts(() -> 0);
         try (var server = group.newServer(new BaseStateMachine(), RaftSettings.of(config), new Lease(1))) {

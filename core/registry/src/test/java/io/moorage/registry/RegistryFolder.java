@@ -1,10 +1,8 @@
 package io.moorage.registry;
 
+import io.moorage.testing.Ports;
 import io.moorage.testing.RatisShutdown;
 import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;
@@ -18,16 +16,8 @@ final class RegistryFolder {
 
     private RegistryFolder() {}
 
-    static int freePort() {
-        try (var socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            return socket.getLocalPort();
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
-    }
-
     static RegistryConfig alone(Path dir) {
-        return RegistryConfig.alone(dir, "m1", "127.0.0.1", freePort());
+        return RegistryConfig.alone(dir, "m1", "127.0.0.1", Ports.free());
     }
 
     static void copy(Path from, Path to) throws IOException {

@@ -7,9 +7,8 @@ import io.moorage.cli.Terminal;
 import io.moorage.cli.client.CurrentMaster;
 import io.moorage.cli.client.MasterAddress;
 import io.moorage.cli.client.Surroundings;
+import io.moorage.testing.Ports;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.InstantSource;
@@ -27,7 +26,7 @@ class CommandLineTest {
     @Test
     void shouldSayWhichAddressRefusedAndHowToStartAMaster() throws IOException {
         // given
-        int port = freePort();
+        int port = Ports.free();
         var terminal = new Terminal(home, Map.of());
 
         // when
@@ -61,7 +60,7 @@ class CommandLineTest {
             var surroundings =
                     new Surroundings(System.out, System.err, Map.of(), home, InstantSource.system(), List.of());
             var address = MasterAddress.parse(master.address(), "test");
-            String dead = "127.0.0.1:" + freePort();
+            String dead = "127.0.0.1:" + Ports.free();
 
             // when
             new CurrentMaster(address, home).write(surroundings);
@@ -228,11 +227,5 @@ class CommandLineTest {
         assertThat(purge.exitCode()).isEqualTo(1);
         assertThat(purge.errors()).contains("was not created by 'moor up'");
         assertThat(home).exists();
-    }
-
-    private static int freePort() throws IOException {
-        try (var socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            return socket.getLocalPort();
-        }
     }
 }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.moorage.testing.Await;
 import io.moorage.testing.Poller;
+import io.moorage.testing.Ports;
 import java.io.IOException;
 import java.net.BindException;
 import java.net.InetAddress;
@@ -37,7 +38,7 @@ final class ProcessCluster implements AutoCloseable {
     private final Path home;
     private final Path jdk;
     private String master = freeMasterAddress();
-    private final String agent = "127.0.0.1:" + freePort();
+    private final String agent = "127.0.0.1:" + Ports.free();
     private final HttpClient http =
             HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
     private final Map<String, Process> processes = new TreeMap<>();
@@ -46,12 +47,6 @@ final class ProcessCluster implements AutoCloseable {
         this.home = home;
         // The agent journals JAVA_HOME; the link keeps the host's path out of fixtures.
         jdk = Files.createSymbolicLink(home.resolve("jdk"), Path.of(System.getProperty("java.home")));
-    }
-
-    static int freePort() throws IOException {
-        try (var socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            return socket.getLocalPort();
-        }
     }
 
     /** An address whose registry port is free too. Both are below the ephemeral range, so they stay free during restarts. */

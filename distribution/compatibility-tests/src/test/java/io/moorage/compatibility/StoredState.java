@@ -22,6 +22,7 @@ import io.moorage.master.usage.history.BlockSection;
 import io.moorage.master.usage.history.UsageFiles;
 import io.moorage.registry.RaftRegistry;
 import io.moorage.registry.RegistryConfig;
+import io.moorage.testing.Ports;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -104,7 +105,7 @@ record StoredState(Path home, DecidedImage registry, Recovery journal, List<Stri
     }
 
     private static RegistryConfig config(Path home) throws IOException {
-        return RegistryConfig.alone(home.resolve("master/registry"), "master", "127.0.0.1", ProcessCluster.freePort());
+        return RegistryConfig.alone(home.resolve("master/registry"), "master", "127.0.0.1", Ports.free());
     }
 
     private static DecidedImage replay(RaftRegistry registry) throws Exception {

@@ -9,13 +9,13 @@ import com.hazelcast.nio.serialization.HazelcastSerializationException;
 import io.moorage.grid.GridPort;
 import io.moorage.grid.GridPortContract;
 import io.moorage.testing.Await;
+import io.moorage.testing.Ports;
 import java.io.EOFException;
 import java.io.File;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.NetworkInterface;
-import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -41,7 +41,7 @@ class HazelcastGridTest extends GridPortContract {
 
     @BeforeEach
     void start() throws IOException {
-        int port = freePort();
+        int port = Ports.free();
         config = new GridConfig("test-" + port, "127.0.0.1", port, List.of("127.0.0.1:" + port), ENTRIES_MAX);
         grid = HazelcastGrid.start(config, thread, ended::complete);
     }
@@ -119,7 +119,7 @@ class HazelcastGridTest extends GridPortContract {
     @Test
     void shouldTakeFailuresButNoOtherObjectFromAnotherMember() throws IOException {
         // given
-        int port = freePort();
+        int port = Ports.free();
         var other = Hazelcast.newHazelcastInstance(
                 MemberConfig.of(new GridConfig(config.clusterName(), "127.0.0.1", port, config.peers(), ENTRIES_MAX)));
         try {
@@ -175,11 +175,5 @@ class HazelcastGridTest extends GridPortContract {
 
         // then
         assertThat(names).hasSizeBetween(5, 25);
-    }
-
-    private static int freePort() throws IOException {
-        try (var socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            return socket.getLocalPort();
-        }
     }
 }

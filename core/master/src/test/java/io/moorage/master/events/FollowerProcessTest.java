@@ -20,14 +20,13 @@ import io.moorage.master.server.Sequence;
 import io.moorage.master.state.StateJson;
 import io.moorage.master.state.StateRoute;
 import io.moorage.testing.Await;
+import io.moorage.testing.Ports;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import io.vertx.ext.web.Router;
 import java.io.BufferedReader;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -66,7 +65,7 @@ class FollowerProcessTest {
     private final Scene scene = new Scene();
     private final Map<Sequence, ClusterState> history = new ConcurrentHashMap<>();
     private final List<Process> processes = new ArrayList<>();
-    private final int gridPort = freePort();
+    private final int gridPort = Ports.free();
     private final String cluster = "test-" + gridPort;
     private RingBounds bounds = RingBounds.DEFAULT;
     private MasterGrid grid;
@@ -294,7 +293,7 @@ class FollowerProcessTest {
                         System.getProperty("surefire.test.class.path", System.getProperty("java.class.path")),
                         Follower.class.getName(),
                         cluster,
-                        Integer.toString(freePort()),
+                        Integer.toString(Ports.free()),
                         "127.0.0.1:" + gridPort,
                         Integer.toString(bounds.entriesMax()))
                 .redirectError(folder.resolve("follower-" + processes.size()).toFile())
@@ -325,14 +324,6 @@ class FollowerProcessTest {
         } catch (IOException e) {
             throw new AssertionError(e);
         } catch (InterruptedException e) {
-            throw new AssertionError(e);
-        }
-    }
-
-    private static int freePort() {
-        try (var socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            return socket.getLocalPort();
-        } catch (IOException e) {
             throw new AssertionError(e);
         }
     }

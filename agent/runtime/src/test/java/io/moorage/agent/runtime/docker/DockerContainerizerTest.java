@@ -24,6 +24,7 @@ import io.moorage.api.Value;
 import io.moorage.api.containerizer.ContainerConfig;
 import io.moorage.api.containerizer.Containerizer;
 import io.moorage.testing.Await;
+import io.moorage.testing.Ports;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.NetworkInterface;
@@ -378,7 +379,7 @@ class DockerContainerizerTest extends ContainerizerContract {
     @Test
     void shouldPublishPortOnAgentsAddressAlone() throws IOException {
         // given
-        int port = freePort();
+        int port = Ports.free();
         info = new ContainerInfo(
                 TestEngine.IMAGE,
                 Network.BRIDGE,
@@ -595,12 +596,6 @@ class DockerContainerizerTest extends ContainerizerContract {
 
     private static ContainerInfo withVolume(Volume volume) {
         return new ContainerInfo(TestEngine.IMAGE, Network.NONE, List.of(), List.of(volume), List.of(), false, false);
-    }
-
-    private static int freePort() throws IOException {
-        try (var socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            return socket.getLocalPort();
-        }
     }
 
     private static String get(String address, int port) {
