@@ -14,6 +14,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Runs every workload command on every kind, with and without the kind's prefix. */
 class WorkloadMatrixTest {
@@ -113,6 +114,22 @@ class WorkloadMatrixTest {
             assertThat(result.exitCode()).as(result.errors()).isEqualTo(words[0].equals("exec") ? 1 : 0);
             assertThat(result.output() + requests).contains(expected);
         }
+    }
+
+    @ParameterizedTest(name = "moor {0}")
+    @ValueSource(strings = {"jobs cron:nightly", "jobs cron:nightly --kill", "batch status batch:sweep"})
+    void shouldAcceptThePrefixInTheCommandsOfOneKind(String line) {
+        var prefixed = Terminal.at(master, home).run(line.split(" ", -1));
+        var plain = Terminal.at(master, home).run(line.replaceFirst("\\w+:", "").split(" ", -1));
+
+        assertThat(prefixed.exitCode()).as(prefixed.errors()).isZero();
+        assertThat(prefixed.output()).isEqualTo(plain.output());
+    }
+
+    @Test
+    void shouldSayThatThePrefixLimitedTheSearch() {
+        assertThat(Terminal.at(master, home).run("describe", "cron:web").errors())
+                .contains("No workload of the kind 'cron' has the full ID 'web'.", "Leave out the prefix");
     }
 
     @Test

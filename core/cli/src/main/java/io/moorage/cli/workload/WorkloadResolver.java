@@ -166,6 +166,14 @@ public final class WorkloadResolver {
     }
 
     FailedException unknown(String id) {
+        int colon = id.indexOf(':');
+        if (colon > 0 && bundled(id.substring(0, colon)).isPresent()) {
+            return FailedException.refused(
+                    "'%s' not found.".formatted(id),
+                    "No workload of the kind '%s' has the full ID '%s'."
+                            .formatted(id.substring(0, colon), id.substring(colon + 1)),
+                    "Leave out the prefix to search all kinds and accept an abbreviated ID.");
+        }
         var apps = Listing.orEmpty(services::apps, ignored -> {});
         var known = apps.stream().limit(LISTED_MAX).map(App::id).collect(Collectors.joining(", "));
         return FailedException.refused(

@@ -78,6 +78,7 @@ public final class BatchVerb extends AskingVerb {
 
     @Override
     protected ExitCode run() {
+        id = id.map(text -> text.replaceFirst("^batch:(?=.)", ""));
         var jobs = new BatchJobs(master());
         switch (action) {
             case list ->

@@ -70,6 +70,7 @@ public final class JobsVerb extends AskingVerb {
 
     @Override
     protected ExitCode run() {
+        name = name.replaceFirst("^cron:(?=.)", "");
         checkUsage();
         var jobs = new CronJobs(master());
         if (name.isEmpty()) {
