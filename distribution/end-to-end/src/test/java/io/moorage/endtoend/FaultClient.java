@@ -23,7 +23,6 @@ final class FaultClient {
     /** A cut-off standby waits for its leader until the election timeout, which pauses extend to 12.5 seconds. */
     private static final Duration TIMEOUT = Duration.ofSeconds(20);
 
-
     /** A response, with status 0 if none arrived. */
     record Response(int status, String body) {
         boolean ok() {

@@ -2,7 +2,6 @@ package io.moorage.server.master;
 
 import io.moorage.master.MasterConfig;
 import io.moorage.master.identity.IdentityConfig;
-import io.moorage.master.plugins.allocator.ChosenAllocator;
 import io.moorage.master.server.HttpConfig;
 import io.moorage.master.usage.report.Prices;
 import java.util.Optional;
