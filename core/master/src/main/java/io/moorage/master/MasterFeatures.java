@@ -198,7 +198,6 @@ final class MasterFeatures implements LoopOutlet {
     private List<Feature> features(ProcessLog log) throws IOException {
         var vertx = context.vertx();
         var loop = context.loop();
-        var visible = context.visible();
         var authority = context.authority();
         var links = agents.links();
         var excluded = config.limits().engine().allocation().fairShareExcluded();
