@@ -34,6 +34,7 @@
     <module>plugins/cpuset</module>
     <module>plugins/cni</module>
     <module>plugins/sandbox</module>
+    <module>plugins/reclaim</module>
     <module>frameworks/common</module>
     <module>frameworks/marathon-like</module>
     <module>frameworks/chronos-like</module>

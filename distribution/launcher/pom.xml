@@ -90,6 +90,13 @@
     </dependency>
     <dependency>
       <groupId>io.moorage</groupId>
+      <artifactId>moorage-reclaim</artifactId>
+      <version>${project.version}</version>
+      <type>pom</type>
+      <scope>provided</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.moorage</groupId>
       <artifactId>moorage-cni</artifactId>
       <version>${project.version}</version>
       <type>pom</type>
@@ -248,6 +255,13 @@
                 </resource>
                 <resource>
                   <directory>${project.basedir}/../../plugins/cpuset/target</directory>
+                  <targetPath>agent</targetPath>
+                  <includes>
+                    <include>*.zip</include>
+                  </includes>
+                </resource>
+                <resource>
+                  <directory>${project.basedir}/../../plugins/reclaim/target</directory>
                   <targetPath>agent</targetPath>
                   <includes>
                     <include>*.zip</include>
