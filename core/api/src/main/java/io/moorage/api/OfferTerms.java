@@ -1,5 +1,6 @@
 package io.moorage.api;
 
+import io.moorage.api.format.Compatible;
 import java.util.Optional;
 
 /**
@@ -9,12 +10,15 @@ import java.util.Optional;
  * @param slice the offer size, or empty for all free resources of an agent
  * @param minAllocatable the minimum offer size, or empty for the master's configured minimum
  * @param holding whether the same resources may be offered to other frameworks concurrently
+ * @param revocable the revocable resources to offer in addition, or empty to follow the capability REVOCABLE_RESOURCES;
+ *     since 0.3
  */
 public record OfferTerms(
         OfferConstraints constraints,
         Optional<OfferSlice> slice,
         Optional<MinAllocatable> minAllocatable,
-        Holding holding) {
+        Holding holding,
+        @Compatible("An older master makes no such offers.") Optional<Revocable> revocable) {
     public static final OfferTerms NONE =
             new OfferTerms(OfferConstraints.NONE, Optional.empty(), Optional.empty(), Holding.EXCLUSIVE);
 
@@ -30,28 +34,59 @@ public record OfferTerms(
         OPTIMISTIC
     }
 
+    /**
+     * The revocable resources that a role receives.
+     *
+     * @since 0.3
+     */
+    public enum Revocable {
+        /** What regular tasks requested but do not use. As in Mesos, it does not count towards quota. */
+        RECLAIMED,
+        /** Reclaimed and free resources. They count towards the role's limit. */
+        IDLE
+    }
+
+    /** Creates terms that leave revocable resources to the framework's capabilities. */
+    public OfferTerms(
+            OfferConstraints constraints,
+            Optional<OfferSlice> slice,
+            Optional<MinAllocatable> minAllocatable,
+            Holding holding) {
+        this(constraints, slice, minAllocatable, holding, Optional.empty());
+    }
+
     public OfferTerms {
         // What was written before there were terms leaves them out, and a codec then gives null.
         constraints = constraints == null ? OfferConstraints.NONE : constraints;
         slice = slice == null ? Optional.empty() : slice;
         minAllocatable = minAllocatable == null ? Optional.empty() : minAllocatable;
         holding = holding == null ? Holding.EXCLUSIVE : holding;
+        revocable = revocable == null ? Optional.empty() : revocable;
     }
 
     public OfferTerms with(OfferConstraints others) {
-        return new OfferTerms(others, slice, minAllocatable, holding);
+        return new OfferTerms(others, slice, minAllocatable, holding, revocable);
     }
 
     public OfferTerms with(OfferSlice other) {
-        return new OfferTerms(constraints, Optional.of(other), minAllocatable, holding);
+        return new OfferTerms(constraints, Optional.of(other), minAllocatable, holding, revocable);
     }
 
     public OfferTerms with(MinAllocatable other) {
-        return new OfferTerms(constraints, slice, Optional.of(other), holding);
+        return new OfferTerms(constraints, slice, Optional.of(other), holding, revocable);
     }
 
     public OfferTerms with(Holding other) {
-        return new OfferTerms(constraints, slice, minAllocatable, other);
+        return new OfferTerms(constraints, slice, minAllocatable, other, revocable);
+    }
+
+    /**
+     * Returns a copy that asks for the given revocable resources.
+     *
+     * @since 0.3
+     */
+    public OfferTerms with(Revocable other) {
+        return new OfferTerms(constraints, slice, minAllocatable, holding, Optional.of(other));
     }
 
     /** Returns whether offered resources may be offered to other frameworks concurrently. */

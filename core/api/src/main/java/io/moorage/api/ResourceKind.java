@@ -19,6 +19,13 @@ public record ResourceKind(List<Reservation> reservations, Optional<Disk> disk, 
         implements Comparable<ResourceKind> {
     public static final ResourceKind PLAIN = new ResourceKind(List.of(), Optional.empty(), false, false);
 
+    /**
+     * The kind of the unreserved resources that may be taken back at any time.
+     *
+     * @since 0.3
+     */
+    public static final ResourceKind REVOCABLE = new ResourceKind(List.of(), Optional.empty(), false, true);
+
     public ResourceKind {
         reservations = List.copyOf(reservations);
     }

@@ -288,6 +288,25 @@ public record Resources(SortedMap<String, Value> byName, List<Resource> special)
         return filter(kind -> !kind.revocable());
     }
 
+    /**
+     * Returns the scalar amounts as unreserved, revocable resources.
+     *
+     * @since 0.3
+     */
+    public Resources asRevocable() {
+        return scalars().map(resource -> resource.with(ResourceKind.REVOCABLE));
+    }
+
+    /**
+     * Returns whether any resource is revocable. A task with such a resource is revocable as a whole.
+     *
+     * @since 0.3
+     */
+    public boolean anyRevocable() {
+        return !special.isEmpty()
+                && special.stream().anyMatch(resource -> resource.kind().revocable());
+    }
+
     public Resources persistentVolumes() {
         return filter(ResourceKind::persistent);
     }

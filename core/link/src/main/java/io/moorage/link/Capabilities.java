@@ -13,8 +13,12 @@ public final class Capabilities {
     /** The peer lists its capabilities. Without this one, an absent name may also be a feature that is older than the list. */
     public static final String ADVERTISED = "capabilities";
 
+    /** An agent runs and evicts revocable tasks; a master accepts its estimates. */
+    public static final String RECLAIM = "reclaim";
+
     public static final SortedSet<String> MASTER = sorted(Set.of(
             ADVERTISED,
+            RECLAIM,
             "exec",
             "agent-unregister",
             "drain-moves",
@@ -32,6 +36,7 @@ public final class Capabilities {
     /** The capabilities of every agent, whatever its host and configuration. */
     public static final SortedSet<String> AGENT = sorted(Set.of(
             ADVERTISED,
+            RECLAIM,
             "exec",
             "executors",
             "health-checks",

@@ -208,4 +208,9 @@ public sealed interface ToMaster extends LinkMessage {
             tasks = List.copyOf(tasks);
         }
     }
+
+    /** The agent's newest estimate. It is sent after each registration and then only when it changes significantly. */
+    @TypeName("ReclaimReport")
+    @Requires(Capabilities.RECLAIM)
+    record ReclaimReport(ReclaimEstimate estimate) implements ToMaster {}
 }

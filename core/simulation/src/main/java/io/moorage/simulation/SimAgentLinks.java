@@ -139,6 +139,8 @@ final class SimAgentLinks implements SimLink.End {
             case ToMaster.FrameworkShutDown done ->
                 fromAgent(agentId, id -> new Command.AgentShutDownFramework(id, link.id(), done.frameworkId()));
             case ToMaster.Unregister leaving -> fromAgent(agentId, id -> new Command.UnregisterAgent(id, link.id()));
+            case ToMaster.ReclaimReport report ->
+                fromAgent(agentId, id -> new Command.AgentEstimated(id, link.id(), report.estimate()));
             case ToMaster.Pong pong -> {}
             case ToMaster.UsageReport report ->
                 world.reach(agentId == null ? "usage report ignored" : "usage report accepted");

@@ -17,6 +17,7 @@ import io.moorage.api.TaskStatus;
 import io.moorage.api.Unavailability;
 import io.moorage.api.format.TypeName;
 import io.moorage.api.scheduler.Incarnation;
+import io.moorage.link.ReclaimEstimate;
 import io.moorage.link.RunningExecutor;
 import io.moorage.link.ToMaster.ReportedTask;
 import java.time.Instant;
@@ -55,6 +56,10 @@ public sealed interface LiveChange extends Change {
     /** Operations have made these of what the agent has, amount for amount. */
     @TypeName("AgentResourcesChanged")
     record AgentResourcesChanged(AgentId agentId, Resources resources) implements LiveChange {}
+
+    /** An agent reported what can be reclaimed from its tasks. */
+    @TypeName("ReclaimEstimated")
+    record ReclaimEstimated(AgentId agentId, ReclaimEstimate estimate) implements LiveChange {}
 
     /** @param at when it was last heard of */
     @TypeName("AgentDisconnected")

@@ -24,6 +24,7 @@ import io.moorage.engine.change.SecretId;
 import io.moorage.engine.change.StoredSecret;
 import io.moorage.engine.effect.Ticket;
 import io.moorage.engine.explain.Question;
+import io.moorage.link.ReclaimEstimate;
 import io.moorage.link.ToMaster;
 import java.time.Duration;
 import java.util.Collections;
@@ -58,6 +59,9 @@ public sealed interface Command {
 
     /** A registered agent has launches in its journal. */
     record AgentAcceptedLaunch(AgentId agentId, long session, ToMaster.LaunchAccepted accepted) implements Command {}
+
+    /** An agent reported what can be reclaimed from its tasks. */
+    record AgentEstimated(AgentId agentId, long session, ReclaimEstimate estimate) implements Command {}
 
     /** An executor on a registered agent has exited. */
     record ExecutorExited(AgentId agentId, long session, ExecutorKey executor, ExitStatus exit) implements Command {

@@ -6,6 +6,8 @@ import io.moorage.api.ExecutorKey;
 import io.moorage.api.FrameworkId;
 import io.moorage.api.Resources;
 import io.moorage.api.TaskKey;
+import io.moorage.link.Capabilities;
+import io.moorage.link.ReclaimEstimate;
 import io.moorage.link.RunningExecutor;
 import java.time.Instant;
 import java.util.List;
@@ -21,6 +23,7 @@ import org.pcollections.PMap;
  * @param agentVersion its own count of changes of its resources; launches name it
  * @param tasks all that run or end there and are not forgotten yet
  * @param used the sum of its tasks that are not terminal
+ * @param estimate the latest one that the agent sent to this leader
  */
 public record LiveAgent(
         AgentId id,
@@ -31,7 +34,8 @@ public record LiveAgent(
         long agentVersion,
         PMap<TaskKey, LiveTask> tasks,
         PMap<ExecutorKey, RunningExecutor> executors,
-        Resources used) {
+        Resources used,
+        ReclaimEstimate estimate) {
     public boolean connected() {
         return disconnectedAt.isEmpty();
     }
@@ -41,6 +45,22 @@ public record LiveAgent(
      */
     public Resources unused() {
         return info.resources().beside(used);
+    }
+
+    /** Returns the plain amounts that regular tasks requested and are predicted not to use. */
+    public Resources reclaimed() {
+        return estimate.reclaimed().isEmpty()
+                ? Resources.NONE
+                : estimate.reclaimedFrom(used.nonRevocable().scalars());
+    }
+
+    /**
+     * Returns whether the agent's free and reclaimed resources are offered as revocable. An agent that is configured
+     * with revocable resources offers only those.
+     */
+    public boolean lendsIdleResources() {
+        return info.capabilities().contains(Capabilities.RECLAIM)
+                && !info.resources().anyRevocable();
     }
 
     /** Returns the parts of {@link #used}: one for each active task and each executor. */

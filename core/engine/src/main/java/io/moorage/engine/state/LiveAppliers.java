@@ -55,6 +55,8 @@ public final class LiveAppliers {
             case AgentDisconnected disconnected -> agentDisconnected(draft, disconnected);
             case AgentResourcesChanged changed ->
                 draft.agent(changed.agentId(), agent -> agent.info = agent.info.with(changed.resources()));
+            case LiveChange.ReclaimEstimated estimated ->
+                draft.agent(estimated.agentId(), agent -> agent.estimate = estimated.estimate());
             case AgentRemoved removed -> agentRemoved(draft, removed.agentId());
             case FrameworkConnected connected -> frameworkConnected(draft, connected);
             case FrameworkUpdated updated ->

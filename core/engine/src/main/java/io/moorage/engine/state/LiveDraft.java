@@ -12,6 +12,7 @@ import io.moorage.api.TaskId;
 import io.moorage.api.TaskKey;
 import io.moorage.api.scheduler.Incarnation;
 import io.moorage.engine.change.LiveChange.AgentConnected;
+import io.moorage.link.ReclaimEstimate;
 import io.moorage.link.RunningExecutor;
 import java.time.Instant;
 import java.util.List;
@@ -65,7 +66,8 @@ final class LiveDraft {
                 change.agentVersion(),
                 HashTreePMap.empty(),
                 HashTreePMap.empty(),
-                Resources.NONE));
+                Resources.NONE,
+                ReclaimEstimate.UNREPORTED));
     }
 
     void dropAgent(LiveAgent agent) {
@@ -168,6 +170,7 @@ final class LiveDraft {
         PMap<TaskKey, LiveTask> tasks;
         PMap<ExecutorKey, RunningExecutor> executors;
         Resources used;
+        ReclaimEstimate estimate;
 
         AgentDraft(LiveAgent agent) {
             this.agent = agent;
@@ -176,6 +179,7 @@ final class LiveDraft {
             tasks = agent.tasks();
             executors = agent.executors();
             used = agent.used();
+            estimate = agent.estimate();
         }
 
         LiveAgent build() {
@@ -188,7 +192,8 @@ final class LiveDraft {
                     agent.agentVersion(),
                     tasks,
                     executors,
-                    used);
+                    used,
+                    estimate);
         }
     }
 

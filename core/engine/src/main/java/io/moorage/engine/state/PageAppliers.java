@@ -5,6 +5,7 @@ import io.moorage.api.FrameworkId;
 import io.moorage.api.TaskKey;
 import io.moorage.engine.change.IssuedToken;
 import io.moorage.engine.change.MadeOffer;
+import io.moorage.link.ReclaimEstimate;
 import io.moorage.link.RunningExecutor;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -125,7 +126,8 @@ public final class PageAppliers {
                         agent.agentVersion(),
                         List.copyOf(agent.tasks().values()),
                         List.copyOf(agent.executors().values()),
-                        agent.used()))
+                        agent.used(),
+                        Optional.of(agent.estimate())))
                 .toList();
     }
 
@@ -281,7 +283,8 @@ public final class PageAppliers {
                 tasks,
                 HashTreePMap.from(agent.executors().stream()
                         .collect(Collectors.toMap(RunningExecutor::key, executor -> executor))),
-                agent.used());
+                agent.used(),
+                agent.estimate().orElse(ReclaimEstimate.UNREPORTED));
     }
 
     private static ClusterState withFramework(ClusterState state, StatePage.Framework page) {

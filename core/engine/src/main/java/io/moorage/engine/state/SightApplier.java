@@ -189,7 +189,8 @@ public final class SightApplier {
                                         entry.getValue().role()))
                                 .map(Map.Entry::getKey)
                                 .toList()),
-                seen(agent.used()));
+                seen(agent.used()),
+                agent.estimate());
     }
 
     /** Without what is reserved to a role that may not be seen. */

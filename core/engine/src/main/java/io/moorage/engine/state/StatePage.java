@@ -18,6 +18,7 @@ import io.moorage.engine.change.IssuedToken;
 import io.moorage.engine.change.MadeOffer;
 import io.moorage.engine.change.PolicyExemption;
 import io.moorage.engine.change.StoredSecret;
+import io.moorage.link.ReclaimEstimate;
 import io.moorage.link.RunningExecutor;
 import java.time.Instant;
 import java.util.Collections;
@@ -78,8 +79,10 @@ public sealed interface StatePage {
                 long agentVersion,
                 List<LiveTask> tasks,
                 List<RunningExecutor> executors,
-                Resources used) {
+                Resources used,
+                Optional<ReclaimEstimate> estimate) {
             Registered {
+                estimate = estimate == null ? Optional.empty() : estimate;
                 tasks = List.copyOf(tasks);
                 executors = executors == null ? List.of() : List.copyOf(executors);
             }

@@ -206,6 +206,7 @@ final class Deadlines {
             case RecoverySettled c -> {}
             case AgentConnected c -> {}
             case AgentResourcesChanged c -> {}
+            case LiveChange.ReclaimEstimated c -> {}
             case AgentRemoved c -> {}
             case FrameworkConnected c -> {}
             case FrameworkUpdated c -> {}

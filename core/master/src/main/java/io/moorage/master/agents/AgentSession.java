@@ -344,6 +344,8 @@ final class AgentSession implements FrameSender.Port<ToAgent> {
             case ToMaster.UsageReport report ->
                 agentId.flatMap(links.loop().published().state()::agent)
                         .ifPresent(agent -> links.usage().received(agent, report));
+            case ToMaster.ReclaimReport report ->
+                registered(id -> submit(new Command.AgentEstimated(id, number, report.estimate())));
             case ToMaster.Pong pong -> {}
             case ToMaster.FileContent content -> links.files().answered(number, content.requestId(), content);
             case ToMaster.FileListing listing -> links.files().answered(number, listing.requestId(), listing);

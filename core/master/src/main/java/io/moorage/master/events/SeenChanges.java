@@ -78,6 +78,7 @@ record SeenChanges(Supplier<ClusterState> state, Sight sight) implements Predica
             // With what it has it tells to whom some is reserved, and with its tasks whose they are.
             case LiveChange.AgentConnected c -> false;
             case LiveChange.AgentResourcesChanged c -> false;
+            case LiveChange.ReclaimEstimated c -> false;
             case LiveChange.AgentNominated c -> sight.role(c.role());
             case LiveChange.FrameworkConnected c -> sight.framework(c.info());
             case LiveChange.FrameworkUpdated c -> sight.framework(c.info());

@@ -314,6 +314,7 @@ public final class Authority {
             case Command.ExecutorExited c -> never(command);
             case Command.ExecutorMessage c -> never(command);
             case Command.AgentAcceptedLaunch c -> never(command);
+            case Command.AgentEstimated c -> never(command);
             case Command.UnregisterAgent c -> never(command);
             case Command.AgentShutDownFramework c -> never(command);
             case Command.SubscribePlugin c -> never(command);

@@ -37,6 +37,7 @@ public enum Lane {
             case Command.ExecutorExited c -> CALLS;
             case Command.ExecutorMessage c -> CALLS;
             case Command.AgentAcceptedLaunch c -> CALLS;
+            case Command.AgentEstimated c -> CALLS;
             case Command.UnregisterAgent c -> CALLS;
             case Command.AgentShutDownFramework c -> CALLS;
             case Command.SubscribePlugin c -> PLUGINS;

@@ -15,10 +15,16 @@ final class OfferLabels {
     /** {@code true} where others may be offered the same meanwhile. */
     static final String OPTIMISTIC = "moorage.offers.optimistic";
 
+    /** {@code idle} for free and reclaimed resources as revocable, or {@code reclaimed} for only the latter. */
+    static final String REVOCABLE = "moorage.offers.revocable";
+
     private OfferLabels() {}
 
     static boolean any(SortedMap<String, String> labels) {
-        return labels.containsKey(SLICE) || labels.containsKey(SLICES) || labels.containsKey(OPTIMISTIC);
+        return labels.containsKey(SLICE)
+                || labels.containsKey(SLICES)
+                || labels.containsKey(OPTIMISTIC)
+                || labels.containsKey(REVOCABLE);
     }
 
     /** @throws IllegalArgumentException with a sentence if a label is not legal */
@@ -29,6 +35,15 @@ final class OfferLabels {
             changed = changed.with(Holding.OPTIMISTIC);
         } else if (!optimistic.equals("false")) {
             throw wrong(OPTIMISTIC, optimistic, "true or false");
+        }
+        var revocable = labels.get(REVOCABLE);
+        if (revocable != null) {
+            changed = changed.with(
+                    switch (revocable) {
+                        case "idle" -> OfferTerms.Revocable.IDLE;
+                        case "reclaimed" -> OfferTerms.Revocable.RECLAIMED;
+                        default -> throw wrong(REVOCABLE, revocable, "idle or reclaimed");
+                    });
         }
         var slice = labels.get(SLICE);
         if (slice != null) {

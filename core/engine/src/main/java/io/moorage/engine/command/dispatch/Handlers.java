@@ -45,6 +45,7 @@ import io.moorage.engine.command.Result;
 import io.moorage.engine.command.Result.Outcome;
 import io.moorage.engine.command.Result.Refusal;
 import io.moorage.engine.command.View;
+import io.moorage.engine.command.agents.AgentEstimatedHandler;
 import io.moorage.engine.command.agents.AgentLinkClosedHandler;
 import io.moorage.engine.command.agents.AgentShutDownFrameworkHandler;
 import io.moorage.engine.command.agents.DeactivateAgentHandler;
@@ -180,6 +181,7 @@ public final class Handlers {
             case AgentUpdates c -> accept(parts, agentUpdates.handle(view, c, now));
             case Command.ExecutorExited c -> accept(parts, ExecutorHandler.exited(view, c));
             case Command.ExecutorMessage c -> accept(parts, ExecutorHandler.message(view, c));
+            case Command.AgentEstimated c -> accept(parts, new AgentEstimatedHandler().handle(view, c, now));
             case AgentAcceptedLaunch c -> accept(parts, agentAcceptedLaunch.handle(view, c, now));
             case Command.UnregisterAgent c -> accept(parts, unregisterAgent.handle(view, c, now));
             case AgentShutDownFramework c -> accept(parts, agentShutDownFramework.handle(view, c, now));

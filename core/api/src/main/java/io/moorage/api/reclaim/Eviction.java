@@ -1,0 +1,14 @@
+package io.moorage.api.reclaim;
+
+import io.moorage.api.ContainerId;
+import io.moorage.api.Experimental;
+
+/**
+ * A request to evict a revocable container.
+ *
+ * @param cause a short sentence for the task's status, such as {@code The agent is short of memory.}
+ * @param immediate whether to send SIGKILL at once, because the grace period would harm a regular task
+ * @since 0.3
+ */
+@Experimental(since = "0.3")
+public record Eviction(ContainerId containerId, String cause, boolean immediate) {}

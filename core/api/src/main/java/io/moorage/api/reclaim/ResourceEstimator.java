@@ -1,0 +1,24 @@
+package io.moorage.api.reclaim;
+
+import io.moorage.api.Experimental;
+import io.moorage.api.Resources;
+import io.moorage.api.isolation.AgentExtension;
+import org.pf4j.ExtensionPoint;
+
+/**
+ * An extension that predicts how much of their requests an agent's regular tasks will not use. The master offers that
+ * amount as revocable resources.
+ *
+ * <p>The agent calls it from one thread at a time, in the order of the samples. An exception, a timeout or an invalid
+ * result turns reclaim off on the agent.
+ *
+ * @since 0.3
+ */
+@Experimental(since = "0.3")
+public interface ResourceEstimator extends AgentExtension, ExtensionPoint {
+    /**
+     * Returns the plain {@code cpus} and {@code mem} to reclaim: at most {@link HostSample#requested}, and including
+     * any that revocable containers already hold. Called about once a second.
+     */
+    Resources estimate(HostSample sample);
+}

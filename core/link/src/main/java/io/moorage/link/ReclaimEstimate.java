@@ -1,0 +1,32 @@
+package io.moorage.link;
+
+import io.moorage.api.Resources;
+import java.util.Objects;
+import java.util.Optional;
+
+/**
+ * An agent's prediction of what its regular tasks will not use. All amounts are plain scalars.
+ *
+ * @param requested the requests of the regular tasks that the prediction covers
+ * @param reclaimed the part of {@code requested} that revocable tasks may use
+ * @param offReason why reclaim is off on the agent; empty if it is on
+ */
+public record ReclaimEstimate(Resources requested, Resources reclaimed, Optional<String> offReason) {
+    /** The estimate of an agent that has not sent one since it registered. */
+    public static final ReclaimEstimate UNREPORTED = off("the agent has not reported an estimate");
+
+    public ReclaimEstimate {
+        Objects.requireNonNull(offReason);
+        requested = requested.scalars();
+        reclaimed = reclaimed.scalars().intersect(requested);
+    }
+
+    public static ReclaimEstimate off(String reason) {
+        return new ReclaimEstimate(Resources.NONE, Resources.NONE, Optional.of(reason));
+    }
+
+    /** Returns what remains reclaimed after some of the tasks have ended, whose requests are now free instead. */
+    public Resources reclaimedFrom(Resources requestedNow) {
+        return reclaimed.minusUpTo(requested.minusUpTo(requestedNow));
+    }
+}
