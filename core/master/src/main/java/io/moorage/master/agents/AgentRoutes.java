@@ -15,6 +15,8 @@ import io.moorage.engine.state.SightApplier;
 import io.moorage.master.lists.AgentRow;
 import io.moorage.master.lists.Viewer;
 import io.moorage.master.maintenance.MaintenanceRoutes;
+import io.moorage.master.reclaim.Lending;
+import io.moorage.master.reclaim.ReclaimStatus;
 import io.moorage.master.server.Answers;
 import io.moorage.master.server.Call;
 import io.moorage.master.server.Feature;
@@ -102,6 +104,8 @@ final class AgentRoutes implements Feature {
         live.ifPresent(known ->
                 json.put("runtimes", StateJson.runtimes(known.info())).put("plugins", AgentPluginsJson.of(known)));
         live.ifPresent(known -> json.put("customResources", customResources(known)));
+        live.ifPresent(known -> json.put(
+                "reclaim", new JsonObject(ReclaimStatus.of(known).toJson().toString())));
         agent.deactivatedAt().ifPresent(at -> json.put("deactivatedAt", at.toString()));
         agent.drain().ifPresent(drain -> json.put("drain", DrainJson.of(drain, live)));
         live.filter(known -> withMaintenance)
@@ -113,7 +117,7 @@ final class AgentRoutes implements Feature {
 
     private static JsonArray customResources(LiveAgent agent) {
         var json = new JsonArray();
-        var used = agent.used().flattened().byName();
+        var used = Lending.allocated(agent).flattened().byName();
         agent.info().resources().flattened().byName().forEach((name, total) -> {
             if (!Resources.BUILT_IN.contains(name)) {
                 json.add(new JsonObject()

@@ -5,6 +5,8 @@ import io.moorage.api.Resources;
 import io.moorage.engine.state.AdmittedAgent;
 import io.moorage.engine.state.ClusterState;
 import io.moorage.engine.state.LiveAgent;
+import io.moorage.master.reclaim.Lending;
+import io.moorage.master.reclaim.ReclaimStatus;
 import io.moorage.workload.json.JsonText;
 import io.moorage.workload.list.Listing;
 import java.util.Comparator;
@@ -52,7 +54,7 @@ public final class AgentRow {
         tasks = live.map(known -> countTasks(viewer, known)).orElse(0L);
         total = Amounts.of(
                 viewer.visible(live.map(known -> known.info().resources()).orElse(agent.resources())));
-        allocated = Amounts.of(viewer.visible(live.map(LiveAgent::used).orElse(Resources.NONE)));
+        allocated = Amounts.of(viewer.visible(live.map(Lending::allocated).orElse(Resources.NONE)));
     }
 
     static List<AgentRow> all(Viewer viewer) {
@@ -102,6 +104,7 @@ public final class AgentRow {
                 .put("tasks", tasks);
         total.writeTo(json, "total");
         allocated.writeTo(json, "allocated");
+        live.ifPresent(known -> json.set("reclaim", ReclaimStatus.of(known).toJson()));
         var attributes = json.putObject("attributes");
         live.map(LiveAgent::info).ifPresent(info -> {
             json.put("version", info.version()).put("ip", info.ip()).put("port", info.port());

@@ -7,6 +7,7 @@ import io.moorage.api.TaskState;
 import io.moorage.api.TaskStatus;
 import io.moorage.engine.notice.ChangeText;
 import io.moorage.master.history.TaskStory;
+import io.moorage.master.reclaim.Lending;
 import io.moorage.workload.json.JsonText;
 import io.moorage.workload.list.Listing;
 import java.time.Instant;
@@ -116,7 +117,8 @@ record TaskRow(
                 .put("hostname", hostname)
                 .put("role", task.role().value())
                 .put("state", task.state().name())
-                .put("status", status);
+                .put("status", status)
+                .put("revocable", Lending.revocable(task.info()));
         if (!workload.isEmpty()) {
             json.put("kind", kind).put("workload", workload);
         }

@@ -20,6 +20,8 @@ import io.moorage.engine.state.LiveFramework;
 import io.moorage.engine.state.LiveTask;
 import io.moorage.link.RunningExecutor;
 import io.moorage.master.loop.Published;
+import io.moorage.master.reclaim.Lending;
+import io.moorage.master.reclaim.ReclaimStatus;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.io.ByteArrayOutputStream;
@@ -131,6 +133,8 @@ public final class StateJson {
         out.generator().writeRawValue(AgentPluginsJson.of(agent).encode());
         out.generator().writeFieldName("runtimes");
         out.generator().writeRawValue(runtimes(info).encode());
+        out.generator().writeFieldName("reclaim");
+        out.generator().writeRawValue(ReclaimStatus.of(agent).toJson().toString());
         writeResources("resources", info.resources());
         writeResources("used", agent.used());
         writeResources("offered", sum(offersByAgent.getOrDefault(agent.id(), List.of())));
@@ -163,6 +167,7 @@ public final class StateJson {
                         "executorId",
                         task.info().executor().map(ExecutorInfo::executorId).map(ExecutorId::value))
                 .flag("accepted", task.acceptedByAgent())
+                .flag("revocable", Lending.revocable(task.info()))
                 .flag("killing", state.decided().killIntents().containsKey(task.key()));
         writeResources("resources", task.info().resources());
         out.object("labels", () -> {

@@ -24,6 +24,16 @@ components:
               warning: {type: string}
         plugins: {type: array, items: {$ref: '#/components/schemas/AgentPlugin'}}
         resourcesByKind: {$ref: '#/components/schemas/MesosResources'}
+        reclaim: {$ref: '#/components/schemas/Reclaim'}
+    Reclaim:
+      description: The state of reclaim on an agent that is registered with this leader.
+      type: object
+      required: [enabled, reclaimed, revocableInUse]
+      properties:
+        enabled: {type: boolean}
+        reason: {type: string, description: Why reclaim is off.}
+        reclaimed: {$ref: '#/components/schemas/Amounts'}
+        revocableInUse: {$ref: '#/components/schemas/Amounts'}
     AgentList:
       type: object
       required: [agents]

@@ -124,6 +124,7 @@ components:
         role: {type: string}
         state: {type: string}
         status: {type: string, enum: [failed, lost, unreachable, unhealthy, staging, killing, running, killed, finished]}
+        revocable: {type: boolean}
         healthy: {type: boolean}
         resources: {$ref: '#/components/schemas/Amounts'}
         startedAt: {type: string, format: date-time}
@@ -167,6 +168,7 @@ components:
         tasks: {type: integer}
         total: {$ref: '#/components/schemas/Amounts'}
         allocated: {$ref: '#/components/schemas/Amounts'}
+        reclaim: {$ref: '#/components/schemas/Reclaim'}
     AgentPluginRow:
       description: The agents that report the same plugin in the same state.
       type: object

@@ -43,6 +43,7 @@ components:
         executorId: {type: string}
         accepted: {type: boolean, description: Whether the agent has confirmed the launch.}
         killing: {type: boolean}
+        revocable: {type: boolean}
         resources: {$ref: '#/components/schemas/Values'}
         resourcesByKind: {$ref: '#/components/schemas/MesosResources'}
         labels: {$ref: '#/components/schemas/Labels'}
