@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.locks.LockSupport;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -93,6 +94,21 @@ public final class CgroupIsolator implements Isolator {
     /** Whether processes are held together by cgroups here. */
     public boolean holds() {
         return cgroups.isPresent();
+    }
+
+    /** Returns why revocable process tasks cannot be limited to idle CPU and to their memory, with the fix. */
+    public Optional<String> idleProblem() {
+        return Stream.of("cpu", "memory")
+                .filter(controller -> cgroups.flatMap(it -> it.base(controller)).isEmpty())
+                .findFirst()
+                .map(
+                        "The agent cannot use the cgroup controller '%s'. Run it as root or delegate the controller; see docs/operate/cgroups.md."
+                                ::formatted);
+    }
+
+    /** Returns the memory cgroup that holds the process tasks. */
+    public Optional<Path> memoryCgroup() {
+        return cgroups.flatMap(it -> it.base("memory"));
     }
 
     @Override

@@ -5,6 +5,7 @@ import io.moorage.api.isolation.Limits;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 
@@ -22,6 +23,9 @@ sealed interface Cgroups permits CgroupsV1, CgroupsV2 {
 
     /** Controllers that limits need and this host does not give us; those limits are not enforced. */
     Set<String> missing();
+
+    /** Returns the directory for new containers in the hierarchy of a controller. */
+    Optional<Path> base(String controller);
 
     /** Makes the container's cgroups, or finds them made, and sets its limits. */
     void create(ContainerId containerId, Limits limits) throws IOException;

@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
@@ -36,6 +37,11 @@ final class CgroupsV1 implements Cgroups {
         var missing = new TreeSet<>(CONTROLLERS);
         missing.removeAll(byController.keySet());
         return missing;
+    }
+
+    @Override
+    public Optional<Path> base(String controller) {
+        return Optional.ofNullable(byController.get(controller)).map(CgroupDirectory::base);
     }
 
     @Override

@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeSet;
@@ -38,6 +39,11 @@ final class CgroupsV2 implements Cgroups {
     @Override
     public Set<String> missing() {
         return missing;
+    }
+
+    @Override
+    public Optional<Path> base(String controller) {
+        return Optional.of(directories.getFirst().base()).filter(base -> !missing.contains(controller));
     }
 
     @Override

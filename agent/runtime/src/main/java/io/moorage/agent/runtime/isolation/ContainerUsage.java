@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -84,11 +85,7 @@ public final class ContainerUsage {
         if (cgroups.isEmpty()) {
             return usage;
         }
-        var its = new CgroupMounts(mounts, cgroups);
-        Function<String, Optional<Path>> directory =
-                controller -> Stream.of(apart(its.v1(controller), ours.v1(controller)), apart(its.v2(), ours.v2()))
-                        .flatMap(Optional::stream)
-                        .findFirst();
+        var directory = directories(cgroups);
         var memory = directory.apply("memory");
         count(processes(pid, directory.apply("pids").or(() -> memory)), usage);
         directory.apply("cpuacct").ifPresent(cgroup -> cpu(cgroup, usage));
@@ -96,6 +93,37 @@ public final class ContainerUsage {
         memory.ifPresent(cgroup -> memory(cgroup, usage));
         network(pid, usage);
         return usage;
+    }
+
+    /** Returns the counters that reclaim needs; empty if no such process runs here. */
+    public Optional<ContainerReading> reading(long pid) {
+        var cgroups = lines(PROC.resolve(pid + "/cgroup"));
+        if (cgroups.isEmpty()) {
+            return Optional.empty();
+        }
+        var directory = directories(cgroups);
+        var memory = directory.apply("memory");
+        var members = processes(pid, directory.apply("pids").or(() -> memory));
+        var usage = new TreeMap<String, Number>();
+        count(members, usage);
+        directory.apply("cpuacct").ifPresent(cgroup -> cpu(cgroup, usage));
+        memory.ifPresent(cgroup -> memory(cgroup, usage));
+        double seconds = usage.getOrDefault("cpus_user_time_secs", 0).doubleValue()
+                + usage.getOrDefault("cpus_system_time_secs", 0).doubleValue();
+        var unified = apart(new CgroupMounts(mounts, cgroups).v2(), ours.v2());
+        return Optional.of(new ContainerReading(
+                Duration.ofNanos(Math.round(seconds * NANOS_PER_SECOND)),
+                usage.getOrDefault("mem_rss_bytes", 0).longValue(),
+                unified.flatMap(cgroup -> WaitTimes.stalled(cgroup.resolve("cpu.pressure")))
+                        .orElseGet(() -> WaitTimes.queued(members.stream().map(Process::pid))),
+                unified.flatMap(cgroup -> WaitTimes.stalled(cgroup.resolve("memory.pressure")))
+                        .orElse(Duration.ZERO)));
+    }
+
+    /** Returns a container's own cgroups by controller, given the lines of {@code /proc/PID/cgroup}. */
+    private Function<String, Optional<Path>> directories(List<String> cgroups) {
+        var its = new CgroupMounts(mounts, cgroups);
+        return controller -> apart(its.v1(controller), ours.v1(controller)).or(() -> apart(its.v2(), ours.v2()));
     }
 
     /** A cgroup that it does not share with the agent. */
@@ -239,13 +267,13 @@ public final class ContainerUsage {
         }
     }
 
-    private static @Nullable Long number(Path file) {
+    static @Nullable Long number(Path file) {
         var lines = lines(file);
         return lines.size() == 1 && lines.getFirst().matches("\\d{1,18}") ? Long.valueOf(lines.getFirst()) : null;
     }
 
     /** Of lines "key value". */
-    private static SortedMap<String, Long> numbers(Path file) {
+    static SortedMap<String, Long> numbers(Path file) {
         var numbers = new TreeMap<String, Long>();
         for (var line : lines(file)) {
             var words = line.split(" ", -1);
@@ -257,7 +285,7 @@ public final class ContainerUsage {
     }
 
     /** None of what is not there, or not any more. */
-    private static List<String> lines(Path file) {
+    static List<String> lines(Path file) {
         try {
             return Files.readAllLines(file, StandardCharsets.ISO_8859_1);
         } catch (IOException gone) {
