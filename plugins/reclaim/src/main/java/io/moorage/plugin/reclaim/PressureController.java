@@ -1,0 +1,85 @@
+package io.moorage.plugin.reclaim;
+
+import io.moorage.api.ContainerId;
+import io.moorage.api.Resources;
+import io.moorage.api.reclaim.ContainerSample;
+import io.moorage.api.reclaim.Eviction;
+import io.moorage.api.reclaim.HostSample;
+import io.moorage.api.reclaim.QosController;
+import io.moorage.api.settings.Configurable;
+import io.moorage.api.settings.Setting;
+import io.moorage.api.settings.Settings;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import org.pf4j.Extension;
+
+/**
+ * The default QoS controller. It evicts before memory runs short, and when a regular task waits longer than usual.
+ *
+ * <p>It acts on measured use and not on the estimate, which drops to zero whenever the agent restarts.
+ */
+@Extension
+public final class PressureController implements QosController, Configurable {
+    private static final String SHORT_OF_MEMORY = "The agent is short of memory.";
+
+    private final PressureWatch cpuPressure = new PressureWatch(PressureWatch.Kind.CPU);
+    private final PressureWatch memPressure = new PressureWatch(PressureWatch.Kind.MEMORY);
+    private ReclaimSettings settings = ReclaimSettings.DEFAULTS;
+    private Map<ContainerId, Long> previousMemBytes = Map.of();
+
+    @Override
+    public String name() {
+        return "pressure";
+    }
+
+    @Override
+    public List<Setting<?>> settings() {
+        return ReclaimSettings.DECLARED;
+    }
+
+    @Override
+    public void configure(Settings values) {
+        settings = ReclaimSettings.of(values);
+    }
+
+    @Override
+    public List<Eviction> evictions(HostSample sample, Resources reclaimed) {
+        var forMemory = forMemory(sample);
+        var forMemWait = graceful(memPressure.victims(sample), "A regular task was waiting for memory.");
+        var forCpuWait = graceful(cpuPressure.victims(sample), "A regular task was waiting for CPU.");
+        // One eviction may relieve all three, so only the most urgent cause acts.
+        return !forMemory.isEmpty() ? forMemory : !forMemWait.isEmpty() ? forMemWait : forCpuWait;
+    }
+
+    private List<Eviction> forMemory(HostSample sample) {
+        var forecast = new MemoryForecast(sample, previousMemBytes);
+        previousMemBytes = new HashMap<>();
+        sample.containers().forEach(container -> previousMemBytes.put(container.containerId(), container.memBytes()));
+
+        var evictions = new LinkedHashMap<ContainerId, Eviction>();
+        var revocable = sample.revocable();
+        for (var victim : Victims.choose(revocable, ContainerSample::memBytes, forecast.shortageNow())) {
+            evictions.put(victim.containerId(), new Eviction(victim.containerId(), SHORT_OF_MEMORY, true));
+        }
+        long leaving = sample.containers().stream()
+                .filter(container -> container.revocable()
+                        && (container.terminating() || evictions.containsKey(container.containerId())))
+                .mapToLong(ContainerSample::memBytes)
+                .sum();
+        var staying = revocable.stream()
+                .filter(container -> !container.terminating() && !evictions.containsKey(container.containerId()))
+                .toList();
+        var victims =
+                Victims.choose(staying, ContainerSample::memBytes, forecast.shortageSoon(settings.warmUp()) - leaving);
+        graceful(victims, SHORT_OF_MEMORY).forEach(eviction -> evictions.put(eviction.containerId(), eviction));
+        return List.copyOf(evictions.values());
+    }
+
+    private static List<Eviction> graceful(List<ContainerSample> victims, String cause) {
+        return victims.stream()
+                .map(victim -> new Eviction(victim.containerId(), cause, false))
+                .toList();
+    }
+}
