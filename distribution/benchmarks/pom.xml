@@ -35,6 +35,22 @@
       <artifactId>moorage-service</artifactId>
       <version>${project.version}</version>
     </dependency>
+    <!-- moor bench savings replays traces through these plugins. -->
+    <dependency>
+      <groupId>io.moorage</groupId>
+      <artifactId>moorage-batch</artifactId>
+      <version>${project.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>io.moorage</groupId>
+      <artifactId>moorage-bin-packing-allocator</artifactId>
+      <version>${project.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>io.moorage</groupId>
+      <artifactId>moorage-reclaim</artifactId>
+      <version>${project.version}</version>
+    </dependency>
     <dependency>
       <groupId>org.quartz-scheduler</groupId>
       <artifactId>quartz</artifactId>
