@@ -11,11 +11,18 @@ final class Accounts {
     private final ShareTree shares;
     private final Claimants claimants;
     private final ReservedTable reserved;
+    private final RevocableLedger revocable;
     private final Set<String> excluded;
     private long[] total = new long[0];
 
     /** @param excluded names of resources that count in nobody's share */
-    Accounts(Dimensions dimensions, ShareTree shares, Claimants claimants, Set<String> excluded) {
+    Accounts(
+            Dimensions dimensions,
+            ShareTree shares,
+            Claimants claimants,
+            RevocableLedger revocable,
+            Set<String> excluded) {
+        this.revocable = revocable;
         this.dimensions = dimensions;
         this.shares = shares;
         this.claimants = claimants;
@@ -29,6 +36,7 @@ final class Accounts {
         learn(all);
         dimensions.add(all, sign, total, 0);
         shares.total(dimensions.without(excluded, total));
+        revocable.shares().total(dimensions.without(excluded, total));
     }
 
     /** Every vector gets a column for each resource that was never seen before. */
@@ -36,20 +44,22 @@ final class Accounts {
         if (dimensions.learn(resources)) {
             total = Arrays.copyOf(total, dimensions.count());
             shares.widen();
+            revocable.shares().widen();
         }
     }
 
     /** The claimant holds these of the agent, or with a negative sign does not any more. */
     void hold(int claimant, AgentId agentId, Resources some, int sign) {
         learn(some);
-        claimants.charge(claimant, some, sign);
+        revocable.hold(claimant, agentId, some, sign);
+        claimants.charge(claimant, revocable.regular(agentId, some), sign);
         holdBeside(claimant, agentId, some, sign);
     }
 
     /** Likewise, of amounts that are entered already: only what counts otherwise than by them. */
     void holdBeside(int claimant, AgentId agentId, Resources some, int sign) {
         if (!some.special().isEmpty()) {
-            reserved.holds(claimants.claimant(claimant).role(), some, sign);
+            reserved.holds(claimants.claimant(claimant).role(), revocable.regular(agentId, some), sign);
             share(claimant, agentId, some, sign);
         }
     }

@@ -43,6 +43,8 @@ final class AgentTable {
     private final BitSet tasksChanged = new BitSet();
     private final BitSet due = new BitSet();
     private final BitSet kept = new BitSet();
+    private final BitSet changed = new BitSet();
+    private final BitSet limited = new BitSet();
     private boolean roomGrew;
     private boolean allDue;
     private int[] expected = {};
@@ -208,12 +210,34 @@ final class AgentTable {
         for (int slot = stale.nextSetBit(0); slot >= 0; slot = stale.nextSetBit(slot + 1)) {
             settle(slot, state);
         }
+        changed.or(stale);
         stale.clear();
         tasksChanged.clear();
         if (roomGrew) {
             due.or(kept);
+            changed.or(limited);
+            limited.clear();
             roomGrew = false;
         }
+        changed.or(allDue ? connected : due);
+    }
+
+    /** Returns the agents on offer that changed since the last call; for the revocable half of a cycle. */
+    BitSet takeChanged() {
+        var taken = (BitSet) changed.clone();
+        changed.clear();
+        taken.and(connected);
+        taken.andNot(withheld);
+        return taken;
+    }
+
+    boolean anyChanged() {
+        return !changed.isEmpty() || (roomGrew && !limited.isEmpty());
+    }
+
+    /** Notes that a limit withheld revocable resources of the agent. */
+    void revisitWhenRoomGrows(int slot) {
+        limited.set(slot);
     }
 
     private void settle(int slot, ClusterState state) {

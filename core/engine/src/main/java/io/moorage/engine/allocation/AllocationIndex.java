@@ -16,9 +16,11 @@ import io.moorage.engine.rule.OfferRules;
 import io.moorage.engine.state.ClusterState;
 import io.moorage.engine.state.OutstandingOffers;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedMap;
 
 /**
  * What a cycle reads, kept up change by change so that a cycle begins with nothing to gather: what is free of each agent, who refuses
@@ -40,6 +42,7 @@ public final class AllocationIndex {
     private final Optimists optimists = new Optimists();
     private final Nominations nominations = new Nominations();
     private final SilentClaimants silent = new SilentClaimants();
+    private final RevocableLedger revocable = new RevocableLedger(dimensions, claimants);
     private final HeldOffers held;
     private final Accounts accounts;
     private final Sorters sorters;
@@ -51,7 +54,7 @@ public final class AllocationIndex {
     public AllocationIndex(AllocationConfig config) {
         minimums = new Minimums(dimensions, config.minAllocatable());
         agents = new AgentTable(dimensions, minimums);
-        accounts = new Accounts(dimensions, shares, claimants, config.fairShareExcluded());
+        accounts = new Accounts(dimensions, shares, claimants, revocable, config.fairShareExcluded());
         sorters = config.sorters();
         rules = OfferRules.of(config);
         held = new HeldOffers(claimants, slices, config.offersMax());
@@ -77,7 +80,7 @@ public final class AllocationIndex {
 
     /** Whether a cycle could make an offer that the one before could not. */
     public boolean due() {
-        return agents.anyDue() || optimists.anyLate();
+        return agents.anyDue() || optimists.anyLate() || (!revocable.wanted().isEmpty() && agents.anyChanged());
     }
 
     /** Whether it is due for somebody who wants more than before, not only for what became free. */
@@ -89,11 +92,37 @@ public final class AllocationIndex {
     public void settle(ClusterState state) {
         if (quotas.follow(state.decided().roles())) {
             shares.weigh(quotas.decided());
+            revocable.shares().weigh(quotas.decided());
         }
         shares.sorted(
                 sorters, Tickets.seed(sorters.seed(), state.live().offers().nextNumber()));
         agents.settle(state);
         shares.settle();
+        revocable.shares().settle();
+    }
+
+    /** Adds revocable resources to a plan, and returns the outstanding offers to rescind; of a settled index. */
+    public List<MadeOffer> addRevocable(ClusterState state, Plan plan) {
+        var changed = agents.takeChanged();
+        return revocable.wanted().isEmpty() || changed.isEmpty()
+                ? List.of()
+                : new RevocableCycle(this, state, plan).run(changed);
+    }
+
+    /** Returns by how much roles exceed their limits with their revocable tasks, if that may have changed; of a settled index. */
+    public SortedMap<Role, Resources> excessOverLimits(ClusterState state) {
+        if (!revocable.takeLimitsUnchecked() || revocable.wanted().isEmpty() || quotas.isEmpty()) {
+            return Collections.emptySortedMap();
+        }
+        var limits = new RevocableLimits(this);
+        if (!limits.excess().isEmpty()) {
+            state.live()
+                    .offers()
+                    .all()
+                    .forEach(offer ->
+                            limits.count(claimants.find(offer.frameworkId(), offer.role()), offer.resources(), -1));
+        }
+        return limits.excess();
     }
 
     /** Whether a plan could grant anything; of a settled index. */
@@ -287,6 +316,10 @@ public final class AllocationIndex {
 
     RoleQuotas quotas() {
         return quotas;
+    }
+
+    RevocableLedger revocable() {
+        return revocable;
     }
 
     KnownKinds known() {

@@ -68,6 +68,7 @@ final class FollowedChanges {
     private final SilentClaimants silent;
     private final HeldOffers held;
     private final OfferRules rules;
+    private final RevocableLedger revocable;
 
     FollowedChanges(AllocationIndex index) {
         claimants = index.claimants();
@@ -85,6 +86,7 @@ final class FollowedChanges {
         silent = index.silent();
         held = index.held();
         rules = index.rules();
+        revocable = index.revocable();
     }
 
     /** Follows one change that made {@code after} of {@code before}. */
@@ -95,6 +97,10 @@ final class FollowedChanges {
                 if (durable instanceof DurableChange.RoleQuotaSet) {
                     agents.roomGrew();
                     optimists.lookAgain();
+                    revocable.checkLimits();
+                    if (!revocable.wanted().isEmpty()) {
+                        agents.allDue();
+                    }
                 } else if (durable instanceof DurableChange.AgentDeactivated c) {
                     withhold(c.agentId(), after);
                 } else if (durable instanceof DurableChange.AgentDrainStarted c) {
@@ -197,6 +203,8 @@ final class FollowedChanges {
             }
         });
         var agent = after.agent(change.agentId()).orElseThrow();
+        revocable.registered(agent);
+        revocable.checkLimits();
         count(agent, 1);
         accounts.reserved().has(agent.info().resources(), 1);
         agents.roomGrew();
@@ -280,6 +288,7 @@ final class FollowedChanges {
         if (slot >= 0) {
             charge(after, change.frameworkId(), change.role(), change.agentId(), change.resources());
             agents.tasksChanged(slot);
+            revocable.checkLimits();
         }
     }
 
@@ -303,6 +312,7 @@ final class FollowedChanges {
         slices.want(claimant, Optional.empty());
         optimists.want(claimant, false);
         known.say(claimant, Set.of());
+        revocable.forget(claimant);
         want(claimant, Optional.empty());
         held.forget(claimant);
     }
@@ -319,6 +329,7 @@ final class FollowedChanges {
             eligibility.ask(claimant, info.roles().contains(role) ? rules.tests(info, role) : List.of());
             slices.want(claimant, info.offerTerms(role).slice());
             known.say(claimant, info.capabilities());
+            revocable.want(claimant, RevocableLedger.wantedBy(info, role));
             optimists.want(
                     claimant,
                     info.roles().contains(role) && info.offerTerms(role).optimistic());
@@ -408,7 +419,12 @@ final class FollowedChanges {
             for (int row = 0; row < column.size(); row++) {
                 var agentId = column.agents().get(row);
                 var resources = column.resources().get(row);
-                agents.offered(agents.slot(agentId, offered), change.firstNumber() + offered++, resources, sum);
+                agents.offered(
+                        agents.slot(agentId, offered),
+                        change.firstNumber() + offered++,
+                        revocable.regular(agentId, resources),
+                        sum);
+                revocable.hold(number, agentId, resources, 1);
                 accounts.share(number, agentId, resources, 1);
             }
             claimants.charge(number, sum.amounts(), column.size());

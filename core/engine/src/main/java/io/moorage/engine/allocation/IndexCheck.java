@@ -10,6 +10,7 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BiFunction;
 
 /** Counts from the state alone what an index kept up change by change; tests and the simulation ask it after every turn. */
 final class IndexCheck {
@@ -28,6 +29,7 @@ final class IndexCheck {
         check.agents();
         check.claimants();
         check.reserved();
+        check.revocable();
         check.shared();
         check.rules();
         check.problems.addAll(index.shares().problems());
@@ -73,9 +75,12 @@ final class IndexCheck {
             counted.has(agent.info().resources(), 1);
             agent.uses().stream()
                     .filter(use -> alive(use.frameworkId()))
-                    .forEach(use -> counted.holds(use.role(), use.resources(), 1));
+                    .forEach(use -> counted.holds(use.role(), regular(agent.id(), use.resources()), 1));
         }
-        state.live().offers().all().forEach(offer -> counted.holds(offer.role(), offer.resources(), 1));
+        state.live()
+                .offers()
+                .all()
+                .forEach(offer -> counted.holds(offer.role(), regular(offer.agentId(), offer.resources()), 1));
         if (!counted.toString().equals(index.accounts().reserved().toString())) {
             problems.add("Beside what is held counts '%s', the index says '%s'."
                     .formatted(counted, index.accounts().reserved()));
@@ -131,21 +136,45 @@ final class IndexCheck {
         }
     }
 
+    private Resources regular(AgentId agentId, Resources some) {
+        return index.revocable().regular(agentId, some);
+    }
+
+    private Map<Claimant, long[]> held(BiFunction<AgentId, Resources, Resources> part) {
+        Map<Claimant, long[]> held = new HashMap<>();
+        for (var agent : state.agents()) {
+            for (var use : agent.uses()) {
+                hold(held, new Claimant(use.frameworkId(), use.role()), part.apply(agent.id(), use.resources()));
+            }
+        }
+        for (var offer : state.live().offers().all()) {
+            hold(held, new Claimant(offer.frameworkId(), offer.role()), part.apply(offer.agentId(), offer.resources()));
+        }
+        return held;
+    }
+
+    private void revocable() {
+        var held = held(index.revocable()::lent);
+        for (var framework : state.live().frameworks().values()) {
+            for (int claimant : index.claimants().of(framework.id())) {
+                var name = index.claimants().claimant(claimant);
+                var counted =
+                        held.getOrDefault(name, new long[index.dimensions().count()]);
+                var indexed = index.revocable().held(claimant);
+                if (!Arrays.equals(counted, indexed)) {
+                    problems.add("%s holds %s as revocable, the index says %s."
+                            .formatted(name, Arrays.toString(counted), Arrays.toString(indexed)));
+                }
+            }
+        }
+    }
+
     private boolean alive(FrameworkId id) {
         return state.live().framework(id).isPresent();
     }
 
     private void claimants() {
-        Map<Claimant, long[]> held = new HashMap<>();
-        for (var agent : state.agents()) {
-            for (var use : agent.uses()) {
-                hold(held, new Claimant(use.frameworkId(), use.role()), use.resources());
-            }
-        }
-        state.live()
-                .offers()
-                .all()
-                .forEach(offer -> hold(held, new Claimant(offer.frameworkId(), offer.role()), offer.resources()));
+        var held = held(this::regular);
         for (var framework : state.live().frameworks().values()) {
             for (var role : framework.info().roles()) {
                 var claimant = new Claimant(framework.id(), role);

@@ -41,6 +41,13 @@ public final class Plan {
         parts[row] = parts[row].plus(part);
     }
 
+    /** Replaces what a row grants. */
+    void replace(int row, Resources resources) {
+        var all = parts == null ? new Resources[slots.length] : parts;
+        parts = all.length < slots.length ? Arrays.copyOf(all, slots.length) : all;
+        parts[row] = resources;
+    }
+
     int size() {
         return size;
     }

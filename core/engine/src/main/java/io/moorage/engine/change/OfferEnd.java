@@ -19,7 +19,8 @@ public record OfferEnd(Cause cause, Optional<FrameworkId> by) {
         AGENT_WITHHELD("an operator deactivated the agent or started draining it"),
         MAINTENANCE("the maintenance schedule of the agent's machine changed"),
         QUOTAS("an operator updated quotas"),
-        CONVERTED("reservations or volumes on the agent changed");
+        CONVERTED("reservations or volumes on the agent changed"),
+        REVOKED("regular tasks need the revocable resources");
 
         private final String sentence;
 

@@ -8,8 +8,11 @@ import io.moorage.engine.change.ClaimantOffers;
 import io.moorage.engine.change.LiveChange.AskedAgain;
 import io.moorage.engine.change.LiveChange.OffersMade;
 import io.moorage.engine.change.LiveChange.OffersShared;
+import io.moorage.engine.change.OfferEnd;
 import io.moorage.engine.command.Command.MakeOffers;
 import io.moorage.engine.command.Handler;
+import io.moorage.engine.command.Rescinds;
+import io.moorage.engine.command.Result;
 import io.moorage.engine.command.Result.Outcome;
 import io.moorage.engine.command.View;
 import io.moorage.engine.effect.Effect;
@@ -61,7 +64,14 @@ public final class OfferCycle implements Handler<MakeOffers> {
 
     private static Outcome outcome(
             View view, List<OffersShared> joined, AllocationIndex index, Plan plan, Instant now) {
-        return outcome(view, joined, index.shared(plan.columns(index)), index.askAgain(plan), now);
+        var draft = new Result.Draft();
+        LimitEvictions.evict(view, draft, index.excessOverLimits(view.state()));
+        index.addRevocable(view.state(), plan)
+                .forEach(offer -> Rescinds.offer(view, draft, offer, OfferEnd.Cause.REVOKED));
+        var offers = outcome(view, joined, index.shared(plan.columns(index)), index.askAgain(plan), now);
+        offers.changes().forEach(draft::change);
+        offers.effects().forEach(draft::effect);
+        return draft.build();
     }
 
     private static Outcome outcome(
