@@ -149,6 +149,9 @@ public final class SchedulerHost {
         for (var agent : agents.values()) {
             var role = roles.next();
             var free = free(agent).allocatableTo(role);
+            if (roles.wantsRevocable(role)) {
+                free = free.plus(revocable(agent));
+            }
             if (agent.up && !agent.drained && !free.isEmpty()) {
                 var offer = new Offer(
                         new OfferId("o-" + number++),
@@ -215,7 +218,8 @@ public final class SchedulerHost {
         var free = agent.total;
         for (var task : live.values()) {
             if (task.info.agentId().equals(agent.id)) {
-                free = free.minus(task.info.resources());
+                free = free.minus(task.info.resources().nonRevocable())
+                        .minusUpTo(task.info.resources().revocable());
             }
         }
         for (var held : offers.values()) {
@@ -224,6 +228,35 @@ public final class SchedulerHost {
             }
         }
         return free;
+    }
+
+    /** Returns the free and reclaimed resources that revocable tasks do not hold. */
+    private Resources revocable(SimAgent agent) {
+        var held = tasksOn(agent.id).stream()
+                .map(task -> task.info.resources().revocable())
+                .toList();
+        return agent.total.anyRevocable()
+                ? Resources.NONE
+                : free(agent).unreserved().plus(agent.reclaimed).asRevocable().minusUpTo(Resources.sum(held));
+    }
+
+    /**
+     * Sets the resources that the agent's regular tasks requested but do not use. Roles that ask for revocable resources
+     * are offered these and the free ones.
+     *
+     * @since 0.3
+     */
+    public void reclaim(AgentId id, Resources unused) {
+        agent(id).reclaimed = unused;
+    }
+
+    /**
+     * Evicts a task, which terminates in the given state with the reason CONTAINER_PREEMPTED.
+     *
+     * @since 0.3
+     */
+    public void evict(TaskId taskId, TaskState state) {
+        update(taskId, state, Optional.of(StatusReason.CONTAINER_PREEMPTED), Optional.empty(), Optional.empty());
     }
 
     /** Starts staging tasks and completes pending kills on agents that are up. */

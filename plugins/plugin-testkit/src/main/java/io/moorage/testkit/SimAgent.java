@@ -14,6 +14,7 @@ final class SimAgent {
     final AgentId id;
     final String host;
     Resources total;
+    Resources reclaimed = Resources.NONE;
     final SortedMap<String, Value> attributes;
     Optional<FaultDomain> domain = Optional.empty();
     boolean up = true;

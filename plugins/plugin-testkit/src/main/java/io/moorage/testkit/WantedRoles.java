@@ -1,16 +1,20 @@
 package io.moorage.testkit;
 
 import io.moorage.api.FrameworkInfo;
+import io.moorage.api.OfferTerms;
 import io.moorage.api.Role;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 
 /** The roles of a scheduler, and in which of them it wants offers. */
 final class WantedRoles {
     private final Set<Role> suppressed = new HashSet<>();
     private List<Role> roles = List.of();
+    private Map<Role, OfferTerms> terms = Map.of();
     private int next;
 
     /** As a new incarnation of it begins: it wants all. */
@@ -22,6 +26,7 @@ final class WantedRoles {
     /** A role that it left and enters again wants offers. */
     void updated(FrameworkInfo framework) {
         roles = framework.roles();
+        terms = framework.offerTerms();
         suppressed.retainAll(roles);
     }
 
@@ -37,6 +42,10 @@ final class WantedRoles {
 
     private Collection<Role> orAll(Set<Role> some) {
         return some.isEmpty() ? roles : some;
+    }
+
+    boolean wantsRevocable(Role role) {
+        return terms.getOrDefault(role, OfferTerms.NONE).revocable().equals(Optional.of(OfferTerms.Revocable.IDLE));
     }
 
     boolean none() {

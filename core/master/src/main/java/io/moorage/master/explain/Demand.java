@@ -23,7 +23,8 @@ record Demand(Role role, JsonNode json) {
     RoleClaim claim() {
         return new RoleClaim(
                 role,
-                constant(RoleClaim.Reserved.values(), json.path("reserved")).orElse(RoleClaim.Reserved.TOO));
+                constant(RoleClaim.Reserved.values(), json.path("reserved")).orElse(RoleClaim.Reserved.TOO),
+                json.path("revocable").asBoolean());
     }
 
     /** Returns the resources of one task, in thousandths. */

@@ -68,6 +68,11 @@ public record Gang(String id, int priority, List<Member> members, Map<String, Li
                 .reduce(Resources.of(0, 0, (double) volumesMib), Resources::plus);
     }
 
+    /** Returns whether any member is revocable. */
+    boolean revocable() {
+        return members.stream().anyMatch(member -> member.spec().claim().revocable());
+    }
+
     public Role role() {
         return members.getFirst().spec().claim().role();
     }

@@ -27,7 +27,7 @@ import java.util.TreeMap;
 /**
  * All-or-nothing placement. In each role, one gang at a time may hold offers while it collects enough of them, for at
  * most {@link #HOLD_MAX}. A gang that would not fit the known agents even if they were idle, or that exceeds its
- * role's quota limit, holds nothing.
+ * role's quota limit, holds nothing. Nor does a gang with a revocable member, which is placed after the other gangs.
  *
  * <p>Pass every event to {@link #on} and offers to {@link #offered}. End each turn with {@link #settle}, and set a timer
  * for {@link #wakeAt}. Waiting gangs are not stored, so submit them again after a restart.

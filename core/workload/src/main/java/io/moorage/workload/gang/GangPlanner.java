@@ -99,9 +99,7 @@ final class GangPlanner {
                     offer.ip(),
                     choosePorts(offer.free(claim).ports(), member, entropy),
                     work.candidate().place(offer));
-            var taken =
-                    claim.usable(offer.remaining()).find(assignment.resources()).orElseThrow();
-            offers.set(at, offer.withRemaining(offer.remaining().minus(taken)));
+            offers.set(at, offer.afterLaunch(assignment.resources(), claim));
             placed.add(assignment);
             start = spread ? at + 1 : 0;
         }
@@ -109,7 +107,9 @@ final class GangPlanner {
     }
 
     private List<Integer> order(Gang gang) {
-        var restricted = Comparator.<Member, Boolean>comparing(member -> member.volumes()
+        var restricted = Comparator.<Member, Boolean>comparing(
+                        member -> !member.spec().claim().revocable())
+                .thenComparing(member -> member.volumes()
                         .map(VolumeRequest::key)
                         .flatMap(volumes::find)
                         .isPresent())

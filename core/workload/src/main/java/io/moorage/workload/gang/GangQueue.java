@@ -141,7 +141,8 @@ final class GangQueue {
         var failed = new HashMap<List<?>, GangPlan>();
         int left = room;
         for (var entry : waiting.values().stream()
-                .sorted(Comparator.comparingLong(next -> -(long) next.gang.priority()))
+                .sorted(Comparator.comparing((Waiting next) -> next.gang.revocable())
+                        .thenComparingLong(next -> -(long) next.gang.priority()))
                 .toList()) {
             var gang = entry.gang;
             if (!contains(gang.id())) {
@@ -181,6 +182,8 @@ final class GangQueue {
     private Optional<Waiting> nextHolder(Instant now) {
         return waiting.values().stream()
                 .filter(entry -> entry.gang.members().size() > 1 && (entry.holds == 0 || !hold.paused(now)))
+                // An offer also contains regular resources, which revocable work must not keep from others.
+                .filter(entry -> !entry.gang.revocable())
                 .sorted(Comparator.comparing(entry -> entry.lastHold))
                 .filter(entry -> entry.gang.exceededLimit(quotaLimits).isEmpty())
                 .filter(entry -> agents.plan(entry.gang).complete())
@@ -293,7 +296,7 @@ final class GangQueue {
             return cause;
         }
         var scope = agents.plan(gang).complete()
-                ? "the free resources"
+                ? gang.revocable() ? "the free and reclaimed resources" : "the free resources"
                 : "the %d known agent%s even when idle".formatted(agents.size(), agents.size() == 1 ? "" : "s");
         return "The %d members must start together, but do not fit %s (%d placed). %s"
                 .formatted(gang.members().size(), scope, plan.placed().size(), cause);

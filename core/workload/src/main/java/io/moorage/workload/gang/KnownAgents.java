@@ -34,11 +34,17 @@ final class KnownAgents {
                 .map(seen -> seen.idle().remaining())
                 .orElse(Resources.NONE);
         var total = offer.agentResources()
+                .map(KnownAgents::idle)
                 .orElseGet(() -> before.plus(offer.resources().minusUpTo(before)));
         agents.put(offer.agentId(), new Seen(new AgentOffer(offer, now).withRemaining(total), now));
         if (!total.equals(before)) {
             plans.clear();
         }
+    }
+
+    /** An idle agent lends all its unreserved resources, unless it is configured with fixed revocable ones. */
+    private static Resources idle(Resources total) {
+        return total.anyRevocable() ? total : total.plus(total.unreserved().asRevocable());
     }
 
     void remove(AgentId agentId) {

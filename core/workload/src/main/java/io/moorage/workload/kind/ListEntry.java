@@ -107,6 +107,9 @@ public final class ListEntry {
         var waiting = json.putObject("waiting")
                 .put("overdue", overdue)
                 .put("reserved", work.claim().reserved().name());
+        if (work.claim().revocable()) {
+            waiting.put("revocable", true);
+        }
         var needs = work.needs();
         write(waiting.putObject("wants"), work.wants());
         needs.together().ifPresent(total -> write(waiting.putObject("together"), total));
@@ -155,6 +158,15 @@ public final class ListEntry {
         write(json.putObject("resources"), spec.sizes());
         return column("image", spec.image().orElse(""))
                 .column("command", spec.command().asShellLine());
+    }
+
+    /**
+     * Sets the columns {@code revocable} and {@code evictions} of a workload that has revocable tasks.
+     *
+     * @since 0.3
+     */
+    public ListEntry revocable(long evictions) {
+        return column("revocable", "true").column("evictions", evictions);
     }
 
     /** Sets a searchable column, unless the text is empty. */

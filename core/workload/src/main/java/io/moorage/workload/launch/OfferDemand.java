@@ -2,6 +2,7 @@ package io.moorage.workload.launch;
 
 import io.moorage.api.Experimental;
 import io.moorage.api.FrameworkInfo;
+import io.moorage.api.OfferTerms;
 import io.moorage.api.Role;
 import io.moorage.api.scheduler.SchedulerCall.Revive;
 import io.moorage.api.scheduler.SchedulerCall.Suppress;
@@ -9,6 +10,7 @@ import io.moorage.api.scheduler.SchedulerCall.UpdateFramework;
 import io.moorage.workload.Turn;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -16,7 +18,8 @@ import java.util.Set;
 
 /**
  * A controller of a framework's demand for offers. It subscribes to the roles of the framework's workloads, suppresses
- * roles with nothing to launch, and revives roles, clearing their filters, when demand grows.
+ * roles with nothing to launch, and revives roles, clearing their filters, when demand grows. It asks for
+ * revocable resources only in roles with revocable workloads.
  */
 @Experimental(since = "0.1")
 public final class OfferDemand {
@@ -31,6 +34,7 @@ public final class OfferDemand {
     private final Set<Role> suppressed = new HashSet<>();
     private final Set<Role> wanted = new HashSet<>();
     private Set<Role> member;
+    private Set<Role> revocable = Set.of();
     private Instant reviveNotBefore = Instant.MIN;
 
     /**
@@ -48,6 +52,7 @@ public final class OfferDemand {
     /** Resets the state after a subscription, because the master does not retain earlier demand. */
     public void subscribed() {
         member = Set.copyOf(framework.roles());
+        revocable = Set.of();
         suppressed.clear();
         wanted.clear();
         wanted.addAll(use.roles());
@@ -91,8 +96,17 @@ public final class OfferDemand {
 
     private void join(Turn turn) {
         var roles = use.roles();
-        if (!roles.equals(member)) {
-            turn.call(new UpdateFramework(framework.in(List.copyOf(roles))));
+        if (!roles.equals(member) || !use.revocableRoles().equals(revocable)) {
+            var info = framework.in(List.copyOf(roles));
+            var terms = new HashMap<>(info.offerTerms());
+            for (var role : use.revocableRoles()) {
+                terms.put(role, info.offerTerms(role).with(OfferTerms.Revocable.IDLE));
+                if (!revocable.contains(role)) {
+                    wanted.add(role);
+                }
+            }
+            revocable = Set.copyOf(use.revocableRoles());
+            turn.call(new UpdateFramework(info.with(terms)));
             suppressed.retainAll(roles);
             wanted.retainAll(roles);
         }

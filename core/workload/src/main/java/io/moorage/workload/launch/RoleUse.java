@@ -2,7 +2,11 @@ package io.moorage.workload.launch;
 
 import io.moorage.api.Experimental;
 import io.moorage.api.Role;
+import io.moorage.workload.offer.RoleClaim;
 import java.util.Collections;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
@@ -15,6 +19,7 @@ public final class RoleUse {
     public static final int ROLES_MAX = 100;
 
     private final SortedMap<Role, Integer> works = new TreeMap<>(Role.BY_TREE);
+    private final Map<Role, Integer> revocable = new HashMap<>();
     private SortedSet<Role> roles = allOf(works);
 
     /** Returns whether a workload in the given role can be added without exceeding {@link #ROLES_MAX}. */
@@ -35,6 +40,30 @@ public final class RoleUse {
         }
     }
 
+    /**
+     * Registers one workload in the claim's role. A revocable one makes the framework ask for revocable offers there.
+     *
+     * @since 0.3
+     */
+    public void add(RoleClaim claim) {
+        add(claim.role());
+        if (claim.revocable()) {
+            revocable.merge(claim.role(), 1, Integer::sum);
+        }
+    }
+
+    /**
+     * Unregisters a workload that was registered with this claim.
+     *
+     * @since 0.3
+     */
+    public void remove(RoleClaim claim) {
+        remove(claim.role());
+        if (claim.revocable()) {
+            revocable.computeIfPresent(claim.role(), (role, known) -> known == 1 ? null : known - 1);
+        }
+    }
+
     /** Unregisters one workload in the role. */
     public void remove(Role role) {
         if (works.merge(role, -1, (known, less) -> known == 1 ? null : known + less) == null) {
@@ -45,6 +74,10 @@ public final class RoleUse {
     /** Returns the roles as an unmodifiable sorted set. The same instance is returned until the roles change. */
     public SortedSet<Role> roles() {
         return roles;
+    }
+
+    Set<Role> revocableRoles() {
+        return revocable.keySet();
     }
 
     private static SortedSet<Role> allOf(SortedMap<Role, Integer> works) {

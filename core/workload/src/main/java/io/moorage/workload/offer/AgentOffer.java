@@ -13,13 +13,12 @@ import io.moorage.api.Unavailability;
 import io.moorage.api.Value;
 import io.moorage.api.scheduler.SchedulerCall;
 import io.moorage.api.scheduler.SchedulerCall.Convert;
-import io.moorage.workload.offer.RoleClaim.Reserved;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
-import java.util.EnumMap;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -54,7 +53,7 @@ public final class AgentOffer {
     private final Offer first;
     private final int attributeChars;
     private final Optional<Unavailability> leaving;
-    private final Map<Reserved, Resources> free = new EnumMap<>(Reserved.class);
+    private final Map<RoleClaim, Resources> free = new HashMap<>();
     private Resources left = Resources.NONE;
     private String label = "";
 
@@ -139,14 +138,18 @@ public final class AgentOffer {
     }
 
     private Resources allocate(String id, Resources wanted, RoleClaim claim) {
-        var found = left.special().isEmpty() || !wanted.converted().isEmpty()
+        var found = !claim.revocable()
+                        && (left.special().isEmpty() || !wanted.converted().isEmpty())
                 ? wanted
-                : claim.usable(left)
-                        .find(wanted)
+                : claim.select(left, wanted)
                         .orElseThrow(() ->
                                 new IllegalArgumentException("Task '%s' needs %s, but agent '%s' has only %s left."
                                         .formatted(id, wanted, agentId().value(), left)));
         left = left.minus(found);
+        if (!claim.revocable() && left.anyRevocable()) {
+            // Free resources are offered both as regular and as revocable ones.
+            left = left.minusUpTo(found.filter(kind -> !kind.persistent()).asRevocable());
+        }
         free.clear();
         return found;
     }
@@ -178,6 +181,17 @@ public final class AgentOffer {
         return new AgentOffer(this, resources);
     }
 
+    /**
+     * Returns an offer with the resources that would remain after a launch, for a trial placement.
+     *
+     * @since 0.3
+     */
+    public AgentOffer afterLaunch(Resources wanted, RoleClaim claim) {
+        var trial = withRemaining(left);
+        trial.allocate("trial", wanted, claim);
+        return trial;
+    }
+
     public List<OfferId> ids() {
         return Collections.unmodifiableList(ids);
     }
@@ -204,8 +218,7 @@ public final class AgentOffer {
 
     /** Returns the remaining resources that the claim can use, summed by name. */
     public Resources free(RoleClaim claim) {
-        return free.computeIfAbsent(
-                claim.reserved(), reserved -> claim.usable(left).flattened());
+        return free.computeIfAbsent(claim, same -> claim.usable(left).flattened());
     }
 
     /** Returns the role's {@link Offer#quotaLimits}. */

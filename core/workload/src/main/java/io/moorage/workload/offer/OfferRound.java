@@ -16,10 +16,15 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Set;
+import java.util.function.BiPredicate;
+import java.util.function.Predicate;
 
 /**
  * A placement pass over all offers of one event. Both workloads and agents are visited round-robin, so that neither a
  * large app nor the first agent gets every launch. Each offer is accepted or declined in the same batch.
+ *
+ * <p>Revocable workloads are placed after regular ones, on the agent with the most revocable resources left, where an
+ * eviction is least likely.
  */
 @Experimental(since = "0.1")
 public final class OfferRound<K, G, W> {
@@ -78,12 +83,32 @@ public final class OfferRound<K, G, W> {
         answer();
     }
 
-    /** Places the tasks that fit. Call it once for each priority, highest first, and then call {@link #answer}. */
+    /**
+     * Places the tasks that fit. Call it once for each priority, highest first, and then call {@link #answer}. Pass
+     * revocable workloads no earlier than the last regular ones.
+     */
     public void place(List<Launchable<K>> wanted) {
+        var revocable = new ArrayList<Launchable<K>>();
+        placeInTurn(wanted, (next, work) -> {
+            if (placement.claim(work).revocable()) {
+                revocable.add(next);
+                return false;
+            }
+            return placeOne(next.key(), work, this::nextInTurn);
+        });
+        if (!revocable.isEmpty()) {
+            var ranking = new RevocableRanking(offers.subList(0, staying));
+            placeInTurn(revocable, (next, work) -> placeOne(next.key(), work, ranking::launchOnFirst));
+        }
+    }
+
+    private void placeInTurn(List<Launchable<K>> wanted, BiPredicate<Launchable<K>, W> placeOne) {
         var queue = new ArrayDeque<>(wanted);
         while (!queue.isEmpty() && !full()) {
             var next = queue.removeFirst();
-            if (placeOne(next.key()) && next.count() > 1) {
+            if (!hopeless.contains(placement.kind(next.key()))
+                    && placeOne.test(next, placement.work(next.key()))
+                    && next.count() > 1) {
                 queue.addLast(new Launchable<>(next.key(), next.count() - 1));
             }
         }
@@ -97,30 +122,40 @@ public final class OfferRound<K, G, W> {
                 || !placement.hasRoom();
     }
 
-    /** On the next agent in turn that does, and on one that is leaving only where no other does. */
-    private boolean placeOne(K key) {
+    /** An order in which the agents that are not leaving are tried. */
+    private interface AgentOrder {
+        /** Passes offers to {@code launch} until it succeeds, and returns whether it did. */
+        boolean launchOnFirst(Predicate<AgentOffer> launch);
+    }
+
+    /** Launches on the first agent that fits, and on a leaving agent only if no other fits. */
+    private boolean placeOne(K key, W work, AgentOrder order) {
         var kind = placement.kind(key);
-        if (hopeless.contains(kind)) {
-            return false;
-        }
-        var work = placement.work(key);
         var claim = placement.claim(work);
+        Predicate<AgentOffer> launch = offer -> {
+            boolean fits = offer.role().equals(claim.role()) && fits(work, kind, offer);
+            if (fits) {
+                launch(key, kind, claim, offer);
+            }
+            return fits;
+        };
+        if (order.launchOnFirst(launch)
+                || offers.subList(staying, offers.size()).stream().anyMatch(launch)) {
+            return true;
+        }
+        hopeless.add(kind);
+        waiting.add(claim.role());
+        return false;
+    }
+
+    private boolean nextInTurn(Predicate<AgentOffer> launch) {
         for (int tried = 0; tried < staying; tried++) {
             int at = (nextOffer + tried) % staying;
-            if (offers.get(at).role().equals(claim.role()) && fits(work, kind, offers.get(at))) {
-                launch(key, kind, claim, offers.get(at));
+            if (launch.test(offers.get(at))) {
                 nextOffer = at + 1;
                 return true;
             }
         }
-        for (var leaving : offers.subList(staying, offers.size())) {
-            if (leaving.role().equals(claim.role()) && fits(work, kind, leaving)) {
-                launch(key, kind, claim, leaving);
-                return true;
-            }
-        }
-        hopeless.add(kind);
-        waiting.add(claim.role());
         return false;
     }
 

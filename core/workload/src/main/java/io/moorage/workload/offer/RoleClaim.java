@@ -14,9 +14,10 @@ import java.util.function.Consumer;
  *
  * @param role the role whose offers the workload uses
  * @param reserved whether the workload uses resources reserved for that role or its ancestors
+ * @param revocable whether the workload's tasks hold revocable resources, and so can be evicted; since 0.3
  */
 @Experimental(since = "0.1")
-public record RoleClaim(Role role, Reserved reserved) {
+public record RoleClaim(Role role, Reserved reserved, boolean revocable) {
     public static final RoleClaim DEFAULT = of(Role.DEFAULT);
 
     /** The label of a reservation that belongs to one instance with volumes. No other task uses such a reservation. */
@@ -28,6 +29,11 @@ public record RoleClaim(Role role, Reserved reserved) {
         TOO,
         NEVER,
         ONLY
+    }
+
+    /** Creates a claim on regular resources. */
+    public RoleClaim(Role role, Reserved reserved) {
+        this(role, reserved, false);
     }
 
     /** Returns a claim on both reserved and unreserved resources offered in the role. */
@@ -64,11 +70,25 @@ public record RoleClaim(Role role, Reserved reserved) {
     }
 
     /**
+     * Returns a copy that uses revocable or regular resources.
+     *
+     * @since 0.3
+     */
+    public RoleClaim withRevocable(boolean other) {
+        return new RoleClaim(role, reserved, other);
+    }
+
+    /**
      * Returns the part of the resources that a task with this claim may use. Separate disks, volumes and revocable
      * resources are excluded because they must be requested explicitly. Unreserved ports are always included, since
-     * ports are rarely reserved.
+     * ports are rarely reserved. A revocable claim uses only revocable scalars and regular ports.
      */
     public Resources usable(Resources some) {
+        if (revocable) {
+            var regularPorts = withRevocable(false).usable(some).stream()
+                    .filter(one -> one.name().equals(Resources.PORTS));
+            return some.filter(this::allows).asRevocable().plus(Resources.of(regularPorts.toList()));
+        }
         var chosen = some.filter(kind -> kind.disk().isEmpty() && allows(kind));
         var ports = some.ports();
         return reserved == Reserved.ONLY && ports.count() > 0
@@ -76,8 +96,23 @@ public record RoleClaim(Role role, Reserved reserved) {
                 : chosen;
     }
 
+    /** Selects the wanted amounts from the {@link #usable} resources, or returns empty if there are too few. */
+    Optional<Resources> select(Resources some, Resources wanted) {
+        var usable = usable(some);
+        if (!revocable) {
+            return usable.find(wanted);
+        }
+        var scalars = wanted.asRevocable();
+        return usable.find(wanted.flattened().minus(wanted.scalars()))
+                .filter(ports -> usable.contains(scalars))
+                .map(scalars::plus);
+    }
+
     /** Returns whether the claim covers resources with these reservations. */
     public boolean allows(ResourceKind kind) {
+        if (revocable) {
+            return kind.equals(ResourceKind.REVOCABLE);
+        }
         return kind.allocatableTo(role)
                 && !kind.revocable()
                 && kind.reservation()

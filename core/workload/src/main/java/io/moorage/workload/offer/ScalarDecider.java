@@ -24,36 +24,36 @@ public final class ScalarDecider<W> implements Decider<W> {
     @Override
     public Verdict decide(W work, AgentOffer offer) {
         var needed = sizes.apply(work);
-        var free = offer.free(claim.apply(work));
+        var claimed = claim.apply(work);
         // These come first: an agent that lacks one will not become suitable when its other tasks finish.
         for (var other : needed.others().entrySet()) {
             var name = other.getKey();
             var reason = name.equals(Resources.GPUS) ? Verdict.Reason.GPUS : Verdict.Reason.OTHER;
-            if (lack(offer, free, name, other.getValue().units(), name, reason) instanceof Verdict.No no) {
+            if (lack(offer, claimed, name, other.getValue().units(), name, reason) instanceof Verdict.No no) {
                 return no;
             }
         }
-        var cpus = lack(offer, free, Resources.CPUS, needed.cpus(), "cpus", Verdict.Reason.CPUS);
+        var cpus = lack(offer, claimed, Resources.CPUS, needed.cpus(), "cpus", Verdict.Reason.CPUS);
         if (cpus instanceof Verdict.No) {
             return cpus;
         }
-        var mem = lack(offer, free, Resources.MEM, needed.mem(), "MiB of memory", Verdict.Reason.MEMORY);
+        var mem = lack(offer, claimed, Resources.MEM, needed.mem(), "MiB of memory", Verdict.Reason.MEMORY);
         return mem instanceof Verdict.No
                 ? mem
-                : lack(offer, free, Resources.DISK, needed.disk(), "MiB of disk", Verdict.Reason.DISK);
+                : lack(offer, claimed, Resources.DISK, needed.disk(), "MiB of disk", Verdict.Reason.DISK);
     }
 
     private static Verdict lack(
-            AgentOffer offer, Resources left, String name, double needed, String unit, Verdict.Reason reason) {
+            AgentOffer offer, RoleClaim claim, String name, double needed, String unit, Verdict.Reason reason) {
         var need = Scalar.of(needed);
-        long free = left.thousandths(name);
+        long free = offer.free(claim).thousandths(name);
         return free >= need.thousandths()
                 ? Verdict.YES
                 : new Verdict.No(
                         reason,
                         // Concatenated, because a full cluster builds this for every pair of workload and agent.
-                        "agent " + offer.label() + " offers " + new Scalar(free) + " " + unit + ", but the task needs "
-                                + need,
+                        "agent " + offer.label() + " offers " + new Scalar(free) + " " + unit
+                                + (claim.revocable() ? " as revocable resources" : "") + ", but the task needs " + need,
                         1 - (double) free / need.thousandths());
     }
 }

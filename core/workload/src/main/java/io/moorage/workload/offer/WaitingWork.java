@@ -82,6 +82,9 @@ public record WaitingWork(
         if (claim.reserved() != RoleClaim.Reserved.TOO) {
             json.put("takes", claim.reserved() == RoleClaim.Reserved.ONLY ? "reserved" : "unreserved");
         }
+        if (claim.revocable()) {
+            json.put("revocable", true);
+        }
         frameworkId.ifPresent(framework -> json.put("frameworkId", framework.value()));
         json.putObject("wants")
                 .put("cpus", wants.cpus())

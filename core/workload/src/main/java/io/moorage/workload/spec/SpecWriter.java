@@ -23,6 +23,17 @@ public final class SpecWriter {
         });
     }
 
+    /**
+     * Writes {@code revocable} only if it is set.
+     *
+     * @since 0.3
+     */
+    public static void revocable(ObjectNode json, TaskSpec spec) {
+        if (spec.claim().revocable()) {
+            json.put("revocable", true);
+        }
+    }
+
     public static void userAndExecutor(ObjectNode json, TaskSpec spec) {
         spec.user().ifPresent(user -> json.put("user", user));
         spec.executor().ifPresent(executor -> json.put("executor", executor.program()));

@@ -74,9 +74,31 @@ public record TaskSpec(
                 container,
                 network,
                 sizes,
-                new RoleClaim(role, claim.reserved()),
+                new RoleClaim(role, claim.reserved(), claim.revocable()),
                 constraints,
                 secrets);
+    }
+
+    /**
+     * Returns a copy whose tasks hold revocable or regular resources.
+     *
+     * @since 0.3
+     */
+    public TaskSpec withRevocable(boolean revocable) {
+        return revocable == claim.revocable()
+                ? this
+                : new TaskSpec(
+                        command,
+                        env,
+                        fetch,
+                        user,
+                        executor,
+                        container,
+                        network,
+                        sizes,
+                        claim.withRevocable(revocable),
+                        constraints,
+                        secrets);
     }
 
     /** Returns a copy whose container, if it has one, also has the given Docker parameters. */

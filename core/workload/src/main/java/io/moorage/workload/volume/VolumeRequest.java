@@ -19,5 +19,9 @@ public record VolumeRequest(String key, RoleClaim claim, List<VolumeSpec> volume
             throw new IllegalArgumentException(
                     "Instance '%s' needs at least one volume and a role other than '*'.".formatted(key));
         }
+        if (claim.revocable()) {
+            throw new IllegalArgumentException(
+                    "Instance '%s' has persistent volumes, so it cannot be revocable.".formatted(key));
+        }
     }
 }

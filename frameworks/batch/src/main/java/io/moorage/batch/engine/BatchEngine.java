@@ -67,7 +67,7 @@ public final class BatchEngine {
                 job.id(),
                 frameworkId(),
                 job.readiness() == Workflow.Readiness.READY ? job.waiting() : 0,
-                job.definition().claim(),
+                TaskClass.of(job).spec().claim(),
                 job.definition().spec().sizes(),
                 queue.ledger(job),
                 refusals(job),

@@ -9,6 +9,7 @@ import io.moorage.framework.state.Quarantine;
 import io.moorage.workload.Turn;
 import io.moorage.workload.launch.Alarms;
 import io.moorage.workload.launch.Backoff;
+import io.moorage.workload.launch.Evictions;
 import io.moorage.workload.launch.RoleUse;
 import io.moorage.workload.state.StateWriter;
 import io.moorage.workload.task.InstanceTracker;
@@ -43,6 +44,7 @@ public final class BatchState {
     private final Set<String> changedCourses = new LinkedHashSet<>();
     private final Set<String> touched = new TreeSet<>();
     private final RoleUse roles = new RoleUse();
+    private final Evictions evictions = new Evictions();
     private long tasks;
     private Optional<ClusterId> restoredCluster = Optional.empty();
 
@@ -240,6 +242,21 @@ public final class BatchState {
         touch(job);
     }
 
+    /** Sets the evictions of a task that is not waiting. */
+    void evictions(Job job, int ordinal, int count) {
+        job.evictions(ordinal, count);
+        changedChunks.add(new ChunkName(job.id(), Job.chunkNumber(ordinal)));
+    }
+
+    /** Counts the eviction of a revocable task. A gang counts only the member that it loses first. */
+    void evicted(Turn turn, LiveTask task) {
+        var job = jobOf(task);
+        if (job.revocable(task.ordinal()) && !job.brokenGang()) {
+            evictions(job, task.ordinal(), job.evictions(task.ordinal()) + 1);
+            evictions.count(turn);
+        }
+    }
+
     void end(Job job, Optional<Instant> at) {
         job.end(at);
         if (at.isEmpty()) {
@@ -324,7 +341,7 @@ public final class BatchState {
                         .computeIfAbsent(step.workflow(), Workflow::new)
                         .add(job));
         tasks += job.tasks();
-        roles.add(job.definition().role());
+        roles.add(job.definition().claim());
     }
 
     void restore(LiveTask task) {
@@ -348,7 +365,7 @@ public final class BatchState {
                 }
             });
             tasks -= job.tasks();
-            roles.remove(job.definition().role());
+            roles.remove(job.definition().claim());
             List.copyOf(job.live()).forEach(task -> {
                 live.remove(task);
                 deadlines.set(task.taskId(), Optional.empty());

@@ -64,8 +64,9 @@ final class GangLaunches {
     }
 
     static Gang gang(Job job) {
+        var spec = job.definition().spec().withRevocable(job.revocable(0));
         var members = IntStream.range(0, job.tasks())
-                .mapToObj(rank -> new Member("rank", rank, job.definition().spec(), 1))
+                .mapToObj(rank -> new Member("rank", rank, spec, 1))
                 .toList();
         return new Gang(job.id(), job.definition().priority(), members, Map.of());
     }

@@ -6,6 +6,7 @@ import io.moorage.api.TaskId;
 import io.moorage.batch.model.JobDefinition;
 import io.moorage.batch.model.Step;
 import io.moorage.workload.launch.Backoff;
+import io.moorage.workload.launch.Evictions;
 import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -40,6 +41,9 @@ public final class Job {
     private final NavigableMap<Integer, String> laterTags = new TreeMap<>();
     private final @Nullable OutcomeChunk[] chunks;
     private final BitSet waiting = new BitSet();
+    /** The waiting tasks that have reached {@link Evictions#MAX}. They are not in {@link #waiting}. */
+    private final BitSet waitingForRegular = new BitSet();
+
     private final int[] counts = new int[Outcome.Kind.values().length];
     private final SortedMap<Integer, LiveTask> live = new TreeMap<>();
     private final List<AgentId> agents = new ArrayList<>();
@@ -48,6 +52,7 @@ public final class Job {
     private final Deque<Failure> failures = new ArrayDeque<>();
     private int waitingCount;
     private int cursor;
+    private int evictions;
     private int unreachable;
     private Workflow.Readiness readiness = Workflow.Readiness.READY;
     private boolean removing;
@@ -118,6 +123,30 @@ public final class Job {
 
     public int waiting() {
         return waitingCount - skipped();
+    }
+
+    /** Returns the number of tasks that wait for revocable or for regular resources. */
+    public int waiting(boolean revocable) {
+        int regular = definition.gang() || !definition.claim().revocable()
+                ? (revocable(0) ? 0 : waiting())
+                : Math.min(waiting(), waitingForRegular.cardinality());
+        return revocable ? waiting() - regular : regular;
+    }
+
+    /** Returns whether the task's current or next launch is revocable. The evictions of a gang's members add up. */
+    public boolean revocable(int ordinal) {
+        return definition.claim().revocable() && (definition.gang() ? evictions : evictions(ordinal)) < Evictions.MAX;
+    }
+
+    /** Returns the sum of all tasks' evictions. */
+    public int evictions() {
+        return evictions;
+    }
+
+    /** Returns how often a task was evicted since a user last asked for it. */
+    public int evictions(int ordinal) {
+        var chunk = chunkOf(ordinal);
+        return chunk == null ? 0 : chunk.evictions(at(ordinal));
     }
 
     /** Returns the number of tasks that will not run because of the results of earlier steps. */
@@ -266,7 +295,10 @@ public final class Job {
     }
 
     /** The next that waits, each in turn: one that is tried again comes after all others. */
-    int nextWaiting() {
+    int nextWaiting(boolean revocable) {
+        if (!revocable && !waitingForRegular.isEmpty()) {
+            return waitingForRegular.nextSetBit(0);
+        }
         int found = waiting.nextSetBit(cursor);
         int next = found < 0 ? waiting.nextSetBit(0) : found;
         cursor = next + 1;
@@ -310,6 +342,12 @@ public final class Job {
         setWaiting(ordinal, outcome.kind() == Outcome.Kind.NONE);
     }
 
+    /** Sets the evictions of a task that is not waiting. */
+    void evictions(int ordinal, int count) {
+        evictions += count - evictions(ordinal);
+        chunk(ordinal).evictions(at(ordinal), count);
+    }
+
     void restore(int number, OutcomeChunk chunk) {
         chunks[number] = chunk;
         int first = number * OutcomeChunk.SIZE;
@@ -317,6 +355,7 @@ public final class Job {
             var kind = chunk.kind(at(ordinal));
             counts[Outcome.Kind.NONE.number()]--;
             counts[kind.number()]++;
+            evictions += chunk.evictions(at(ordinal));
             setWaiting(ordinal, kind == Outcome.Kind.NONE);
         }
     }
@@ -355,10 +394,11 @@ public final class Job {
     }
 
     private void setWaiting(int ordinal, boolean waits) {
-        if (waiting.get(ordinal) != waits) {
-            waiting.set(ordinal, waits);
-            waitingCount += waits ? 1 : -1;
-        }
+        boolean waited = waiting.get(ordinal) || waitingForRegular.get(ordinal);
+        boolean regular = evictions(ordinal) >= Evictions.MAX;
+        waiting.set(ordinal, waits && !regular);
+        waitingForRegular.set(ordinal, waits && regular);
+        waitingCount += (waits ? 1 : 0) - (waited ? 1 : 0);
     }
 
     private int agentNumber(AgentId agentId) {

@@ -17,21 +17,20 @@ import io.moorage.workload.offer.PlacementNeeds;
 import io.moorage.workload.offer.WaitingWork;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/** The jobs that wait for offers, in the order of their priorities. */
+/** The jobs that wait for offers, in the order of {@link TaskClass#RANK}. */
 final class JobQueue {
     private static final Duration REVIVE_AFTER = Duration.ofSeconds(5);
 
     private final BatchState state;
-    private final LaunchQueue<Job> queue = new LaunchQueue<>(
-            Comparator.comparingInt((Job job) -> -job.definition().priority()).thenComparing(Job::id),
-            job -> job.definition().role());
-    private final OfferLedgers<String> ledgers = new OfferLedgers<>();
+    private final LaunchQueue<TaskClass> queue = new LaunchQueue<>(
+            TaskClass.RANK.thenComparing(tasks -> tasks.job().id()),
+            tasks -> tasks.job().definition().role());
+    private final OfferLedgers<TaskClass> ledgers = new OfferLedgers<>();
     private final OfferDemand demand;
     private final GangLaunches gangs;
     private final PriorityHolds holds;
@@ -55,31 +54,28 @@ final class JobQueue {
 
     /** Takes note of a change of a job. */
     void update(Turn turn, Job job) {
-        int count = launchable(job);
-        queue.set(job, count, job.pause().map(Backoff::notBefore).orElse(turn.now()), false, turn.now());
-        if (job.definition().gang() && count == 0) {
-            gangs.set(turn, job, false);
-        }
-        if (job.waiting() > 0 && !job.removing() && !job.definition().gang()) {
-            ledgers.open(job.id(), turn.now());
-        } else {
-            ledgers.close(job.id());
-        }
-    }
-
-    private int launchable(Job job) {
         boolean blocked = job.removing()
                 || job.brokenGang()
                 || job.readiness() != Workflow.Readiness.READY
                 || !state.awaited(job).isEmpty();
-        return blocked ? 0 : Math.min(job.waiting(), job.freeSlots());
+        var notBefore = job.pause().map(Backoff::notBefore).orElse(turn.now());
+        for (var tasks : TaskClass.all(job)) {
+            queue.set(tasks, blocked ? 0 : tasks.launchable(), notBefore, false, turn.now());
+            if (job.waiting(tasks.revocable()) > 0 && !job.removing() && !tasks.gang()) {
+                ledgers.open(tasks, turn.now());
+            } else {
+                ledgers.close(tasks);
+            }
+        }
+        if (job.definition().gang() && queue.count(TaskClass.of(job)) == 0) {
+            gangs.set(turn, job, false);
+        }
     }
 
     void offered(Turn turn, List<Offer> offers) {
         queue.ripen(turn.now());
         var ready = queue.ready();
-        boolean anyGang =
-                ready.stream().anyMatch(entry -> entry.key().definition().gang());
+        boolean anyGang = ready.stream().anyMatch(entry -> entry.key().gang());
 
         if (!anyGang) {
             holds.clear();
@@ -88,22 +84,22 @@ final class JobQueue {
         new TaskPlacement(state, ledgers, turn, rest).run(ready, holds);
     }
 
-    /** A gang skips these offers if an array with a higher priority can use one of them. */
-    private List<Offer> offerToGangs(Turn turn, List<Launchable<Job>> ready, List<Offer> offers) {
+    /** A gang skips these offers if an array of a higher rank can use one of them. */
+    private List<Offer> offerToGangs(Turn turn, List<Launchable<TaskClass>> ready, List<Offer> offers) {
         var combined = AgentOffer.combine(offers, turn.now());
         holds.observe(combined, turn.now());
-        var highest = new HashMap<Role, Integer>();
+        var highest = new HashMap<Role, TaskClass>();
         for (var entry : ready) {
-            var definition = entry.key().definition();
+            var definition = entry.key().job().definition();
             if (definition.gang()) {
                 gangs.set(
                         turn,
-                        entry.key(),
-                        definition.priority() >= highest.getOrDefault(definition.role(), Integer.MIN_VALUE));
+                        entry.key().job(),
+                        TaskClass.RANK.compare(entry.key(), highest.getOrDefault(definition.role(), entry.key())) <= 0);
             } else if (!highest.containsKey(definition.role())) {
                 var candidate = TaskPlacement.candidate(entry.key(), combined);
                 if (combined.stream().anyMatch(offer -> TaskPlacement.fits(candidate, offer))) {
-                    highest.put(definition.role(), definition.priority());
+                    highest.put(definition.role(), entry.key());
                 }
             }
         }
@@ -134,7 +130,7 @@ final class JobQueue {
     }
 
     Optional<OfferLedger> ledger(Job job) {
-        return ledgers.of(job.id());
+        return ledgers.of(TaskClass.of(job));
     }
 
     PlacementNeeds needs(Job job) {

@@ -1,6 +1,7 @@
 package io.moorage.batch.engine;
 
 import io.moorage.api.Blob;
+import io.moorage.workload.launch.Evictions;
 import java.nio.ByteBuffer;
 
 /**
@@ -16,18 +17,31 @@ final class OutcomeChunk {
 
     private static final int BYTES = 1 + SIZE * 7;
 
+    private static final int KIND_BITS = 4;
+    private static final int KIND_MASK = (1 << KIND_BITS) - 1;
+
+    /** The outcome's number in the low bits, and the task's evictions in the high bits. */
     private final byte[] kinds = new byte[SIZE];
+
     private final byte[] details = new byte[SIZE];
     private final byte[] tries = new byte[SIZE];
     private final char[] launches = new char[SIZE];
     private final char[] agents = new char[SIZE];
 
     Outcome outcome(int at) {
-        return new Outcome(Outcome.Kind.of(kinds[at]), details[at] & 0xff);
+        return new Outcome(kind(at), details[at] & 0xff);
     }
 
     Outcome.Kind kind(int at) {
-        return Outcome.Kind.of(kinds[at]);
+        return Outcome.Kind.of(kinds[at] & KIND_MASK);
+    }
+
+    int evictions(int at) {
+        return kinds[at] >> KIND_BITS;
+    }
+
+    void evictions(int at, int count) {
+        kinds[at] = (byte) (count << KIND_BITS | (kinds[at] & KIND_MASK));
     }
 
     /** Since a user last asked for it. */
@@ -46,7 +60,7 @@ final class OutcomeChunk {
     }
 
     void set(int at, Outcome outcome, int triesNow) {
-        kinds[at] = (byte) outcome.kind().number();
+        kinds[at] = (byte) (evictions(at) << KIND_BITS | outcome.kind().number());
         details[at] = (byte) outcome.detail();
         tries[at] = (byte) triesNow;
     }
@@ -74,7 +88,7 @@ final class OutcomeChunk {
         bytes.get(chunk.kinds).get(chunk.details).get(chunk.tries);
         bytes.asCharBuffer().get(chunk.launches).get(chunk.agents);
         for (byte kind : chunk.kinds) {
-            Outcome.Kind.of(kind);
+            Outcome.Kind.of(kind >> KIND_BITS > Evictions.MAX || kind < 0 ? kind : kind & KIND_MASK);
         }
         return chunk;
     }

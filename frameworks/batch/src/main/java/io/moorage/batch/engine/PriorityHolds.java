@@ -17,6 +17,7 @@ import java.util.Map;
 /**
  * Finds the agents on which a waiting job will fit once the tasks of lower priority have finished. Launching no more of
  * those tasks there keeps small tasks from starving large tasks and gangs. A job that would still not fit holds nothing.
+ * Regular and revocable tasks hold agents only against tasks of their own class.
  */
 final class PriorityHolds {
     /** How long unused resources are assumed to stay free. They are offered again sooner than this. */
@@ -26,7 +27,7 @@ final class PriorityHolds {
     private final Map<Place, Seen> seen = new LinkedHashMap<>();
     private final Map<Role, Map<String, Scalar>> quotaLimits = new HashMap<>();
     /** After the last lower task, a gang needs time to receive all its offers together. */
-    private final Map<Job, Instant> heldUntil = new HashMap<>();
+    private final Map<TaskClass, Instant> heldUntil = new HashMap<>();
 
     /** An agent in one role. */
     record Place(AgentId agentId, Role role) {
@@ -56,31 +57,30 @@ final class PriorityHolds {
     }
 
     /** Returns the places that jobs of one priority hold, given the offers of the current round. */
-    Map<Place, Job> of(List<Job> jobs, List<AgentOffer> offers, Instant now) {
+    Map<Place, Job> of(List<TaskClass> level, List<AgentOffer> offers, Instant now) {
         var held = new HashMap<Place, Job>();
-        var lower = jobs.isEmpty()
-                ? Map.<Place, Resources>of()
-                : usedBelow(jobs.getFirst().definition().priority());
-        for (var job : jobs) {
-            var places = job.definition().gang()
+        var lower = level.isEmpty() ? Map.<Place, Resources>of() : usedBelow(level.getFirst());
+        for (var tasks : level) {
+            var places = tasks.gang()
                     ? seen.keySet()
                     : offers.stream().map(Place::of).toList();
-            var fitting = fitting(job, places, lower, now);
+            var fitting = fitting(tasks, places, lower, now);
             if (fitting.stream().anyMatch(lower::containsKey)) {
-                heldUntil.put(job, now.plus(FREE_FOR));
+                heldUntil.put(tasks, now.plus(FREE_FOR));
             }
-            if (heldUntil.containsKey(job)) {
-                fitting.forEach(place -> held.putIfAbsent(place, job));
+            if (heldUntil.containsKey(tasks)) {
+                fitting.forEach(place -> held.putIfAbsent(place, tasks.job()));
             }
         }
         return held;
     }
 
     /** Returns one place for each task that would fit, or none if a gang would fit only in part or exceeds its quota. */
-    private List<Place> fitting(Job job, Collection<Place> places, Map<Place, Resources> lower, Instant now) {
-        var spec = job.definition().spec();
-        boolean gang = job.definition().gang();
-        var candidate = TaskPlacement.candidate(job, List.of());
+    private List<Place> fitting(TaskClass tasks, Collection<Place> places, Map<Place, Resources> lower, Instant now) {
+        var job = tasks.job();
+        var spec = tasks.spec();
+        boolean gang = tasks.gang();
+        var candidate = TaskPlacement.candidate(tasks, List.of());
         var found = new ArrayList<Place>();
         for (var place : places) {
             var last = seen.get(place);
@@ -91,7 +91,12 @@ final class PriorityHolds {
             long room = gang ? Math.min(job.tasks(), free.ports().count()) : 1;
             var left = (now.isAfter(last.at().plus(FREE_FOR)) ? Resources.NONE : free)
                     .plus(lower.getOrDefault(place, Resources.NONE));
-            for (; room > 0 && TaskPlacement.fits(candidate, last.offer().withRemaining(left)); room--) {
+            for (;
+                    room > 0
+                            && TaskPlacement.fits(
+                                    candidate,
+                                    last.offer().withRemaining(tasks.revocable() ? left.asRevocable() : left));
+                    room--) {
                 candidate.place(last.offer());
                 left = left.minus(spec.sizes().toResources());
                 found.add(place);
@@ -106,14 +111,15 @@ final class PriorityHolds {
                 && GangLaunches.gang(gang).exceededLimit(limits).isPresent();
     }
 
-    private Map<Place, Resources> usedBelow(int priority) {
+    private Map<Place, Resources> usedBelow(TaskClass level) {
+        int priority = level.job().definition().priority();
         var used = new HashMap<Place, Resources>();
         for (var job : state.jobs()) {
             var definition = job.definition();
             if (definition.priority() < priority && !job.live().isEmpty()) {
                 var each = definition.spec().sizes().toResources();
                 job.live().stream()
-                        .filter(task -> !task.unreachable())
+                        .filter(task -> !task.unreachable() && job.revocable(task.ordinal()) == level.revocable())
                         .forEach(task ->
                                 used.merge(new Place(task.agentId(), definition.role()), each, Resources::plus));
             }

@@ -104,8 +104,10 @@ public final class Retries {
                 }
             }
         }
-        chosen.forEach(
-                (job, ordinals) -> IntStream.of(ordinals).forEach(ordinal -> state.set(job, ordinal, Outcome.NONE, 0)));
+        chosen.forEach((job, ordinals) -> IntStream.of(ordinals).forEach(ordinal -> {
+            state.evictions(job, ordinal, 0);
+            state.set(job, ordinal, Outcome.NONE, 0);
+        }));
         return new Result.Ok<>(
                 chosen.values().stream().mapToInt(ordinals -> ordinals.length).sum());
     }

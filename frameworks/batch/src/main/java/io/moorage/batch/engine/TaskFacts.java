@@ -217,6 +217,9 @@ final class TaskFacts implements InstanceListener<LiveTask> {
      */
     private void dropped(Turn turn, LiveTask task, TaskStatus status) {
         var job = state.jobOf(task);
+        if (status.preempted()) {
+            state.evicted(turn, task);
+        }
         if (!status.disrupted() && !status.reason().equals(Optional.of(StatusReason.INVALID_OFFERS))) {
             pause(turn, job);
         }

@@ -21,18 +21,18 @@ import java.util.Map;
 import java.util.function.Function;
 
 /** Launches the tasks of arrays on the offers of one event. */
-final class TaskPlacement implements Placement<Job, String, TaskCandidate> {
+final class TaskPlacement implements Placement<TaskClass, TaskClass, TaskCandidate> {
     private static final List<Decider<TaskCandidate>> DECIDERS =
             TaskCandidate.deciders("attributes", Function.identity());
     private static final OfferMatcher<TaskCandidate> MATCHER = new OfferMatcher<>(DECIDERS);
 
     private final Turn turn;
     private final Launches launches;
-    private final OfferRound<Job, String, TaskCandidate> round;
-    private final Map<String, TaskCandidate> candidates = new HashMap<>();
+    private final OfferRound<TaskClass, TaskClass, TaskCandidate> round;
+    private final Map<TaskClass, TaskCandidate> candidates = new HashMap<>();
     private final Map<PriorityHolds.Place, Job> held = new HashMap<>();
 
-    TaskPlacement(BatchState state, OfferLedgers<String> ledgers, Turn turn, List<Offer> offers) {
+    TaskPlacement(BatchState state, OfferLedgers<TaskClass> ledgers, Turn turn, List<Offer> offers) {
         this.turn = turn;
         launches = new Launches(state, turn);
         var deciders = new ArrayList<>(DECIDERS);
@@ -40,9 +40,10 @@ final class TaskPlacement implements Placement<Job, String, TaskCandidate> {
         round = new OfferRound<>(new OfferMatcher<>(deciders), ledgers, this, turn, offers);
     }
 
-    static TaskCandidate candidate(Job job, List<AgentOffer> offers) {
+    static TaskCandidate candidate(TaskClass tasks, List<AgentOffer> offers) {
+        var job = tasks.job();
         return new TaskCandidate(
-                job.definition().spec(),
+                tasks.spec(),
                 Math.min(job.tasks(), job.definition().concurrency()),
                 offers,
                 job.live().stream().map(LiveTask::location));
@@ -53,29 +54,33 @@ final class TaskPlacement implements Placement<Job, String, TaskCandidate> {
                 && MATCHER.match(candidate, offer).verdict() instanceof Verdict.Yes;
     }
 
-    /** Places jobs that are sorted by falling priority, and responds to every offer. Gangs only take part by holding agents. */
-    void run(List<Launchable<Job>> wanted, PriorityHolds holds) {
-        var level = new ArrayList<Launchable<Job>>();
+    /** Places tasks that are sorted by {@link TaskClass#RANK}, and responds to every offer. Gangs only take part by holding agents. */
+    void run(List<Launchable<TaskClass>> wanted, PriorityHolds holds) {
+        var level = new ArrayList<TaskClass>();
         for (var next : wanted) {
-            if (!level.isEmpty()
-                    && level.getFirst().key().definition().priority()
-                            != next.key().definition().priority()) {
+            if (!level.isEmpty() && TaskClass.RANK.compare(level.getFirst(), next.key()) != 0) {
                 round.place(arrays(level));
-                var unplaced = level.stream()
-                        .map(Launchable::key)
-                        .filter(job -> job.waiting() > 0 && job.freeSlots() > 0)
-                        .toList();
+                var unplaced =
+                        level.stream().filter(tasks -> tasks.launchable() > 0).toList();
                 holds.observe(round.offers(), turn.now());
-                holds.of(unplaced, round.offers(), turn.now()).forEach(held::putIfAbsent);
+                if (level.getFirst().revocable() == next.key().revocable()) {
+                    holds.of(unplaced, round.offers(), turn.now()).forEach(held::putIfAbsent);
+                } else {
+                    held.clear(); // Revocable tasks take nothing from regular ones.
+                }
                 level.clear();
             }
-            level.add(next);
+            level.add(next.key());
         }
         round.run(arrays(level));
     }
 
-    private static List<Launchable<Job>> arrays(List<Launchable<Job>> jobs) {
-        return jobs.stream().filter(job -> !job.key().definition().gang()).toList();
+    /** Counts again, because a job's regular tasks may just have taken the slots of its revocable ones. */
+    private static List<Launchable<TaskClass>> arrays(List<TaskClass> level) {
+        return level.stream()
+                .filter(tasks -> !tasks.gang() && tasks.launchable() > 0)
+                .map(tasks -> new Launchable<>(tasks, tasks.launchable()))
+                .toList();
     }
 
     private Verdict checkHold(AgentOffer offer) {
@@ -87,13 +92,13 @@ final class TaskPlacement implements Placement<Job, String, TaskCandidate> {
     }
 
     @Override
-    public String kind(Job job) {
-        return job.id();
+    public TaskClass kind(TaskClass tasks) {
+        return tasks;
     }
 
     @Override
-    public TaskCandidate work(Job job) {
-        return candidates.computeIfAbsent(job.id(), id -> candidate(job, round.offers()));
+    public TaskCandidate work(TaskClass tasks) {
+        return candidates.computeIfAbsent(tasks, same -> candidate(tasks, round.offers()));
     }
 
     @Override
@@ -102,12 +107,13 @@ final class TaskPlacement implements Placement<Job, String, TaskCandidate> {
     }
 
     @Override
-    public TaskInfo launch(Job job, AgentOffer offer) {
+    public TaskInfo launch(TaskClass tasks, AgentOffer offer) {
+        var job = tasks.job();
         return launches.launch(
                 job,
-                job.nextWaiting(),
+                job.nextWaiting(tasks.revocable()),
                 offer.agentId(),
-                work(job).place(offer),
+                work(tasks).place(offer),
                 variables -> new TaskBuilder(job.definition().spec(), variables));
     }
 

@@ -31,6 +31,9 @@ record BatchListEntry(BatchEngine engine, List<Job> jobs, Instant now) {
                     .column("type", "job")
                     .column("command", first.definition().work().command(0));
         }
+        if (jobs.stream().anyMatch(job -> job.definition().claim().revocable())) {
+            entry.revocable(sum(Job::evictions));
+        }
         if (first.removing()) {
             return entry.status(Status.STOPPING, "");
         }

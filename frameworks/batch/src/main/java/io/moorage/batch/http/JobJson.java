@@ -7,6 +7,7 @@ import io.moorage.batch.engine.LiveTask;
 import io.moorage.batch.engine.Outcome;
 import io.moorage.workload.json.JsonText;
 import io.moorage.workload.launch.Backoff;
+import io.moorage.workload.launch.Evictions;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -35,6 +36,9 @@ final class JobJson {
                 .ifPresent(step -> json.put("skipped", job.skipped())
                         .put("workflow", step.workflow())
                         .setAll(step.toJson()));
+        if (job.definition().claim().revocable()) {
+            json.put("revocable", true).put("evictions", job.evictions());
+        }
         var outcomes = json.putObject("outcomes");
         for (var kind : Outcome.Kind.values()) {
             if (kind.failed() && job.count(kind) > 0) {
@@ -139,7 +143,17 @@ final class JobJson {
                             tasksAre(job.waiting()),
                             Duration.between(now, pausedUntil(job, now).get()).toMillis() / 1000.0));
         } else {
-            sentences.add("%s waiting for an offer with enough resources.".formatted(tasksAre(job.waiting())));
+            if (job.waiting(true) > 0) {
+                sentences.add("%s waiting for an offer with enough revocable resources."
+                        .formatted(tasksAre(job.waiting(true))));
+            }
+            if (job.waiting(false) > 0) {
+                sentences.add(
+                        job.definition().claim().revocable()
+                                ? "%s waiting for regular resources after %d evictions."
+                                        .formatted(tasksAre(job.waiting(false)), Evictions.MAX)
+                                : "%s waiting for an offer with enough resources.".formatted(tasksAre(job.waiting())));
+            }
             sentences.addAll(engine.refusals(job));
         }
         return sentences;

@@ -101,6 +101,9 @@ record ResultRoutes(BatchEngine engine) {
             json.put("sentence", "Task %d %s.".formatted(index, outcome.sentence()));
         }
         json.put("tries", job.tries(ordinal) + (state.equals("live") ? 1 : 0));
+        if (job.definition().claim().revocable()) {
+            json.put("revocable", job.revocable(ordinal)).put("evictions", job.evictions(ordinal));
+        }
         job.lastTaskId(ordinal).ifPresent(taskId -> json.put("taskId", taskId.value()));
         job.lastAgentId(ordinal).ifPresent(agentId -> json.put("agentId", agentId.value()));
         return json;

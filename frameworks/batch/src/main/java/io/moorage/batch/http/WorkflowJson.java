@@ -23,6 +23,9 @@ final class WorkflowJson {
             var step = JobJson.summary(job, now);
             COUNTS.forEach(name -> add(json, name, step.path(name)));
             step.path("outcomes").forEachEntry((name, count) -> add(outcomes, name, count));
+            if (step.has("revocable")) {
+                add(json.put("revocable", true), "evictions", step.path("evictions"));
+            }
             steps.add(step);
         }
         json.set("outcomes", outcomes);

@@ -1,6 +1,7 @@
 package io.moorage.batch.model;
 
 import io.moorage.workload.json.Cursor;
+import io.moorage.workload.offer.RoleClaim;
 import io.moorage.workload.spec.ContainerSpec;
 import io.moorage.workload.spec.SpecReader;
 import io.moorage.workload.spec.TaskCommand;
@@ -12,6 +13,11 @@ final class BatchSpecReader extends SpecReader {
     @Override
     protected TaskCommand command(Cursor job) {
         return TaskCommand.ofShell("");
+    }
+
+    @Override
+    protected RoleClaim claim(Cursor job) {
+        return super.claim(job).withRevocable(job.bool("revocable", false));
     }
 
     @Override

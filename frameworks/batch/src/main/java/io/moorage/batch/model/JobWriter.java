@@ -63,6 +63,7 @@ public final class JobWriter {
         if (job.gang()) {
             json.put("gang", true);
         }
+        SpecWriter.revocable(json, spec);
         job.unreachable().write(json);
         return json;
     }
