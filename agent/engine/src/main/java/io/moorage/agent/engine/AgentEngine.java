@@ -28,6 +28,7 @@ public final class AgentEngine {
     private final Conversions conversions;
     private final Launches launches;
     private final Kills kills;
+    private final Evictions evictions;
 
     private final ExecutorTasks executorTasks;
     private final ExecutorLifecycle executors;
@@ -54,6 +55,7 @@ public final class AgentEngine {
         executorCalls = new ExecutorCalls(session, executorTasks, executors);
         launches = new Launches(config, taskList, streams, ended, executorTasks, executors);
         kills = new Kills(config, streams, session, executorTasks, executors);
+        evictions = new Evictions(config, executors);
         leaving = new Leaving(kills);
         frameworks = new Frameworks(streams, ended, executors);
         checks = new CheckResults(streams, session, executors);
@@ -78,6 +80,7 @@ public final class AgentEngine {
             case AgentInput.LinkClosed closed -> linkClosed(closed.linkId());
             case AgentInput.FromMaster said -> fromMaster(turn, said);
             case AgentInput.Container event -> {
+                evictions.on(turn, event.event());
                 executors.on(turn, event.event());
                 frameworks.finishAll(turn, session);
                 leaving.stopAtLast(turn);
@@ -85,6 +88,11 @@ public final class AgentEngine {
             case AgentInput.HealthChanged changed -> checks.health(turn, changed);
             case AgentInput.Checked checked -> checks.checked(turn, checked);
             case AgentInput.DiskExceeded exceeded -> diskExceeded(turn, exceeded);
+            case AgentInput.Evict evict -> evictions.evict(turn, evict.eviction());
+            case AgentInput.Estimated estimated -> {
+                evictions.reclaimOff(turn, estimated.estimate().offReason().isPresent());
+                session.report(turn, estimated.estimate());
+            }
             case AgentInput.FromExecutor from -> executorCalls.handle(turn, from.containerId(), from.call());
             case AgentInput.RuntimesChanged changed -> advertise(turn, info -> info.withRuntimes(changed.runtimes()));
             case AgentInput.PluginsChanged changed -> advertise(turn, info -> info.withPlugins(changed.plugins()));
@@ -149,6 +157,7 @@ public final class AgentEngine {
         executorTasks.resume(turn);
         frameworks.finishAll(turn, session);
         executors.resume(turn);
+        evictions.resume(turn);
         leaving.resume(turn);
     }
 
@@ -156,6 +165,7 @@ public final class AgentEngine {
         if (!total.equals(turn.image().resources())) {
             turn.journal(new JournalRecord.ResourcesStated(turn.image().agentVersion() + 1, total));
             reportResources(turn);
+            evictions.makeRoom(turn);
         }
     }
 
@@ -195,7 +205,7 @@ public final class AgentEngine {
             return;
         }
         switch (said.message()) {
-            case ToAgent.Leading leading -> session.leading(turn, said.epoch(), bootId.orElseThrow());
+            case ToAgent.Leading leading -> session.leading(turn, said.epoch(), leading, bootId.orElseThrow());
             case ToAgent.Named named -> session.named(turn, said.epoch(), named, bootId.orElseThrow());
             case ToAgent.Registered registered -> {
                 if (session.registered(turn, registered)) {
@@ -207,7 +217,10 @@ public final class AgentEngine {
             case ToAgent.Converted converted -> converted(turn, converted.converted());
             case ToAgent.Drain drain -> leaving.drain(turn, drain);
             case ToAgent.MarkedGone gone -> leaving.markedGone(turn, session, gone);
-            case ToAgent.Launch launch -> launches.launch(turn, session, launch);
+            case ToAgent.Launch launch -> {
+                launches.launch(turn, session, launch);
+                evictions.makeRoom(turn);
+            }
             case ToAgent.ShutdownExecutor shutdown ->
                 turn.image()
                         .executor(shutdown.executor())

@@ -31,6 +31,7 @@ import org.pcollections.PSet;
  * @param used by tasks that have not ended
  * @param tasks by framework; a framework without tasks is absent
  * @param containers of tasks that have not ended
+ * @param evictions the cause for each running container that is being evicted
  * @param shuttingDown frameworks that are being ended
  * @param told tasks that are being ended, and whose frameworks have heard so
  * @param drain present while the agent drains: its tasks are ended, and no others begin
@@ -48,6 +49,7 @@ public record AgentImage(
         PMap<FrameworkId, PMap<TaskId, HeldTask>> tasks,
         PMap<ContainerId, HeldTask> containers,
         PMap<ContainerId, HeldExecutor> executors,
+        PMap<ContainerId, String> evictions,
         int taskCount,
         PSet<FrameworkId> shuttingDown,
         PSet<TaskKey> told,
@@ -62,6 +64,7 @@ public record AgentImage(
             Resources.NONE,
             Resources.NONE,
             Resources.NONE,
+            HashTreePMap.empty(),
             HashTreePMap.empty(),
             HashTreePMap.empty(),
             HashTreePMap.empty(),
@@ -102,6 +105,9 @@ public record AgentImage(
         heldTasks().forEach(held -> records.add(new JournalRecord.TaskHeld(held)));
         // After the tasks, whose resources each executor already includes.
         heldExecutors().forEach(executor -> records.add(new JournalRecord.ExecutorHeld(executor)));
+        evictions.entrySet().stream()
+                .sorted(Comparator.comparing(entry -> entry.getKey().value()))
+                .forEach(entry -> records.add(new JournalRecord.Evicted(entry.getKey(), entry.getValue())));
         shuttingDown.stream()
                 .sorted(Comparator.comparing(FrameworkId::value))
                 .forEach(id -> records.add(new JournalRecord.FrameworkShutdownAsked(id)));
@@ -161,6 +167,21 @@ public record AgentImage(
     /** Returns whether the container of a command task or executor is still in use. */
     public boolean runs(ContainerId id) {
         return containers.containsKey(id) || executors.containsKey(id);
+    }
+
+    /** Returns the containers that have a process, in no particular order. */
+    public List<HeldContainer> heldContainers() {
+        return Stream.concat(containers.keySet().stream(), executors.keySet().stream())
+                .flatMap(id -> heldContainer(id).stream())
+                .toList();
+    }
+
+    Optional<HeldContainer> heldContainer(ContainerId id) {
+        return Optional.ofNullable(containers.get(id))
+                .map(task -> HeldContainer.of(this, task))
+                .or(() -> Optional.ofNullable(executors.get(id))
+                        .filter(executor -> executor.info().custom())
+                        .map(HeldContainer::of));
     }
 
     /** Returns the containers of all command tasks and executors, in a stable order. */

@@ -8,6 +8,8 @@ import io.moorage.api.HealthResult;
 import io.moorage.api.Resources;
 import io.moorage.api.RuntimeStatus;
 import io.moorage.api.containerizer.ContainerEvent;
+import io.moorage.api.reclaim.Eviction;
+import io.moorage.link.ReclaimEstimate;
 import io.moorage.link.ToAgent;
 import java.time.Duration;
 import java.util.List;
@@ -55,6 +57,15 @@ public sealed interface AgentInput {
 
     /** A container must be killed for its disk usage; the message becomes that of its terminal status. */
     record DiskExceeded(ContainerId containerId, String message) implements AgentInput {}
+
+    /** The QoS controller requests an eviction. */
+    record Evict(Eviction eviction) implements AgentInput {}
+
+    /**
+     * The newest estimate, which the engine reports to the master when that is worthwhile. One that says reclaim is off
+     * also means that no QoS controller is active, so the engine itself keeps CPUs and memory within the agent's total.
+     */
+    record Estimated(ReclaimEstimate estimate) implements AgentInput {}
 
     /** The state of the agent's runtimes, at startup and after each change. */
     record RuntimesChanged(List<RuntimeStatus> runtimes) implements AgentInput {

@@ -14,6 +14,12 @@ final class Capacity {
 
     /** Why the wanted resources do not fit; empty if they do. Never throws, whatever a master asks for. */
     static Optional<String> lack(Resources all, Resources used, Resources wanted) {
+        // Estimates change while a launch is on its way, so revocable tasks are limited only by the agent's size.
+        boolean lends = wanted.anyRevocable() && !all.anyRevocable();
+        return lackOfKinds(lends ? all.plus(all.asRevocable()) : all, used, wanted);
+    }
+
+    private static Optional<String> lackOfKinds(Resources all, Resources used, Resources wanted) {
         for (var entry : wanted.byName().entrySet()) {
             var lack = lack(entry.getKey(), all.byName().get(entry.getKey()), used, entry.getValue());
             if (lack.isPresent()) {

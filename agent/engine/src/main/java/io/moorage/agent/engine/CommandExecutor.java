@@ -88,6 +88,11 @@ record CommandExecutor(HeldTask task, Timers timers, Streams streams, Session se
     }
 
     private TaskStatus terminalStatus(Turn turn, Termination termination) {
+        var evicted =
+                Statuses.evicted(turn, task, Optional.of(termination.exit()).filter(exit -> termination.started()));
+        if (evicted.isPresent()) {
+            return evicted.get();
+        }
         if (!termination.started()) {
             return Statuses.failed(turn, task, termination.message());
         }

@@ -54,7 +54,7 @@ record DeclaredExecutor(HeldExecutor held, ExecutorTasks connections, Session se
 
     @Override
     public void started(Turn turn, ContainerEvent.Started started) {
-        turn.journal(new JournalRecord.ExecutorHeld(held.started(started.pid(), started.ip())));
+        turn.journal(new JournalRecord.ExecutorHeld(held.started(started.pid(), started.ip(), turn.now())));
         connections.awaitSubscription(turn, held);
     }
 

@@ -21,6 +21,7 @@ import java.util.Optional;
  * @param killDeadline the time of SIGKILL; present once it is shutting down
  * @param used its own resources plus those of its active tasks
  * @param peak the largest amounts that {@code used} has had
+ * @param since when the container started
  */
 public record HeldExecutor(
         ContainerConfig container,
@@ -30,7 +31,12 @@ public record HeldExecutor(
         boolean subscribed,
         Optional<Instant> killDeadline,
         Resources used,
-        Resources peak) {
+        Resources peak,
+        Optional<Instant> since) {
+
+    public HeldExecutor {
+        since = since == null ? Optional.empty() : since; // released records lack it
+    }
 
     static HeldExecutor launched(ContainerConfig container, LaunchTerms terms) {
         var own = container.task().executor().orElseThrow().resources();
@@ -42,7 +48,8 @@ public record HeldExecutor(
                 false,
                 Optional.empty(),
                 own,
-                own.flattened().scalars());
+                own.flattened().scalars(),
+                Optional.empty());
     }
 
     public ExecutorInfo info() {
@@ -67,23 +74,30 @@ public record HeldExecutor(
             size = size.plus(
                     Resources.of(Map.of(name, new Value.Scalar(peak.thousandths(name) - size.thousandths(name)))));
         }
-        return container.withTask(container.task().with(size));
+        return container.withTask(
+                container.task().with(revocable() ? size.minus(size.scalars()).plus(size.asRevocable()) : size));
     }
 
-    HeldExecutor started(long newPid, String newIp) {
-        return new HeldExecutor(container, terms, newPid, newIp, subscribed, killDeadline, used, peak);
+    /** Returns whether it holds revocable resources now, or was launched with some and so runs at idle priority. */
+    boolean revocable() {
+        return used.anyRevocable() || container.task().resources().anyRevocable();
+    }
+
+    HeldExecutor started(long newPid, String newIp, Instant at) {
+        var first = since.or(() -> Optional.of(at));
+        return new HeldExecutor(container, terms, newPid, newIp, subscribed, killDeadline, used, peak, first);
     }
 
     HeldExecutor asSubscribed() {
-        return new HeldExecutor(container, terms, pid, ip, true, killDeadline, used, peak);
+        return new HeldExecutor(container, terms, pid, ip, true, killDeadline, used, peak, since);
     }
 
     HeldExecutor killBy(Instant deadline) {
-        return new HeldExecutor(container, terms, pid, ip, subscribed, Optional.of(deadline), used, peak);
+        return new HeldExecutor(container, terms, pid, ip, subscribed, Optional.of(deadline), used, peak, since);
     }
 
     HeldExecutor using(Resources now) {
         var larger = peak.plus(now.flattened().scalars().minusUpTo(peak));
-        return new HeldExecutor(container, terms, pid, ip, subscribed, killDeadline, now, larger);
+        return new HeldExecutor(container, terms, pid, ip, subscribed, killDeadline, now, larger, since);
     }
 }

@@ -66,6 +66,8 @@ final class JournalApplier {
                 image.task(out.frameworkId(), out.taskId())
                         .map(held -> put(image, held.outOfTime(out.at())))
                         .orElse(image);
+            case JournalRecord.Evicted evicted ->
+                change(image, draft -> draft.evictions = draft.evictions.plus(evicted.containerId(), evicted.cause()));
             case JournalRecord.FrameworkShutdownAsked asked -> shutdown(image, asked.frameworkId());
             case JournalRecord.EndTold told -> endTold(image, new TaskKey(told.frameworkId(), told.taskId()));
             case JournalRecord.ContainerEnded ended -> remove(image, ended.frameworkId(), ended.taskId());
@@ -173,6 +175,7 @@ final class JournalApplier {
 
     private static AgentImage putExecutor(AgentImage image, HeldExecutor executor) {
         return change(removeExecutor(image, executor.containerId()), draft -> {
+            draft.evictions = image.evictions();
             draft.executors = draft.executors.plus(executor.containerId(), executor);
             draft.used = draft.used.plus(executor.info().resources());
         });
@@ -205,6 +208,11 @@ final class JournalApplier {
     private static AgentImage change(AgentImage image, Consumer<Draft> change) {
         var draft = new Draft(image);
         change.accept(draft);
+        for (var id : draft.evictions.keySet()) {
+            if (!draft.containers.containsKey(id) && !draft.executors.containsKey(id)) {
+                draft.evictions = draft.evictions.minus(id);
+            }
+        }
         return draft.build();
     }
 
@@ -221,6 +229,7 @@ final class JournalApplier {
         private PMap<FrameworkId, PMap<TaskId, HeldTask>> tasks;
         private PMap<ContainerId, HeldTask> containers;
         private PMap<ContainerId, HeldExecutor> executors;
+        private PMap<ContainerId, String> evictions;
         private int taskCount;
         private PSet<FrameworkId> shuttingDown;
         private PSet<TaskKey> told;
@@ -239,6 +248,7 @@ final class JournalApplier {
             tasks = image.tasks();
             containers = image.containers();
             executors = image.executors();
+            evictions = image.evictions();
             taskCount = image.taskCount();
             shuttingDown = image.shuttingDown();
             told = image.told();
@@ -259,6 +269,7 @@ final class JournalApplier {
                     tasks,
                     containers,
                     executors,
+                    evictions,
                     taskCount,
                     shuttingDown,
                     told,

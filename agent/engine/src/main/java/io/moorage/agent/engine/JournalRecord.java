@@ -143,6 +143,10 @@ public sealed interface JournalRecord {
     @TypeName("TimeRanOut")
     record TimeRanOut(FrameworkId frameworkId, TaskId taskId, Instant at) implements JournalRecord {}
 
+    /** A revocable container is being evicted. However it exits, its tasks get this cause. */
+    @TypeName("Evicted")
+    record Evicted(ContainerId containerId, String cause) implements JournalRecord {}
+
     /** A framework is being ended: nobody waits for its updates any more. */
     @TypeName("FrameworkShutdownAsked")
     record FrameworkShutdownAsked(FrameworkId frameworkId) implements JournalRecord {}

@@ -5,7 +5,9 @@ import io.moorage.api.AgentInfo;
 import io.moorage.api.ClusterLineage;
 import io.moorage.api.Epoch;
 import io.moorage.api.Role;
+import io.moorage.link.Capabilities;
 import io.moorage.link.LinkProtocol;
+import io.moorage.link.ReclaimEstimate;
 import io.moorage.link.RunningExecutor;
 import io.moorage.link.ToAgent;
 import io.moorage.link.ToMaster;
@@ -29,6 +31,9 @@ final class Session {
 
     private final List<ToMaster> corrections = new ArrayList<>();
     private final TaskList taskList;
+    private final EstimateReports reports = new EstimateReports();
+    private Optional<ReclaimEstimate> estimate = Optional.empty();
+    private boolean masterAcceptsEstimates;
     private AgentInfo info;
     private Optional<Long> nonce = Optional.empty();
     private Phase phase = Phase.CLOSED;
@@ -147,7 +152,8 @@ final class Session {
     }
 
     /** A master introduced itself: from here on older ones are refused, and this one gets the list. */
-    void leading(Turn turn, Epoch epoch, String bootId) {
+    void leading(Turn turn, Epoch epoch, ToAgent.Leading message, String bootId) {
+        masterAcceptsEstimates = message.capabilities().contains(Capabilities.RECLAIM);
         boolean known = turn.image().epoch().equals(Optional.of(epoch));
         if (known && phase != Phase.GREETED) {
             return;
@@ -214,7 +220,17 @@ final class Session {
         }
         phase = Phase.REGISTERED;
         corrections.forEach(correction -> send(turn, correction));
+        reports.reset();
+        estimate.ifPresent(newest -> report(turn, newest));
         return true;
+    }
+
+    /** Sends an estimate if it is worth a message, and keeps it for the next registration. */
+    void report(Turn turn, ReclaimEstimate newest) {
+        estimate = Optional.of(newest);
+        if (registered() && masterAcceptsEstimates) {
+            reports.next(newest, turn.now()).ifPresent(report -> send(turn, new ToMaster.ReclaimReport(report)));
+        }
     }
 
     /** Reports a change to the registered state. Without a connection, the next registration includes the change. */

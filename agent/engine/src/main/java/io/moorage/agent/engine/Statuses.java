@@ -89,6 +89,23 @@ final class Statuses {
         return with(status, held.healthy(), Optional.of(exit), status.check());
     }
 
+    /** Returns the terminal status of a task whose container is being evicted, in the state that Mesos gives it. */
+    static Optional<TaskStatus> evicted(Turn turn, HeldTask held, Optional<ExitStatus> exit) {
+        return Optional.ofNullable(turn.image().evictions().get(held.containerId()))
+                .map(cause -> status(
+                        turn,
+                        held,
+                        partitionAware(held) ? TaskState.TASK_GONE : TaskState.TASK_LOST,
+                        StatusSource.AGENT,
+                        Optional.of(StatusReason.CONTAINER_PREEMPTED),
+                        cause))
+                .map(status -> with(status, held.healthy(), exit, status.check()));
+    }
+
+    private static boolean partitionAware(HeldTask held) {
+        return held.terms().framework().map(FrameworkInfo::partitionAware).orElse(true);
+    }
+
     static TaskStatus failed(Turn turn, HeldTask held, String sentence) {
         return held.killDeadline().isPresent()
                 ? killed(turn, held, StatusSource.AGENT, Optional.of(StatusReason.TASK_KILLED_DURING_LAUNCH), sentence)
@@ -254,17 +271,18 @@ final class Statuses {
 
     /** Completes the status that a custom executor reported. */
     static TaskStatus reported(Turn turn, HeldTask held, TaskStatus status) {
-        var outcome = switch (status.state()) {
+        var evicted = status.state().terminal() ? evicted(turn, held, Optional.empty()) : Optional.<TaskStatus>empty();
+        var outcome = evicted.orElseGet(() -> switch (status.state()) {
             case TASK_KILLED -> killed(turn, held, StatusSource.EXECUTOR, status.reason(), "");
             case TASK_KILLING -> killing(turn, held);
             default -> status;
-        };
+        });
         return new TaskStatus(
                 held.taskId(),
                 outcome.state(),
                 StatusSource.EXECUTOR,
                 outcome.reason().or(status::reason),
-                shortened(status.message()),
+                shortened(evicted.orElse(status).message()),
                 turn.agentId(),
                 turn.now(),
                 status.uuid(),
@@ -277,11 +295,14 @@ final class Statuses {
 
     /** Returns the terminal status of a task whose executor cannot report one. */
     static TaskStatus orphaned(Turn turn, HeldTask held, StatusReason reason, String message) {
+        var evicted = evicted(turn, held, Optional.empty());
+        if (evicted.isPresent()) {
+            return evicted.get();
+        }
         if (held.killDeadline().isPresent()) {
             return killed(turn, held, StatusSource.AGENT, Optional.of(reason), message);
         }
-        boolean aware =
-                held.terms().framework().map(FrameworkInfo::partitionAware).orElse(true);
+        boolean aware = partitionAware(held);
         var state = switch (reason) {
             case EXECUTOR_REREGISTRATION_TIMEOUT -> aware ? TaskState.TASK_GONE : TaskState.TASK_LOST;
             case AGENT_RESTARTED -> aware ? TaskState.TASK_DROPPED : TaskState.TASK_LOST;
@@ -294,7 +315,7 @@ final class Statuses {
         return held.executorKey().map(key -> ExecutorReport.of(key.executorId()));
     }
 
-    private static String shortened(String message) {
+    static String shortened(String message) {
         return message.length() > MESSAGE_CHARS_MAX ? message.substring(0, MESSAGE_CHARS_MAX) : message;
     }
 }

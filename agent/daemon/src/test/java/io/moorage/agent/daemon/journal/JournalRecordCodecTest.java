@@ -119,6 +119,7 @@ class JournalRecordCodecTest {
                 new JournalRecord.StatusAcknowledged(FRAMEWORK, TASK, new StatusUuid("u-1")),
                 new JournalRecord.KillAsked(FRAMEWORK, TASK, NOW),
                 new JournalRecord.TimeRanOut(FRAMEWORK, TASK, NOW),
+                new JournalRecord.Evicted(new ContainerId("c"), "Short of memory."),
                 new JournalRecord.FrameworkShutdownAsked(FRAMEWORK),
                 new JournalRecord.EndTold(FRAMEWORK, TASK),
                 new JournalRecord.ContainerEnded(FRAMEWORK, TASK, new ExitStatus.Exited(137)),
@@ -211,6 +212,15 @@ class JournalRecordCodecTest {
         var container = new ContainerConfig(
                 new ContainerId("c"), new FrameworkId("f"), program, "/sandbox", new TreeMap<>(), "token");
         var stop = Instant.EPOCH;
-        return new HeldExecutor(container, LaunchTerms.UNSTATED, 42, "", true, Optional.of(stop), resources, resources);
+        return new HeldExecutor(
+                container,
+                LaunchTerms.UNSTATED,
+                42,
+                "",
+                true,
+                Optional.of(stop),
+                resources,
+                resources,
+                Optional.of(NOW));
     }
 }
