@@ -35,7 +35,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * The fixtures and rules that {@link IsolatorContract} and {@link ResourceTypeContract} share. The extension's real code
+ * The fixtures and rules that the contracts of all agent extensions share. The extension's real code
  * runs on this host, but its results are only inspected: nothing is mounted and Docker is not needed.
  *
  * @param <E> the extension point
