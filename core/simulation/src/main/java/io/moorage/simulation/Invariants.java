@@ -70,7 +70,7 @@ final class Invariants {
                     throw world.broken("I1: task '%s' runs twice."
                             .formatted(config.task().taskId().value()));
                 }
-                used = used.plus(config.task().resources());
+                used = used.plus(config.task().resources().nonRevocable());
             }
             var all = agent.info().resources().flattened();
             if (!all.contains(used.flattened())) { // a volume that is shared counts once
@@ -92,6 +92,9 @@ final class Invariants {
             throw world.broken(sentence);
         });
         starvation.brokenBy(turn).ifPresent(sentence -> {
+            throw world.broken(sentence);
+        });
+        RevocableInvariant.brokenBy(turn).ifPresent(sentence -> {
             throw world.broken(sentence);
         });
         var news = new Novelty(before, turn.after());
@@ -128,7 +131,9 @@ final class Invariants {
                 .filter(offer -> offer.agentId().equals(agent.id()))
                 .map(MadeOffer::resources)
                 .toList());
-        if (!agent.info().resources().contains(agent.used().plus(offered).exclusive())) {
+        if (!agent.info()
+                .resources()
+                .contains(agent.used().plus(offered).nonRevocable().exclusive())) {
             throw world.broken("I2: agent '%s' has %s, but %s is used and %s offered."
                     .formatted(agent.id().value(), agent.info().resources(), agent.used(), offered));
         }

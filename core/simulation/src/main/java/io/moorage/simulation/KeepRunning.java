@@ -10,6 +10,7 @@ import io.moorage.api.FrameworkCapability;
 import io.moorage.api.FrameworkInfo;
 import io.moorage.api.InverseOffer;
 import io.moorage.api.Offer;
+import io.moorage.api.OfferTerms;
 import io.moorage.api.Resources;
 import io.moorage.api.Role;
 import io.moorage.api.SecretReference;
@@ -43,7 +44,7 @@ import java.util.TreeMap;
  * @param name of the framework
  * @param role in which it wants offers
  * @param command how its tasks behave, see {@link SimHost}
- * @param resources of each task, by name alone: what is reserved to its role is used first
+ * @param resources of each task, either revocable or by name alone: what is reserved to its role is used first
  * @param failoverTimeout of the framework
  */
 public record KeepRunning(String name, Role role, String command, Resources resources, Duration failoverTimeout)
@@ -68,10 +69,11 @@ public record KeepRunning(String name, Role role, String command, Resources reso
 
     @Override
     public SchedulerDescription describe() {
+        var framework = new FrameworkInfo(
+                name, "", List.of(role), failoverTimeout, Set.of(FrameworkCapability.PARTITION_AWARE), "", "");
+        var idle = Map.of(role, OfferTerms.NONE.with(OfferTerms.Revocable.IDLE));
         return new SchedulerDescription(
-                new FrameworkInfo(
-                        name, "", List.of(role), failoverTimeout, Set.of(FrameworkCapability.PARTITION_AWARE), "", ""),
-                List.of("/" + name));
+                resources.anyRevocable() ? framework.with(idle) : framework, List.of("/" + name));
     }
 
     @Override
@@ -170,9 +172,9 @@ public record KeepRunning(String name, Role role, String command, Resources reso
                 left = left.contains(EXECUTOR.resources()) ? left.minus(EXECUTOR.resources()) : Resources.NONE;
             }
             var tasks = new ArrayList<TaskInfo>();
-            for (var chosen = left.find(spec.resources);
+            for (var chosen = choose(left);
                     instances.size() - ending.size() < wanted && chosen.isPresent();
-                    chosen = left.find(spec.resources)) {
+                    chosen = choose(left)) {
                 left = left.minus(chosen.get());
                 var id = "%s.%016x.%d".formatted(spec.name, entropy, made++);
                 instances.put(id, offer.agentId());
@@ -195,6 +197,12 @@ public record KeepRunning(String name, Role role, String command, Resources reso
                                     List.of(offer.id()), new Filters(wantsMore() ? TOO_SMALL : NOT_WANTED))
                             : new SchedulerCall.Accept(
                                     List.of(offer.id()), List.of(operation(tasks)), Filters.DEFAULT));
+        }
+
+        private Optional<Resources> choose(Resources left) {
+            return spec.resources.anyRevocable()
+                    ? Optional.of(spec.resources).filter(left::contains)
+                    : left.find(spec.resources);
         }
 
         private SchedulerCall.Operation operation(List<TaskInfo> tasks) {

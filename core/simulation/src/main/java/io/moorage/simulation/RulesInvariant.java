@@ -35,7 +35,10 @@ record RulesInvariant(OfferRules rules) {
             return Optional.of(
                     "I13: '%s' wants %s, but was offered %s.".formatted(info.name(), slice.get(), offer.resources()));
         }
-        if (!offer.resources().knownTo(info.capabilities()).equals(offer.resources())) {
+        var known = info.offerTerms(offer.role()).revocable().isPresent()
+                ? offer.resources().nonRevocable()
+                : offer.resources();
+        if (!known.knownTo(info.capabilities()).equals(known)) {
             return Optional.of("I13: '%s' was offered %s, but lacks the capability for revocable or shared resources."
                     .formatted(info.name(), offer.resources()));
         }

@@ -159,9 +159,12 @@ public final class SimCluster {
     }
 
     public SimCluster keepRunning(String name, Role role, String command, Duration failoverTimeout) {
-        var factory = new KeepRunning(name, role, command, Resources.of(0.5, 64, 0), failoverTimeout);
-        factories.put(new PluginId(name), factory);
-        host(new PluginId(name), factory);
+        return keepRunning(new KeepRunning(name, role, command, Resources.of(0.5, 64, 0), failoverTimeout));
+    }
+
+    public SimCluster keepRunning(KeepRunning factory) {
+        factories.put(new PluginId(factory.name()), factory);
+        host(new PluginId(factory.name()), factory);
         return this;
     }
 

@@ -115,14 +115,9 @@ public final class AllocationIndex {
             return Collections.emptySortedMap();
         }
         var limits = new RevocableLimits(this);
-        if (!limits.excess().isEmpty()) {
-            state.live()
-                    .offers()
-                    .all()
-                    .forEach(offer ->
-                            limits.count(claimants.find(offer.frameworkId(), offer.role()), offer.resources(), -1));
-        }
-        return limits.excess();
+        return limits.excess().isEmpty()
+                ? Collections.emptySortedMap()
+                : limits.without(state.live().offers().all()).excess();
     }
 
     /** Whether a plan could grant anything; of a settled index. */

@@ -8,6 +8,7 @@ import io.moorage.engine.change.Claimant;
 import io.moorage.engine.change.MadeOffer;
 import io.moorage.engine.rule.OfferRules;
 import io.moorage.engine.state.Holdings;
+import io.moorage.engine.state.LiveAgent;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -17,6 +18,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** What a {@link PlanReview} says of one claimant, agent by agent, each by its slot. */
@@ -28,6 +30,7 @@ public final class ClaimantReview {
     private final Claimant claimant;
     private final int number;
     private @Nullable Map<Integer, Ahead> ahead;
+    private @Nullable RevocableLimits revocableLimits;
 
     /**
      * Somebody else gets it first.
@@ -142,6 +145,24 @@ public final class ClaimantReview {
     /** Whether it holds as many unanswered offers as it may, those of the plan too. */
     public boolean holdsEnough() {
         return number != NOBODY && review.held().full(number);
+    }
+
+    /** Returns whether it asks for free or reclaimed resources as revocable ones. */
+    public boolean wantsRevocable() {
+        return index.revocable().wanted().containsKey(number);
+    }
+
+    /** Returns what it could hold of the agent as revocable, beside the tasks that run there. */
+    public Resources idle(LiveAgent agent) {
+        return wantsRevocable() ? new IdleResources(index, agent).leftFor(number) : Resources.NONE;
+    }
+
+    /** Returns the part of some plain amounts that limits allow it as revocable, once all offers are declined. */
+    public Resources withinRevocableLimits(Resources amounts, Supplier<List<MadeOffer>> offers) {
+        if (revocableLimits == null) {
+            revocableLimits = new RevocableLimits(index).without(offers.get());
+        }
+        return revocableLimits.cut(number, amounts, Resources.NONE);
     }
 
     /** Whether one of the rules bars it from the agent. */

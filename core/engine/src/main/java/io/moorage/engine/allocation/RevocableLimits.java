@@ -3,8 +3,10 @@ package io.moorage.engine.allocation;
 import io.moorage.api.Resources;
 import io.moorage.api.Role;
 import io.moorage.api.Value;
+import io.moorage.engine.change.MadeOffer;
 import io.moorage.engine.state.Holdings;
 import java.util.Arrays;
+import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -48,6 +50,13 @@ final class RevocableLimits {
             var revocable = index.revocable().takesIdle(claimant) ? offered.revocable() : Resources.NONE;
             add(claimant, dimensions.vector(Holdings.counted(offered).plus(revocable)), sign);
         }
+    }
+
+    /** Stops counting outstanding offers, and returns this object. */
+    RevocableLimits without(List<MadeOffer> offers) {
+        offers.forEach(
+                offer -> count(index.claimants().find(offer.frameworkId(), offer.role()), offer.resources(), -1));
+        return this;
     }
 
     /**

@@ -19,6 +19,7 @@ import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 
@@ -159,8 +160,21 @@ final class Pair {
                 .filter(offer -> offer.role().within(role));
     }
 
+    /** Returns the agent's offers that include regular resources. */
     List<MadeOffer> offers() {
-        return explained.index().offersOf(explained.state(), agent.id());
+        return explained.index().offersOf(explained.state(), agent.id()).stream()
+                .filter(offer -> isRegular(offer.resources()))
+                .toList();
+    }
+
+    Supplier<List<MadeOffer>> allOffers() {
+        return explained.state().live().offers()::all;
+    }
+
+    private boolean isRegular(Resources held) {
+        return !agent.lendsIdleResources()
+                || !held.anyRevocable()
+                || !held.nonRevocable().scalars().isEmpty();
     }
 
     List<MadeOffer> ownOffers() {
@@ -173,7 +187,8 @@ final class Pair {
     /** Those that hold something, the largest first. */
     List<LiveTask> holders() {
         return agent.tasks().values().stream()
-                .filter(task -> !task.latest().terminal())
+                .filter(task ->
+                        !task.latest().terminal() && isRegular(task.info().resources()))
                 .sorted(Comparator.<LiveTask>comparingLong(
                                 task -> -task.info().resources().flattened().thousandths(Resources.MEM))
                         .thenComparing(task -> task.key().taskId().value()))

@@ -11,7 +11,7 @@ import java.util.Optional;
  * What somebody wants explained.
  *
  * @param agentId only this agent, with its sentence; else all, counted
- * @param wanted what one task asks for, in plain scalars; nothing if any offer would do
+ * @param wanted what one task asks for, in plain or revocable scalars; nothing if any offer would do
  */
 public record Question(Subject subject, Optional<AgentId> agentId, Resources wanted) {
     /** Whose offers are asked about. */

@@ -57,6 +57,10 @@ final class Tally {
 
     void add(LiveAgent agent) {
         var pair = new Pair(explained, review, agent);
+        if (pair.wanted().anyRevocable()) {
+            addRevocable(pair);
+            return;
+        }
         var granted = pair.granted();
         if (!pair.clusterOnHold()
                 && !granted.isEmpty()
@@ -68,12 +72,26 @@ final class Tally {
                     List.of()));
             return;
         }
-        for (var rule : Rules.IN_ORDER) {
+        reject(pair, Rules.IN_ORDER);
+    }
+
+    private void addRevocable(Pair pair) {
+        if (!reject(pair, RevocableRules.IN_ORDER)) {
+            var idle = RevocableRules.idle(pair);
+            var sentence = "agent '%s' has %s idle for revocable tasks".formatted(pair.agentId(), Amounts.text(idle));
+            offered.add(() -> answer(pair, idle, sentence, List.of()));
+        }
+    }
+
+    /** Counts the first rule that rejects the agent, and returns whether one does. */
+    private boolean reject(Pair pair, List<Rule> rules) {
+        for (var rule : rules) {
             if (rule.saysNo(pair)) {
                 count(rule.name()).add(() -> answer(pair, pair.free(), rule.sentence(pair), rule.advice(pair)));
-                return;
+                return true;
             }
         }
+        return false;
     }
 
     private static AgentAnswer answer(Pair pair, Resources amounts, String sentence, List<Advice> advice) {

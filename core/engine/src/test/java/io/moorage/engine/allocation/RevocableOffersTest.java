@@ -17,6 +17,8 @@ import io.moorage.api.scheduler.SchedulerEvent;
 import io.moorage.engine.command.CapabilityGate;
 import io.moorage.engine.command.Command;
 import io.moorage.engine.effect.Ticket;
+import io.moorage.engine.explain.ClaimantExplanation;
+import io.moorage.engine.explain.Question;
 import io.moorage.engine.scene.FakeAgent;
 import io.moorage.engine.scene.FakeFramework;
 import io.moorage.engine.scene.NewTask;
@@ -281,6 +283,31 @@ class RevocableOffersTest {
 
         // then
         assertThat(scene.live(agent.id()).estimate()).isEqualTo(ReclaimEstimate.UNREPORTED);
+    }
+
+    @Test
+    void shouldExplainWhyARevocableTaskWaits() {
+        // given
+        service(4, 1024);
+        var batch = batch("eng");
+        assertThat(blockingRule(batch)).containsExactly("too-little-idle");
+
+        // when
+        estimate(Resources.of(4, 1024, 0), Resources.of(3, 512, 0));
+        assertThat(blockingRule(batch)).isEmpty();
+        limit("eng", 1);
+
+        // then
+        assertThat(blockingRule(batch)).containsExactly("quota-limit");
+    }
+
+    private List<String> blockingRule(FakeFramework framework) {
+        var subject = new Question.Subject.OfFramework(framework.id(), Optional.empty());
+        var question =
+                new Question(subject, Optional.empty(), Resources.of(2, 64, 0).asRevocable());
+        return scene.explain(question).orElseThrow().claimants().getFirst().refusals().stream()
+                .map(ClaimantExplanation.Refusal::rule)
+                .toList();
     }
 
     private FakeFramework service(double cpus, double mem) {

@@ -82,7 +82,8 @@ public record ExplainRoutes(MasterContext master) implements Feature {
                 wanted.put(key.substring(CUSTOM.length()), amount(key, parameter.getValue()));
             }
         }
-        return Resources.of(wanted);
+        var amounts = Resources.of(wanted);
+        return parameter(context, "revocable").filter("true"::equals).isPresent() ? amounts.asRevocable() : amounts;
     }
 
     private static Scalar amount(String name, String text) {

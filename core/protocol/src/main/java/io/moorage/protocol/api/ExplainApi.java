@@ -22,15 +22,16 @@ public final class ExplainApi {
     private static final Parameter DISK = Parameter.number("disk", "MiB per task.");
     private static final Parameter GPUS =
             Parameter.number("gpus", "GPUs per task. Specify other resources as `resource.NAME`.");
+    private static final Parameter REVOCABLE = Parameter.flag("revocable", "Whether the task is revocable.");
 
     public static final Operation<Empty, OfferExplanation> EXPLAIN_FRAMEWORK = Operation.get(
                     "/explain/frameworks/{frameworkId}", READ, "Explain why a framework is not offered more")
-            .with(AGENT, CPUS, MEM, DISK, GPUS, Parameter.text("role", ""))
+            .with(AGENT, CPUS, MEM, DISK, GPUS, REVOCABLE, Parameter.text("role", ""))
             .returns(OfferExplanation.class);
 
     public static final Operation<Empty, OfferExplanation> EXPLAIN_ROLE = Operation.get(
                     "/explain/roles/{role*}", READ, "Explain why a role is not offered more")
-            .with(AGENT, CPUS, MEM, DISK, GPUS)
+            .with(AGENT, CPUS, MEM, DISK, GPUS, REVOCABLE)
             .returns(OfferExplanation.class);
 
     public static final Operation<Empty, Void> EXPLAIN_WORKLOAD = Operation.get(

@@ -1,0 +1,118 @@
+package io.moorage.engine.explain;
+
+import io.moorage.api.Resources;
+import java.util.List;
+
+/** The rules for a task that asks for revocable resources. Outstanding offers do not count, because they soon return. */
+final class RevocableRules {
+    static final List<Rule> IN_ORDER = List.of(
+            new ClusterOnHold(),
+            new AgentNotConnected(),
+            new AgentWithheld(),
+            new Barred("region"),
+            new Barred("gpus"),
+            new Barred("offer constraints"),
+            new NotLending(),
+            new TooLittleIdle(),
+            new OverLimit());
+
+    private RevocableRules() {}
+
+    /** Returns the plain amounts that the claimant could use on the agent. */
+    static Resources idle(Pair pair) {
+        return pair.review().idle(pair.agent());
+    }
+
+    private static Resources wanted(Pair pair) {
+        return pair.wanted().scalars();
+    }
+
+    private record NotLending() implements Rule {
+        @Override
+        public String name() {
+            return "no-revocable";
+        }
+
+        @Override
+        public boolean saysNo(Pair pair) {
+            return !pair.agent().lendsIdleResources() || !pair.review().wantsRevocable();
+        }
+
+        @Override
+        public String sentence(Pair pair) {
+            if (!pair.review().wantsRevocable()) {
+                return "the framework does not ask for revocable resources in this role";
+            }
+            return (pair.agent().info().resources().anyRevocable()
+                            ? "agent '%s' is configured with its own revocable resources, and lends no others"
+                            : "agent '%s' is too old to run revocable tasks; upgrade it")
+                    .formatted(pair.agentId());
+        }
+
+        @Override
+        public List<Advice> advice(Pair pair) {
+            return List.of();
+        }
+    }
+
+    private record TooLittleIdle() implements Rule {
+        @Override
+        public String name() {
+            return "too-little-idle";
+        }
+
+        @Override
+        public boolean saysNo(Pair pair) {
+            return !Amounts.lack(wanted(pair), idle(pair)).isEmpty();
+        }
+
+        @Override
+        public String sentence(Pair pair) {
+            var agent = pair.agent();
+            return "agent '%s' has %s idle and is short by %s: %s, and revocable tasks hold %s"
+                    .formatted(
+                            pair.agentId(),
+                            Amounts.text(idle(pair)),
+                            Amounts.text(Amounts.lack(wanted(pair), idle(pair))),
+                            agent.estimate()
+                                    .offReason()
+                                    .map(reason -> "reclaim is off (%s)".formatted(reason))
+                                    .orElse("%s is reclaimed".formatted(Amounts.text(agent.reclaimed()))),
+                            Amounts.text(agent.used().revocable()));
+        }
+
+        @Override
+        public List<Advice> advice(Pair pair) {
+            return idle(pair).isEmpty()
+                    ? List.of()
+                    : List.of(new Advice.AskForLess(pair.agent().id(), idle(pair)));
+        }
+    }
+
+    private record OverLimit() implements Rule {
+        @Override
+        public String name() {
+            return "quota-limit";
+        }
+
+        @Override
+        public boolean saysNo(Pair pair) {
+            return !lack(pair).isEmpty();
+        }
+
+        private static Resources lack(Pair pair) {
+            return Amounts.lack(wanted(pair), pair.review().withinRevocableLimits(wanted(pair), pair.allOffers()));
+        }
+
+        @Override
+        public String sentence(Pair pair) {
+            return "role '%s' would exceed a quota limit by %s, counting its revocable tasks"
+                    .formatted(pair.review().claimant().role().value(), Amounts.text(lack(pair)));
+        }
+
+        @Override
+        public List<Advice> advice(Pair pair) {
+            return List.of();
+        }
+    }
+}
