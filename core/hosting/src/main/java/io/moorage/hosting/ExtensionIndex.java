@@ -46,8 +46,14 @@ final class ExtensionIndex {
         throw new PluginRefusedException(
                 classes.isEmpty()
                         ? "The zip lists no extensions in classes/META-INF/extensions.idx. Annotate the class with @Extension, and compile with annotation processing (-proc:full)."
-                        : "Extension '%s' implements none of SchedulerFactory, SnapshotAllocator, Isolator and ResourceType."
+                        : "Extension '%s' implements none of SchedulerFactory, SnapshotAllocator, Isolator, ResourceType, ResourceEstimator and QosController."
                                 .formatted(classes.getFirst().getName()));
+    }
+
+    boolean onlyReclaims() {
+        return loadErrors.isEmpty()
+                && classes.stream().anyMatch(ExtensionKind.AGENT::includes)
+                && classes.stream().noneMatch(ExtensionKind::isolates);
     }
 
     /** Instantiates and configures the extensions of one kind. Runs the plugin's code on this thread. */

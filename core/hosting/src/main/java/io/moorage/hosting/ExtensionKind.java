@@ -2,6 +2,8 @@ package io.moorage.hosting;
 
 import io.moorage.api.allocation.SnapshotAllocator;
 import io.moorage.api.isolation.Isolator;
+import io.moorage.api.reclaim.QosController;
+import io.moorage.api.reclaim.ResourceEstimator;
 import io.moorage.api.resource.ResourceType;
 import io.moorage.api.scheduler.SchedulerFactory;
 import io.moorage.api.secret.SecretStore;
@@ -14,17 +16,38 @@ public enum ExtensionKind {
     SCHEDULER,
     ALLOCATOR,
     SECRET_STORE,
-    /** Isolators and resource types. */
+    /** Isolators, resource types, resource estimators and QoS controllers. */
     AGENT;
 
     /** Returns the kinds that a zip holds, at least one, without running any of its code. */
     public static Set<ExtensionKind> in(PluginZip zip) throws IOException, PluginRefusedException {
+        return inspect(zip, ExtensionIndex::kinds);
+    }
+
+    /** Returns whether a zip certainly has no isolator or resource type, without running any of its code. */
+    public static boolean onlyReclaims(PluginZip zip) {
+        try {
+            return inspect(zip, ExtensionIndex::onlyReclaims);
+        } catch (IOException | PluginRefusedException unknown) {
+            return false;
+        }
+    }
+
+    private interface Inspection<T> {
+        T of(ExtensionIndex index) throws PluginRefusedException;
+    }
+
+    private static <T> T inspect(PluginZip zip, Inspection<T> inspection) throws IOException, PluginRefusedException {
         var scratch = Files.createTempDirectory("moor-plugin-");
         try (var pf4j = new SoloPf4j(ZipUnpacking.unpack(zip.file(), scratch))) {
-            return pf4j.index().kinds();
+            return inspection.of(pf4j.index());
         } finally {
             ZipUnpacking.delete(scratch);
         }
+    }
+
+    static boolean isolates(Class<?> type) {
+        return Isolator.class.isAssignableFrom(type) || ResourceType.class.isAssignableFrom(type);
     }
 
     boolean includes(Class<?> type) {
@@ -32,7 +55,10 @@ public enum ExtensionKind {
             case SCHEDULER -> SchedulerFactory.class.isAssignableFrom(type);
             case ALLOCATOR -> SnapshotAllocator.class.isAssignableFrom(type);
             case SECRET_STORE -> SecretStore.class.isAssignableFrom(type);
-            case AGENT -> Isolator.class.isAssignableFrom(type) || ResourceType.class.isAssignableFrom(type);
+            case AGENT ->
+                isolates(type)
+                        || ResourceEstimator.class.isAssignableFrom(type)
+                        || QosController.class.isAssignableFrom(type);
         };
     }
 
@@ -41,7 +67,7 @@ public enum ExtensionKind {
             case SCHEDULER -> "SchedulerFactory";
             case ALLOCATOR -> "SnapshotAllocator";
             case SECRET_STORE -> "SecretStore";
-            case AGENT -> "Isolator or ResourceType";
+            case AGENT -> "Isolator, ResourceType, ResourceEstimator or QosController";
         };
     }
 
@@ -53,7 +79,7 @@ public enum ExtensionKind {
                 "It holds an allocator: set plugin.kind=allocator in plugin.properties, and start the master with --allocator ID.";
             case SECRET_STORE ->
                 "It holds a secret store: put it in 'secret-stores' in each master's data directory, and restart the masters.";
-            case AGENT -> "It holds an isolator or resource type: run 'moor plugin install FILE' on each agent's host.";
+            case AGENT -> "It holds agent extensions: run 'moor plugin install FILE' on each agent's host.";
         };
     }
 }

@@ -14,6 +14,7 @@ import io.moorage.agent.daemon.metrics.AgentMetrics;
 import io.moorage.agent.daemon.nested.ContainerCalls;
 import io.moorage.agent.daemon.nested.TaskTerminal;
 import io.moorage.agent.daemon.plugins.AgentPlugins;
+import io.moorage.agent.daemon.reclaim.ReclaimLoop;
 import io.moorage.agent.daemon.session.ExecConnection;
 import io.moorage.agent.daemon.session.Sessions;
 import io.moorage.agent.daemon.usage.UsageReporter;
@@ -80,6 +81,7 @@ public final class Agent implements AutoCloseable {
     private final DiskWatch disk;
     private final DiskWarning diskWarning = new DiskWarning(states -> offer(new AgentInput.RuntimesChanged(states)));
     private final UsageReporter usage;
+    private final ReclaimLoop reclaim;
     private final AgentMetrics metrics;
     private final AgentHttp http;
     private final ExecutorApi executors;
@@ -166,6 +168,8 @@ public final class Agent implements AutoCloseable {
         closers.push(health);
         loop = new AgentLoop(engine, journal, this::perform, InstantSource.system(), random::nextLong);
         closers.push(loop);
+        reclaim = new ReclaimLoop(host.reclaim(), loop::image, this::offer, settings.dataDirectory());
+        closers.push(reclaim);
         old = new OldSandboxes(settings.workDirectory(), settings.retention(), loop::image, InstantSource.system());
         closers.push(old);
         disk = new DiskWatch(
@@ -223,6 +227,7 @@ public final class Agent implements AutoCloseable {
                 settings.dataDirectory(),
                 settings.masters().get(0).host(),
                 () -> counted(host),
+                reclaim::reclaimed,
                 flags,
                 framework -> true);
     }
@@ -231,6 +236,7 @@ public final class Agent implements AutoCloseable {
         var metrics = old.metrics();
         metrics.putAll(host.counted().get());
         metrics.put("slave/container_launch_errors", launchErrors.doubleValue());
+        metrics.put("slave/executors_preempted", (double) loop.evictions());
         metrics.put("slave/recovery_time_secs", recovery.toMillis() / 1000.0);
         return metrics;
     }
@@ -251,6 +257,7 @@ public final class Agent implements AutoCloseable {
         runtimes.subscribe(diskWarning::runtimesChanged);
         runtimes.subscribeResources(settings.resources(), total -> offer(new AgentInput.ResourcesChanged(total)));
         plugins.ifPresent(loaded -> loaded.start(states -> offer(new AgentInput.PluginsChanged(states))));
+        reclaim.start();
         link.start();
         old.start();
         disk.start();
@@ -336,6 +343,7 @@ public final class Agent implements AutoCloseable {
                 disk.beforeLaunch(launch.config());
                 GroupSandbox.prepare(launch.config());
                 containerizers.launch(executors.withAccess(TaskTerminal.wrap(launch.config()), executorEndpoint));
+                reclaim.launching();
             }
             case AgentOutput.Signal signal -> containerizers.signal(signal.containerId(), signal.signal());
             case AgentOutput.Remove remove -> {

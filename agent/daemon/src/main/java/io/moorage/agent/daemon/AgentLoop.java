@@ -18,6 +18,7 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -46,6 +47,7 @@ final class AgentLoop implements AutoCloseable {
     private final BlockingQueue<AgentInput> mailbox = new LinkedBlockingQueue<>(MAILBOX_MAX);
     private final CompletableFuture<String> ended = new CompletableFuture<>();
     private final EventBatcher events = new EventBatcher();
+    private final AtomicLong evictions = new AtomicLong();
     private final AgentEngine engine;
     private final Journal journal;
     private final Effects effects;
@@ -102,6 +104,11 @@ final class AgentLoop implements AutoCloseable {
     /** As of the last group of inputs. */
     AgentImage image() {
         return image;
+    }
+
+    /** Returns how many containers this run of the agent has evicted. */
+    long evictions() {
+        return evictions.get();
     }
 
     /** Completes with the sentence that says why the loop cannot go on; never with an exception. */
@@ -197,6 +204,8 @@ final class AgentLoop implements AutoCloseable {
             }
         }
         journal.append(records);
+        evictions.addAndGet(
+                records.stream().filter(JournalRecord.Evicted.class::isInstance).count());
         image = engine.image();
         for (var order : orders.finish()) {
             if (order instanceof AgentOutput.Stop stop) {

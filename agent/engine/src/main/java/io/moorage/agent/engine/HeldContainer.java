@@ -11,6 +11,7 @@ import java.util.Optional;
  *
  * @param resources for a custom executor, its own plus those of its tasks
  * @param revocable whether it can be evicted. As in Mesos, one revocable resource makes the whole container or group so
+ * @param pid of its first process; 0 while it is starting or if its runtime does not report one
  * @param since when it started; empty while it is starting
  * @param killDeadline the time of SIGKILL; present once it is being killed or evicted
  */
@@ -18,6 +19,7 @@ public record HeldContainer(
         ContainerConfig config,
         Resources resources,
         boolean revocable,
+        long pid,
         Optional<Instant> since,
         Optional<Instant> killDeadline) {
 
@@ -29,14 +31,24 @@ public record HeldContainer(
                         .flatMap(id -> image.task(task.frameworkId(), id).flatMap(HeldTask::task).stream())
                         .anyMatch(member -> member.resources().anyRevocable());
         return new HeldContainer(
-                task.container().orElseThrow(), info.resources(), revocable, task.since(), task.killDeadline());
+                task.container().orElseThrow(),
+                info.resources(),
+                revocable,
+                task.pid().orElse(0L),
+                task.since(),
+                task.killDeadline());
     }
 
     static HeldContainer of(HeldExecutor executor) {
         // Earlier releases did not record when an executor started.
         var since = executor.since().or(() -> Optional.of(Instant.EPOCH).filter(unknown -> executor.subscribed()));
         return new HeldContainer(
-                executor.container(), executor.used(), executor.revocable(), since, executor.killDeadline());
+                executor.container(),
+                executor.used(),
+                executor.revocable(),
+                executor.pid(),
+                since,
+                executor.killDeadline());
     }
 
     public ContainerId id() {

@@ -38,7 +38,8 @@ public final class AgentRuntimes {
                 .toList();
     }
 
-    private static String hosts(List<String> hosts) {
+    /** Lists the first few hosts and counts the rest. */
+    public static String hosts(List<String> hosts) {
         var shown = hosts.stream().limit(HOSTS_SHOWN_MAX).collect(Collectors.joining(", "));
         return hosts.size() > HOSTS_SHOWN_MAX
                 ? "%s and %d more".formatted(shown, hosts.size() - HOSTS_SHOWN_MAX)

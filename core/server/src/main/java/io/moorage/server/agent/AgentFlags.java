@@ -19,6 +19,7 @@ import java.util.Optional;
  * @param authenticate whether callers at its own port are asked who they are; always where it has a certificate
  * @param switchUser whether processes run as the users that their commands name, where the agent is root
  * @param capCpus whether tasks have no more processors than they ask for
+ * @param reclaim whether the unused requests of tasks are offered as revocable resources
  * @param ip where tasks' host ports are reached; loopback when nothing was said
  */
 public record AgentFlags(
@@ -37,6 +38,7 @@ public record AgentFlags(
         StallTimeouts stalls,
         boolean switchUser,
         boolean capCpus,
+        boolean reclaim,
         Map<PluginId, Map<String, String>> pluginSettings) {
     /** Returns the hostname of one of the agents on this host. Several agents get their number as a suffix. */
     public String hostnameOf(int number, int agents) {

@@ -104,6 +104,16 @@ public final class AgentOptions {
     private boolean capCpus;
 
     @Option(
+            names = "--reclaim",
+            negatable = true,
+            arity = "0..1",
+            defaultValue = "true",
+            fallbackValue = "true",
+            description = "offer the CPU and memory that tasks request but do not use to revocable tasks "
+                    + "(default: ${DEFAULT-VALUE})")
+    private boolean reclaim;
+
+    @Option(
             names = "--pull-stall-timeout",
             paramLabel = "SECONDS",
             description = "fail an image pull that makes no progress for this long (default: ${DEFAULT-VALUE})")
@@ -145,6 +155,7 @@ public final class AgentOptions {
                 stalls(),
                 switchUser,
                 capCpus,
+                reclaim,
                 pluginSettings);
     }
 

@@ -5,6 +5,7 @@ import io.moorage.agent.daemon.AgentSettings;
 import io.moorage.agent.daemon.Host;
 import io.moorage.agent.daemon.http.HostView;
 import io.moorage.agent.daemon.plugins.AgentPlugins;
+import io.moorage.agent.daemon.reclaim.ReclaimHost;
 import io.moorage.agent.runtime.CappedContainerizer;
 import io.moorage.agent.runtime.HostUsers;
 import io.moorage.agent.runtime.extension.AgentExtensions;
@@ -15,6 +16,7 @@ import io.moorage.agent.runtime.isolation.CgroupIsolator;
 import io.moorage.agent.runtime.isolation.PortsIsolator;
 import io.moorage.agent.runtime.process.ProcessConfig;
 import io.moorage.agent.runtime.process.ProcessContainerizer;
+import io.moorage.agent.runtime.reclaim.ReclaimSupport;
 import io.moorage.agent.runtime.secret.TaskSecrets;
 import io.moorage.api.Resources;
 import io.moorage.api.Value;
@@ -25,6 +27,7 @@ import io.moorage.cli.client.Surroundings;
 import io.moorage.cli.command.HostVersion;
 import io.moorage.codec.ResourceText;
 import io.moorage.endpoints.ProcessLog;
+import io.moorage.hosting.PluginZip;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -88,6 +91,9 @@ public final class AgentPart {
                 DockerPart.runtime(flags, data, flags.ip().orElse(LOOPBACK), plugins.prepared(), secrets),
                 extensions,
                 plugins);
+        var shipped = flags.reclaim() ? HostReclaim.shippedPlugin(surroundings) : Optional.<PluginZip>empty();
+        ReclaimHost reclaim = new HostReclaim(
+                new ReclaimSupport(host.cgroups(), host.docker()), extensions.reclaim(), shipped.isPresent());
         try {
             var agent = Agent.start(
                     settings,
@@ -99,7 +105,8 @@ public final class AgentPart {
                             log,
                             host,
                             Optional.of(new AgentPlugins(
-                                    data, flags.pluginSettings(), new RuntimeExtensions(extensions)))));
+                                    data, flags.pluginSettings(), shipped, new RuntimeExtensions(extensions))),
+                            flags.reclaim() ? Optional.of(reclaim) : Optional.empty()));
             secrets.connect(agent::resolveSecrets);
             fetcher.inputs().connect(agent::readInput);
             return agent;

@@ -30,6 +30,11 @@ record RuntimeExtensions(AgentExtensions extensions) implements ExtensionRegistr
     }
 
     @Override
+    public void failReclaim(String pluginId, String reason) {
+        extensions.reclaim().failedToLoad(pluginId, reason);
+    }
+
+    @Override
     public boolean failed(String pluginId) {
         return extensions.failed(pluginId);
     }

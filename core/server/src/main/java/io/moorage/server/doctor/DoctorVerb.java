@@ -16,6 +16,7 @@ import io.moorage.engine.state.RestoreHold;
 import io.moorage.protocol.api.PluginApi;
 import io.moorage.protocol.json.RecordReader;
 import io.moorage.server.backup.RestoreVerb;
+import io.moorage.server.plugins.LocalAgents;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -35,6 +36,7 @@ public final class DoctorVerb extends AskingVerb {
 
     private final List<Finding> findings = new ArrayList<>();
     private final Set<String> clockWarnings = new LinkedHashSet<>();
+    private List<JsonNode> agents = List.of();
     private boolean clockCompared;
     private ExitCode worst = ExitCode.OK;
     private Optional<DiskCheck> localDisk = Optional.empty();
@@ -53,6 +55,7 @@ public final class DoctorVerb extends AskingVerb {
             worst = failed.exitCode();
             bad("master", "%s %s %s".formatted(failed.what(), failed.why(), failed.remedy()));
         }
+        reclaim();
         var json = Json.object().put("ok", worst == ExitCode.OK);
         var list = json.putArray("findings");
         for (Finding finding : findings) {
@@ -86,7 +89,9 @@ public final class DoctorVerb extends AskingVerb {
             bad("restore", RestoreHold.MESSAGE);
         }
         masters(Json.elements(master.get("/moorage/v1/masters").json().path("masters")));
-        agents(Json.elements(master.get("/moorage/v1/state?partial=true").json().path("agents")));
+        agents = Json.elements(
+                master.get("/moorage/v1/state?partial=true").json().path("agents"));
+        agents();
         grid(master.get("/moorage/v1/grid").json());
         JsonNode plugins = master.get("/moorage/v1/plugins").json();
         for (JsonNode plugin : Json.elements(plugins.isArray() ? plugins : plugins.path("plugins"))) {
@@ -181,7 +186,7 @@ public final class DoctorVerb extends AskingVerb {
         return count == 1 ? "1 entry" : count + " entries";
     }
 
-    private void agents(List<JsonNode> agents) {
+    private void agents() {
         if (agents.isEmpty()) {
             bad("agents", "none registered, so no tasks can run. Start one with 'moor agent --master HOST:PORT'.");
             return;
@@ -197,6 +202,18 @@ public final class DoctorVerb extends AskingVerb {
         }
         // Docker and root are optional, so these do not change the exit code.
         AgentRuntimes.warnings(agents).forEach(warning -> findings.add(new Finding(true, true, "runtimes", warning)));
+    }
+
+    /** Tasks run without reclaim too, so this does not change the exit code. */
+    private void reclaim() {
+        long enabled = ReclaimCheck.enabled(agents);
+        if (enabled > 0) {
+            good("reclaim", "enabled on %d of %s.".formatted(enabled, Words.count(agents.size(), "agent")));
+        }
+        ReclaimCheck.warnings(
+                        agents,
+                        LocalAgents.find(Optional.empty(), surroundings()).directories())
+                .forEach(warning -> findings.add(new Finding(true, true, "reclaim", warning)));
     }
 
     private static String missing(Answer ready) {

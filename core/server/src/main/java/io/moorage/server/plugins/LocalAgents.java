@@ -2,6 +2,7 @@ package io.moorage.server.plugins;
 
 import io.moorage.agent.daemon.plugins.PluginDirectory;
 import io.moorage.agent.daemon.plugins.RequestSpool;
+import io.moorage.agent.runtime.extension.ReclaimExtensions;
 import io.moorage.api.AgentPluginStatus;
 import io.moorage.cli.client.CurrentMaster;
 import io.moorage.cli.client.FailedException;
@@ -50,12 +51,12 @@ public record LocalAgents(Path data, List<Path> directories) {
         }
     }
 
-    /** Returns the agents that have a plugin. */
+    /** Returns the agents that have a plugin, or may have it built in. */
     public LocalAgents having(String id) {
         return new LocalAgents(
                 data,
                 directories.stream()
-                        .filter(agent -> PluginDirectory.has(agent, id))
+                        .filter(agent -> id.equals(ReclaimExtensions.DEFAULT_PLUGIN) || PluginDirectory.has(agent, id))
                         .toList());
     }
 

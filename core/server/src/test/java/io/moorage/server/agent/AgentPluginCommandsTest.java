@@ -36,6 +36,7 @@ class AgentPluginCommandsTest {
         var plugins = new AgentPlugins(
                 directory,
                 Map.of(new PluginId("quiet"), settings),
+                Optional.empty(),
                 new RuntimeExtensions(new AgentExtensions(directory)));
         plugins.load();
         return plugins;

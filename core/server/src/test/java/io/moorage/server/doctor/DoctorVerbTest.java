@@ -45,6 +45,22 @@ class DoctorVerbTest {
     }
 
     @Test
+    void shouldReportWhereReclaimIsOffWithoutFailing() throws IOException {
+        // given
+        master.answerNow("GET /moorage/v1/state", 200, """
+                {"agents": [{"hostname": "a", "reclaim": {"enabled": true}},
+                            {"hostname": "b", "reclaim": {"enabled": false, "reason": "it is disabled"}},
+                            {"hostname": "c", "reclaim": {"enabled": false, "reason": "it is disabled"}}]}""");
+
+        // when
+        var doctor = terminal.run("doctor");
+
+        // then
+        assertThat(doctor.exitCode()).isZero();
+        assertThat(doctor.output()).contains("enabled on 1 of 3 agents.", "warn reclaim  off on b, c: it is disabled.");
+    }
+
+    @Test
     void shouldSayWhichMastersDoNotAnswer() throws IOException {
         // given
         master.answerNow(

@@ -1,6 +1,7 @@
 package io.moorage.agent.daemon.http;
 
 import io.moorage.agent.daemon.plugins.AgentPlugins;
+import io.moorage.agent.daemon.reclaim.ReclaimHost;
 import io.moorage.endpoints.ProcessLog;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -16,19 +17,21 @@ import java.util.function.Supplier;
  * @param log of this process
  * @param runtimes the state of the host's runtimes
  * @param plugins the host's plugins, which the agent loads and closes
+ * @param reclaim empty if reclaim is disabled
  */
 public record HostView(
         Supplier<LongFunction<SortedMap<String, Number>>> usage,
         Supplier<SortedMap<String, Double>> counted,
         ProcessLog log,
         RuntimeReports runtimes,
-        Optional<AgentPlugins> plugins) {
+        Optional<AgentPlugins> plugins,
+        Optional<ReclaimHost> reclaim) {
     /** Creates a view that reports no runtimes. */
     public HostView(
             Supplier<LongFunction<SortedMap<String, Number>>> usage,
             Supplier<SortedMap<String, Double>> counted,
             ProcessLog log) {
-        this(usage, counted, log, RuntimeReports.NONE, Optional.empty());
+        this(usage, counted, log, RuntimeReports.NONE, Optional.empty(), Optional.empty());
     }
 
     /** Nothing is measured, and the log is no file. */

@@ -35,7 +35,6 @@ final class Metrics {
             "resource_provider_manager/events/disconnect",
             "resource_provider_manager/events/subscribe",
             "resource_provider_manager/subscribed",
-            "slave/executors_preempted",
             "slave/executors_registering",
             "slave/executors_terminating",
             "slave/invalid_framework_messages",
@@ -81,7 +80,7 @@ final class Metrics {
                 image.used().nonRevocable().flattened());
         snapshot.share(
                 "_revocable",
-                total.revocable().flattened(),
+                total.revocable().flattened().plus(agent.reclaimed().get()),
                 image.used().revocable().flattened());
         snapshot.metrics.putAll(agent.counted().get());
         HostMetrics.read(snapshot::put);

@@ -4,6 +4,7 @@ import io.moorage.agent.engine.AgentImage;
 import io.moorage.api.AgentId;
 import io.moorage.api.AgentInfo;
 import io.moorage.api.FrameworkId;
+import io.moorage.api.Resources;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.Collections;
@@ -21,6 +22,7 @@ import java.util.function.Supplier;
  * @param dataDirectory what an operator calls the agent's folder; sandboxes are found below it as well
  * @param master the host of the one that it dials first
  * @param counted what is counted since its start, by Mesos' names of metrics
+ * @param reclaimed the newest estimate, as plain amounts
  * @param settings by Mesos' names for them
  * @param shown the frameworks of which anything is told
  */
@@ -33,6 +35,7 @@ public record ThisAgent(
         Path dataDirectory,
         String master,
         Supplier<SortedMap<String, Double>> counted,
+        Supplier<Resources> reclaimed,
         SortedMap<String, String> settings,
         Predicate<FrameworkId> shown) {
     /** As masters show it too. */
@@ -59,7 +62,17 @@ public record ThisAgent(
     /** The same agent, as somebody sees it who may not see all. */
     ThisAgent showing(Predicate<FrameworkId> others) {
         return new ThisAgent(
-                info, image, history, started, workDirectory, dataDirectory, master, counted, settings, others);
+                info,
+                image,
+                history,
+                started,
+                workDirectory,
+                dataDirectory,
+                master,
+                counted,
+                reclaimed,
+                settings,
+                others);
     }
 
     /** The tasks that it holds, sorted by framework and task. */

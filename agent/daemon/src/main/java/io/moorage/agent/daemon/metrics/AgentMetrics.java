@@ -73,7 +73,11 @@ public final class AgentMetrics {
                 "moorage_agent_capacity",
                 "Resources of this agent.",
                 agent.info().resources());
-        scrape.resources("moorage_agent_allocated", "Resources of this agent's tasks and executors.", image.used());
+        // Revocable resources are a part of the capacity only if they are configured.
+        scrape.resources(
+                "moorage_agent_allocated",
+                "Resources of this agent's tasks and executors.",
+                image.resources().anyRevocable() ? image.used() : image.used().nonRevocable());
         var counted = agent.counted().get();
         scrape.counter(
                 "moorage_agent_launch_errors_total",

@@ -5,7 +5,7 @@ import io.moorage.hosting.PluginRefusedException;
 import java.util.List;
 import java.util.Optional;
 
-/** The runtimes' set of active isolators and resource types. */
+/** The runtimes' set of active extensions. */
 public interface ExtensionRegistry extends AutoCloseable {
     /** Activates a plugin's extensions in place of its previous ones, which stay if this throws. */
     void put(String pluginId, List<AgentExtension> extensions) throws PluginRefusedException;
@@ -15,6 +15,9 @@ public interface ExtensionRegistry extends AutoCloseable {
 
     /** Fails every launch until the plugin is put or removed. */
     void fail(String pluginId, String reason);
+
+    /** Turns reclaim off until the plugin is put or removed. */
+    void failReclaim(String pluginId, String reason);
 
     /** Returns whether launches fail because of this plugin. Does not block. */
     boolean failed(String pluginId);

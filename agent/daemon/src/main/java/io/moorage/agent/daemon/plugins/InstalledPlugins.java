@@ -3,6 +3,7 @@ package io.moorage.agent.daemon.plugins;
 import io.moorage.agent.daemon.plugins.PluginDirectory.Content;
 import io.moorage.api.AgentPluginStatus;
 import io.moorage.api.isolation.AgentExtension;
+import io.moorage.hosting.ExtensionKind;
 import io.moorage.hosting.PluginRefusedException;
 import io.moorage.hosting.PluginZip;
 import io.moorage.hosting.SettingChanges;
@@ -18,7 +19,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Keeps the registry's extensions in line with the plugin directory. A version that fails to load leaves the previous
- * one running; without a previous one, it blocks launches. Not thread-safe.
+ * one running; without a previous one, it blocks launches, or turns reclaim off if it cannot isolate. Not thread-safe.
  */
 final class InstalledPlugins {
     /** The scans before a failed load is retried, which doubles each time. A driver may appear after the agent starts. */
@@ -43,9 +44,12 @@ final class InstalledPlugins {
         this.registry = registry;
     }
 
+    /** Leaves the built-in plugin to the scans, because no launch has to wait for it. */
     void loadAll() throws IOException {
         loader.clear();
-        reconcile(directory.read());
+        var found = directory.read();
+        found.values().removeIf(Content::builtIn);
+        reconcile(found);
     }
 
     /** Applies manual changes to the directory once two scans agree, so that a file being replaced is not misread. */
@@ -79,7 +83,12 @@ final class InstalledPlugins {
         } catch (PluginRefusedException e) {
             error = Optional.of(String.valueOf(e.getMessage()));
             LOG.error("Cannot load plugin '{}': {}", id, error.get(), e.getCause());
-            if (!running.containsKey(id)) {
+            if (running.containsKey(id)) {
+                LOG.info("The previous version of plugin '{}' is still running.", id);
+            } else if (content.builtIn()
+                    || content.zip().filter(ExtensionKind::onlyReclaims).isPresent()) {
+                registry.failReclaim(id, error.get());
+            } else {
                 registry.fail(id, error.get());
             }
         }
@@ -100,8 +109,8 @@ final class InstalledPlugins {
         try {
             directory.store(zip, settings, () -> {
                 activate(zip, settings);
-                // This matches no files, so a scan reverts to what is on disk if storing fails from here on.
-                loaded(id, new Content(List.of(), Optional.of(zip), settings, Optional.empty()));
+                // A scan reverts to what is on disk if storing fails from here on.
+                loaded(id, new Content(List.of(zip.file()), Optional.of(zip), settings, Optional.empty()));
             });
         } catch (PluginRefusedException e) {
             throw running.containsKey(id)
@@ -123,7 +132,11 @@ final class InstalledPlugins {
     }
 
     /** Removes a plugin and returns its last status, or empty if it is not installed. */
-    Optional<AgentPluginStatus> remove(String id) throws IOException {
+    Optional<AgentPluginStatus> remove(String id) throws IOException, PluginRefusedException {
+        if (isBuiltIn(id)) {
+            throw new PluginRefusedException(
+                    "The plugin is built in. To turn reclaim off, start the agent with --no-reclaim.");
+        }
         var last = status(id);
         if (last.isPresent()) {
             directory.delete(id);
@@ -152,8 +165,18 @@ final class InstalledPlugins {
         LOG.info("Removed plugin '{}'.", id);
     }
 
+    /** Omits the built-in plugin while it is healthy: the list is of what operators have installed. */
     List<AgentPluginStatus> statuses() {
-        return attempts.keySet().stream().flatMap(id -> status(id).stream()).toList();
+        return attempts.keySet().stream()
+                .flatMap(id -> status(id).stream())
+                .filter(status -> !isBuiltIn(status.id()) || !status.reason().isEmpty())
+                .toList();
+    }
+
+    private boolean isBuiltIn(String id) {
+        return Optional.ofNullable(attempts.get(id))
+                .filter(last -> last.content().builtIn())
+                .isPresent();
     }
 
     private Optional<AgentPluginStatus> status(String id) {

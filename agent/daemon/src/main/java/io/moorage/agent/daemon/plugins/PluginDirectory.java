@@ -30,6 +30,7 @@ public final class PluginDirectory {
 
     private final Path directory;
     private final PluginFolder zips;
+    private final Optional<PluginZip> builtIn;
     private final Map<Path, String> idsByFile = new HashMap<>();
 
     /**
@@ -37,14 +38,21 @@ public final class PluginDirectory {
      *
      * @param error why the files are unusable; present if there is no zip
      */
-    record Content(List<Path> files, Optional<PluginZip> zip, Map<String, String> settings, Optional<String> error) {}
+    record Content(List<Path> files, Optional<PluginZip> zip, Map<String, String> settings, Optional<String> error) {
+        /** Returns whether the zip is the built-in one, which is not in the directory. */
+        boolean builtIn() {
+            return files.isEmpty();
+        }
+    }
 
     /** A step that must succeed before a change takes effect on disk. */
     interface Activation {
         void run() throws PluginRefusedException;
     }
 
-    PluginDirectory(Path agentData) {
+    /** @param builtIn a zip that counts as installed unless the directory has another one with its ID */
+    PluginDirectory(Path agentData, Optional<PluginZip> builtIn) {
+        this.builtIn = builtIn;
         directory = of(agentData);
         zips = PluginFolder.quiet(directory);
     }
@@ -57,7 +65,7 @@ public final class PluginDirectory {
     /** Returns whether this user can see a plugin in an agent's directory. */
     public static boolean has(Path agentData, String id) {
         return Files.isReadable(of(agentData))
-                && new PluginDirectory(agentData)
+                && new PluginDirectory(agentData, Optional.empty())
                         .scan(false)
                         .filter(found -> found.containsKey(id))
                         .isPresent();
@@ -69,7 +77,9 @@ public final class PluginDirectory {
             return Optional.empty();
         }
         var found = new TreeMap<String, Content>();
-        zips.all().forEach(zip -> found.merge(zip.id().value(), content(zip), PluginDirectory::conflict));
+        zips.all()
+                .forEach(zip ->
+                        found.merge(zip.id().value(), content(List.of(zip.file()), zip), PluginDirectory::conflict));
         zips.unreadable()
                 .forEach((file, reason) -> found.merge(
                         idsByFile.getOrDefault(
@@ -78,6 +88,7 @@ public final class PluginDirectory {
                         PluginDirectory::conflict));
         idsByFile.clear();
         found.forEach((id, content) -> content.files().forEach(file -> idsByFile.put(file, id)));
+        builtIn.ifPresent(zip -> found.computeIfAbsent(zip.id().value(), id -> content(List.of(), zip)));
         return Optional.of(found);
     }
 
@@ -85,12 +96,11 @@ public final class PluginDirectory {
         return scan(false).orElseThrow(() -> new IOException("Cannot list the plugins in '%s'.".formatted(directory)));
     }
 
-    private Content content(PluginZip zip) {
+    private Content content(List<Path> files, PluginZip zip) {
         try {
-            return new Content(
-                    List.of(zip.file()), Optional.of(zip), settings(zip.id().value()), Optional.empty());
+            return new Content(files, Optional.of(zip), settings(zip.id().value()), Optional.empty());
         } catch (PluginRefusedException e) {
-            return new Content(List.of(zip.file()), Optional.of(zip), Map.of(), Optional.ofNullable(e.getMessage()));
+            return new Content(files, Optional.of(zip), Map.of(), Optional.ofNullable(e.getMessage()));
         }
     }
 
@@ -124,7 +134,10 @@ public final class PluginDirectory {
             throws IOException, PluginRefusedException {
         var id = zip.id().value();
         var previous = files(id);
-        var target = previous.isEmpty() ? newFile(id) : previous.getFirst();
+        // A copy of the built-in zip would hide that of the next release.
+        boolean shipped =
+                builtIn.filter(own -> own.sha256().equals(zip.sha256())).isPresent();
+        var target = shipped ? zip.file() : previous.isEmpty() ? newFile(id) : previous.getFirst();
         var newZip = directory.resolve(".new-zip");
         var newSettings = directory.resolve(".new-settings");
         Files.createDirectories(directory);
@@ -138,7 +151,7 @@ public final class PluginDirectory {
             if (!target.equals(zip.file())) {
                 Files.move(newZip, target, StandardCopyOption.ATOMIC_MOVE);
             }
-            deleteAndSync(previous.stream().skip(1).toList());
+            deleteAndSync(previous.stream().skip(shipped ? 0 : 1).toList());
         } finally {
             Files.deleteIfExists(newZip);
             Files.deleteIfExists(newSettings);

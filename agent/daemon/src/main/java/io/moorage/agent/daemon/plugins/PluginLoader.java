@@ -1,7 +1,10 @@
 package io.moorage.agent.daemon.plugins;
 
 import io.moorage.api.PluginId;
+import io.moorage.api.isolation.AgentExtension;
 import io.moorage.api.isolation.Isolator;
+import io.moorage.api.reclaim.QosController;
+import io.moorage.api.reclaim.ResourceEstimator;
 import io.moorage.api.resource.ResourceType;
 import io.moorage.hosting.ExtensionKind;
 import io.moorage.hosting.LoadedPlugin;
@@ -76,14 +79,21 @@ final class PluginLoader {
         // Isolators routinely run host tools, and they control every task on the host anyway.
         var code = LoadedPlugin.load(zip, ExtensionKind.AGENT, settings, LoadedPlugin.Origin.TRUSTED, unpacked);
         try {
-            var provides = Stream.concat(
-                    code.extensions(ResourceType.class).stream().map(type -> "resource " + type.name()),
-                    code.extensions(Isolator.class).stream().map(isolator -> "isolator " + isolator.name()));
+            var provides = Stream.of(
+                            names(code, ResourceType.class, "resource"),
+                            names(code, Isolator.class, "isolator"),
+                            names(code, ResourceEstimator.class, "estimator"),
+                            names(code, QosController.class, "QoS controller"))
+                    .flatMap(names -> names);
             return new Loaded(zip, code, provides.collect(Collectors.joining(", ")));
         } catch (Throwable e) {
             code.close();
             throw e;
         }
+    }
+
+    private static Stream<String> names(LoadedPlugin code, Class<? extends AgentExtension> point, String kind) {
+        return code.extensions(point).stream().map(extension -> kind + " " + extension.name());
     }
 
     /** Unloads a plugin without waiting for its stop method. */

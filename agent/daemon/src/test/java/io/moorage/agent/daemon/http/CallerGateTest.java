@@ -56,6 +56,7 @@ class CallerGateTest {
                 Path.of("/data"),
                 "master",
                 TreeMap::new,
+                () -> Resources.NONE,
                 new TreeMap<>(),
                 framework -> true);
         var sessions = new Sessions(

@@ -31,12 +31,15 @@ import org.junit.jupiter.params.provider.CsvSource;
 class InstalledPluginsTest {
     private final FakeRegistry registry = new FakeRegistry();
 
+    private Optional<PluginZip> builtIn = Optional.empty();
+
     @TempDir
     private Path data;
 
     private static final class FakeRegistry implements ExtensionRegistry {
         final Map<String, List<String>> names = new HashMap<>();
         final Map<String, String> failures = new HashMap<>();
+        final Map<String, String> reclaimFailures = new HashMap<>();
         boolean rejecting;
 
         @Override
@@ -52,11 +55,17 @@ class InstalledPluginsTest {
         public void remove(String id) {
             names.remove(id);
             failures.remove(id);
+            reclaimFailures.remove(id);
         }
 
         @Override
         public void fail(String id, String reason) {
             failures.put(id, reason);
+        }
+
+        @Override
+        public void failReclaim(String id, String reason) {
+            reclaimFailures.put(id, reason);
         }
 
         @Override
@@ -66,7 +75,7 @@ class InstalledPluginsTest {
 
         @Override
         public Optional<String> problem(String id) {
-            return Optional.ofNullable(failures.get(id));
+            return Optional.ofNullable(failures.getOrDefault(id, reclaimFailures.get(id)));
         }
 
         @Override
@@ -85,7 +94,7 @@ class InstalledPluginsTest {
                 Duration.ofSeconds(30));
         // A closed loader deletes nothing in the background while JUnit deletes the directory.
         loader.close();
-        var plugins = new InstalledPlugins(new PluginDirectory(data), loader, registry);
+        var plugins = new InstalledPlugins(new PluginDirectory(data, builtIn), loader, registry);
         plugins.loadAll();
         return plugins;
     }
@@ -209,6 +218,41 @@ class InstalledPluginsTest {
 
         assertThat(statesAfter(InstalledPlugins.FIRST_RETRY_SCANS - 1, plugins)).containsExactly("1 FAILED");
         assertThat(statesAfter(1, plugins)).containsExactly("1 RUNNING");
+    }
+
+    @Test
+    void shouldRunTheBuiltInPluginUnlistedAndStoreOnlyItsSettings() throws Exception {
+        builtIn = Optional.of(zip("1", "Both"));
+        var first = start(Map.of("name", "a"));
+        assertThat(statesAfter(2, first)).isEmpty();
+        assertThat(registry.names).containsEntry("mine", List.of("a"));
+        assertThatThrownBy(() -> first.remove("mine")).hasMessageContaining("--no-reclaim");
+        first.restart("mine", set("name", "b"));
+
+        builtIn = Optional.of(zip("2", "Both", "Plain"));
+        var upgraded = start(Map.of("name", "a"));
+        assertThat(statesAfter(2, upgraded)).isEmpty();
+        assertThat(registry.names).containsEntry("mine", List.of("b", "plain"));
+
+        upgraded.install(zip("3", "Both"), SettingChanges.NONE);
+        assertThat(statesAfter(2, upgraded)).containsExactly("3 RUNNING");
+        upgraded.remove("mine");
+        assertThat(statesAfter(2, upgraded)).isEmpty();
+        assertThat(registry.names).containsEntry("mine", List.of("a", "plain"));
+    }
+
+    @Test
+    void shouldKeepLaunchingIfAnEstimatorOrTheBuiltInPluginFailsToLoad() throws Exception {
+        builtIn = Optional.of(zip("1", "Estimator"));
+        var plugins = start(Map.of("unknown", "a"));
+        assertThat(statesAfter(2, plugins)).containsExactly("1 UNHEALTHY");
+
+        start(Map.of()).install(zip("2", "Estimator"), SettingChanges.NONE);
+        registry.rejecting = true;
+
+        assertThat(statesAfter(0, start(Map.of()))).containsExactly("2 UNHEALTHY");
+        assertThat(registry.reclaimFailures).containsEntry("mine", "The device is not ready.");
+        assertThat(registry.failures).isEmpty();
     }
 
     @Test

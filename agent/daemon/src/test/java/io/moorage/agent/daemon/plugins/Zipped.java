@@ -1,9 +1,12 @@
 package io.moorage.agent.daemon.plugins;
 
+import io.moorage.api.Resources;
 import io.moorage.api.allocation.AllocationSnapshot;
 import io.moorage.api.allocation.Grant;
 import io.moorage.api.allocation.SnapshotAllocator;
 import io.moorage.api.isolation.Isolator;
+import io.moorage.api.reclaim.HostSample;
+import io.moorage.api.reclaim.ResourceEstimator;
 import io.moorage.api.resource.ResourceType;
 import io.moorage.api.settings.Configurable;
 import io.moorage.api.settings.Setting;
@@ -42,6 +45,19 @@ public final class Zipped {
         @Override
         public String name() {
             return "plain";
+        }
+    }
+
+    /** An estimator that reclaims nothing. */
+    public static class Estimator implements ResourceEstimator {
+        @Override
+        public String name() {
+            return "none";
+        }
+
+        @Override
+        public Resources estimate(HostSample sample) {
+            return Resources.NONE;
         }
     }
 

@@ -25,7 +25,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The isolators and resource types that plugins have added to an agent. Thread-safe. A change waits for the container
+ * The extensions that plugins have added to an agent. Thread-safe. A change waits for the container
  * calls in progress, so a new isolator's {@code recover} never overlaps a container call to the one it replaces.
  */
 public final class AgentExtensions implements AutoCloseable {
@@ -41,6 +41,7 @@ public final class AgentExtensions implements AutoCloseable {
     private final ReadWriteLock lock = new ReentrantReadWriteLock();
     private final Map<String, List<LoadedExtension>> plugins = new ConcurrentHashMap<>();
     private final Map<String, String> failures = new ConcurrentHashMap<>();
+    private final ReclaimExtensions reclaim = new ReclaimExtensions(plugins);
     private volatile ActiveExtensions active = ActiveExtensions.of(List.of(), Optional.empty());
 
     /** The containers that have not terminated; empty until the runtimes have recovered. */
@@ -112,6 +113,12 @@ public final class AgentExtensions implements AutoCloseable {
                     throw new ExtensionException(
                             "plugin '%s' already provides %s".formatted(plugin.getKey(), one.guarded()));
                 }
+                for (var other : plugin.getValue()) {
+                    if (!other.equals(one) && ReclaimExtensions.compete(pluginId, one, plugin.getKey(), other)) {
+                        throw new ExtensionException("plugin '%s' provides %s, and an agent can have only one"
+                                .formatted(plugin.getKey(), other.guarded()));
+                    }
+                }
             }
         }
     }
@@ -133,6 +140,7 @@ public final class AgentExtensions implements AutoCloseable {
             plugins.put(pluginId, next);
             plugins.remove(pluginId, List.of());
             failure.ifPresentOrElse(reason -> failures.put(pluginId, reason), () -> failures.remove(pluginId));
+            reclaim.clearFailure(pluginId);
             previous.forEach(LoadedExtension::stop);
             next.forEach(LoadedExtension::start);
             var withdrawn = resourceNames();
@@ -161,13 +169,19 @@ public final class AgentExtensions implements AutoCloseable {
     /** Returns why a plugin is unhealthy. Does not block. */
     public Optional<String> problem(String pluginId) {
         var text = Stream.concat(
-                        Stream.ofNullable(failures.get(pluginId)),
+                        Optional.ofNullable(failures.get(pluginId))
+                                .or(() -> reclaim.loadFailure(pluginId).map("reclaim is off: "::concat))
+                                .stream(),
                         plugins.getOrDefault(pluginId, List.of()).stream().flatMap(LoadedExtension::problems))
                 .distinct()
                 .collect(Collectors.joining("; "));
         return text.isEmpty()
                 ? Optional.empty()
                 : Optional.of(text.substring(0, Math.min(text.length(), PROBLEM_LENGTH_MAX)));
+    }
+
+    public ReclaimExtensions reclaim() {
+        return reclaim;
     }
 
     /** Reports the agent's total resources before returning, and later each change. The listener must not block. */

@@ -3,6 +3,8 @@ package io.moorage.agent.runtime.extension;
 import io.moorage.api.isolation.AgentExtension;
 import io.moorage.api.isolation.ExtensionContext;
 import io.moorage.api.isolation.Isolator;
+import io.moorage.api.reclaim.QosController;
+import io.moorage.api.reclaim.ResourceEstimator;
 import io.moorage.api.resource.ResourceType;
 import java.lang.reflect.Method;
 import java.time.Duration;
@@ -101,10 +103,15 @@ final class GuardedExtension {
     }
 
     <T> T call(String method, Supplier<T> body) throws ExtensionException {
+        return call(method, timeout, body);
+    }
+
+    <T> T call(String method, Duration timeoutMax, Supplier<T> body) throws ExtensionException {
+        var limit = timeoutMax.compareTo(timeout) < 0 ? timeoutMax : timeout;
         var task = new FutureTask<T>(() -> Objects.requireNonNull(body.get(), "the result is null"));
         var running = new Semaphore(1);
         try {
-            if (!permits.tryAcquire(timeout.toNanos(), TimeUnit.NANOSECONDS)) {
+            if (!permits.tryAcquire(limit.toNanos(), TimeUnit.NANOSECONDS)) {
                 throw new ExtensionException("%s is blocked in %d earlier calls".formatted(this, THREADS_MAX));
             }
             threads.execute(() -> {
@@ -113,12 +120,12 @@ final class GuardedExtension {
                 running.release();
                 permits.release();
             });
-            return task.get(timeout.toNanos(), TimeUnit.NANOSECONDS);
+            return task.get(limit.toNanos(), TimeUnit.NANOSECONDS);
         } catch (ExecutionException e) {
             throw new ExtensionException("%s failed in %s(): %s".formatted(this, method, e.getCause()), e);
         } catch (TimeoutException e) {
             throw new ExtensionException(
-                    "%s did not return from %s() within %d ms".formatted(this, method, timeout.toMillis()), e);
+                    "%s did not return from %s() within %d ms".formatted(this, method, limit.toMillis()), e);
         } catch (RejectedExecutionException e) {
             permits.release();
             throw new ExtensionException("%s is closed".formatted(this), e);
@@ -154,6 +161,12 @@ final class GuardedExtension {
 
     @Override
     public String toString() {
-        return "%s '%s'".formatted(extension instanceof Isolator ? "isolator" : "resource type", name);
+        var kind = switch (extension) {
+            case Isolator isolator -> "isolator";
+            case ResourceEstimator estimator -> "estimator";
+            case QosController controller -> "QoS controller";
+            default -> "resource type";
+        };
+        return "%s '%s'".formatted(kind, name);
     }
 }

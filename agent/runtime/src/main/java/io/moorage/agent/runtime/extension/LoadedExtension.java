@@ -26,6 +26,7 @@ final class LoadedExtension {
     private Duration interval = Duration.ofSeconds(5);
     private volatile Optional<Detection> detection = Optional.empty();
     private volatile Optional<String> reported = Optional.empty();
+    private volatile Optional<String> fault = Optional.empty();
     private boolean stopped;
 
     LoadedExtension(GuardedExtension guarded, ResourceInventory inventory, HostFacts host) {
@@ -64,13 +65,27 @@ final class LoadedExtension {
         return guarded.extension() instanceof ResourceType;
     }
 
+    boolean is(Class<?> extensionPoint) {
+        return extensionPoint.isInstance(guarded.extension());
+    }
+
+    /** Records why an estimator or controller is no longer called. */
+    void failed(String reason) {
+        fault = Optional.of(reason);
+    }
+
+    Optional<String> fault() {
+        return fault;
+    }
+
     boolean conflictsWith(LoadedExtension other) {
         return guarded.name().equals(other.guarded.name())
                 && ((isIsolator() && other.isIsolator()) || (isResourceType() && other.isResourceType()));
     }
 
     Stream<String> problems() {
-        return Stream.concat(reported.stream(), detection.stream().flatMap(Detection::problems));
+        var own = Stream.concat(fault.map("reclaim is off: "::concat).stream(), reported.stream());
+        return Stream.concat(own, detection.stream().flatMap(Detection::problems));
     }
 
     void start() {

@@ -21,7 +21,14 @@ import java.util.stream.Stream;
 /** The detected resources, the containers that hold their units, and the resulting total. Thread-safe; never blocks. */
 final class ResourceInventory {
     /** A container's units. An executor keeps them after the task that requested them has terminated. */
-    private record Holding(List<String> units, long requested, boolean executor) {}
+    private record Holding(List<String> units, long requested, boolean executor, boolean revocable) {}
+
+    /** The containers that are expected to release units soon. */
+    enum TemporaryHolders {
+        NONE,
+        EXECUTOR,
+        REVOCABLE
+    }
 
     private final Map<String, Detection> detections = new TreeMap<>();
     private final Set<String> withUnits = new HashSet<>();
@@ -78,8 +85,17 @@ final class ResourceInventory {
                 .toList();
     }
 
-    synchronized boolean heldByExecutor(String name) {
-        return holders(name).anyMatch(Holding::executor);
+    /** Returns whom a container that needs this many units can wait for; nobody if they are free. */
+    synchronized TemporaryHolders temporaryHolders(String name, long count) {
+        long missing = count - free(name).size();
+        if (missing <= 0) {
+            return TemporaryHolders.NONE;
+        }
+        var revocable = holders(name).filter(Holding::revocable);
+        if (revocable.mapToLong(holding -> holding.units().size()).sum() >= missing) {
+            return TemporaryHolders.REVOCABLE;
+        }
+        return holders(name).anyMatch(Holding::executor) ? TemporaryHolders.EXECUTOR : TemporaryHolders.NONE;
     }
 
     /** Records a container's units, or a change in the number that it requests. */
@@ -94,7 +110,13 @@ final class ResourceInventory {
                                 config.task()
                                         .executor()
                                         .filter(ExecutorInfo::custom)
-                                        .isPresent()));
+                                        .isPresent(),
+                                config.task()
+                                                .resources()
+                                                .revocable()
+                                                .flattened()
+                                                .thousandths(name)
+                                        > 0));
         publish();
     }
 

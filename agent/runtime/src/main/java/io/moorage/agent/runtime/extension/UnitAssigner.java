@@ -13,7 +13,7 @@ import java.util.concurrent.locks.ReentrantLock;
 
 /** Validates a container's requests and assigns its units. Thread-safe; blocks. */
 final class UnitAssigner {
-    private static final Duration EXECUTOR_EXIT_TIMEOUT = Duration.ofSeconds(10);
+    private static final Duration EXIT_TIMEOUT = Duration.ofSeconds(10);
     private static final Duration POLL_INTERVAL = Duration.ofMillis(50);
 
     private final ResourceInventory inventory;
@@ -58,32 +58,49 @@ final class UnitAssigner {
     }
 
     private List<String> choose(ContainerConfig config, GuardedExtension type, long count) throws ExtensionException {
-        long deadline = System.nanoTime() + EXECUTOR_EXIT_TIMEOUT.toNanos();
         var lock = choosing.computeIfAbsent(type.name(), name -> new ReentrantLock(true));
-        lock.lock();
-        try {
-            // The master offers a task's units again at once, but its custom executor takes a moment to exit.
-            while (inventory.heldByExecutor(type.name())
-                    && inventory.free(type.name()).size() < count
-                    && System.nanoTime() - deadline < 0) {
-                LockSupport.parkNanos(POLL_INTERVAL.toNanos());
+        long deadline = System.nanoTime() + EXIT_TIMEOUT.toNanos();
+        while (true) {
+            lock.lock();
+            try {
+                if (!mustWait(config, type.name(), count, System.nanoTime() - deadline < 0)) {
+                    return chooseFree(config, type, count);
+                }
+            } finally {
+                lock.unlock();
             }
-            var free = inventory.free(type.name());
-            if (free.size() < count) {
-                throw new ExtensionException("the task requests %d of resource '%s', but only %d healthy units are free"
-                        .formatted(count, type.name(), free.size()));
-            }
-            var chosen =
-                    type.call("choose", () -> List.copyOf(type.resourceType().choose(free, (int) count, config)));
-            if (chosen.size() != count
-                    || free.stream().filter(Set.copyOf(chosen)::contains).count() != count) {
-                throw new ExtensionException(
-                        "%s chose %s, which are not %d different free units".formatted(type, chosen, count));
-            }
-            inventory.assign(config, type.name(), chosen);
-            return chosen;
-        } finally {
-            lock.unlock();
+            LockSupport.parkNanos(POLL_INTERVAL.toNanos());
         }
+    }
+
+    private List<String> chooseFree(ContainerConfig config, GuardedExtension type, long count)
+            throws ExtensionException {
+        var free = inventory.free(type.name());
+        if (free.size() < count) {
+            throw new ExtensionException("the task requests %d of resource '%s', but only %d healthy units are free"
+                    .formatted(count, type.name(), free.size()));
+        }
+        var chosen = type.call("choose", () -> List.copyOf(type.resourceType().choose(free, (int) count, config)));
+        if (chosen.size() != count
+                || free.stream().filter(Set.copyOf(chosen)::contains).count() != count) {
+            throw new ExtensionException(
+                    "%s chose %s, which are not %d different free units".formatted(type, chosen, count));
+        }
+        inventory.assign(config, type.name(), chosen);
+        return chosen;
+    }
+
+    /**
+     * The master offers a task's units again at once, but its custom executor takes a moment to exit. Revocable holders
+     * are being evicted, and a regular task waits for them however long that takes. A kill interrupts the wait.
+     */
+    private boolean mustWait(ContainerConfig config, String name, long count, boolean inTime) {
+        var holders = inventory.temporaryHolders(name, count);
+        return !Thread.currentThread().isInterrupted()
+                && switch (holders) {
+                    case NONE -> false;
+                    case EXECUTOR -> inTime;
+                    case REVOCABLE -> inTime || !config.task().resources().anyRevocable();
+                };
     }
 }

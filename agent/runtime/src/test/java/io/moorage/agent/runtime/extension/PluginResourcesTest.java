@@ -204,6 +204,22 @@ class PluginResourcesTest {
     }
 
     @Test
+    void shouldWaitForUnitsOfRevocableTaskUntilItExitsOrTheWaiterIsKilled() {
+        var revocable = agent.launch(task(0).resources(amount(3).asRevocable()));
+        agent.events.started(revocable);
+        var cancelled = agent.launch(task(1));
+        var regular = agent.launch(task(2));
+        running(0);
+
+        kill(cancelled);
+        kill(revocable);
+
+        agent.events.started(regular);
+        assertThat(seats.bound.get(regular)).containsExactly("0", "1");
+        assertThat(total).isEqualTo(amount(3));
+    }
+
+    @Test
     void shouldKillContainerWhoseAssignmentsAreUnreadable() throws Exception {
         var id = running(1);
         agent.close();

@@ -1,0 +1,77 @@
+package io.moorage.server.agent;
+
+import io.moorage.agent.daemon.reclaim.ReclaimHost;
+import io.moorage.agent.engine.EstimateReports;
+import io.moorage.agent.runtime.extension.ReclaimExtensions;
+import io.moorage.agent.runtime.reclaim.ReclaimSupport;
+import io.moorage.api.Resources;
+import io.moorage.api.reclaim.Eviction;
+import io.moorage.api.reclaim.HostSample;
+import io.moorage.cli.client.Surroundings;
+import io.moorage.hosting.PluginRefusedException;
+import io.moorage.hosting.PluginZip;
+import io.moorage.server.process.BundledPlugins;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.function.LongFunction;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Connects the daemon's reclaim loop to the kernel and to the plugins.
+ *
+ * @param shipped whether the shipped plugin was found. It loads after the agent has started
+ */
+record HostReclaim(ReclaimSupport support, ReclaimExtensions extensions, boolean shipped) implements ReclaimHost {
+    private static final Logger LOG = LoggerFactory.getLogger(HostReclaim.class);
+    private static final String ZIP = "agent/" + ReclaimExtensions.DEFAULT_PLUGIN + ".zip";
+
+    static Optional<PluginZip> shippedPlugin(Surroundings surroundings) {
+        var file = BundledPlugins.directories(surroundings).stream()
+                .map(directory -> directory.resolve(ZIP))
+                .filter(Files::isRegularFile)
+                .findFirst();
+        try {
+            return file.isEmpty() ? Optional.empty() : Optional.of(PluginZip.read(file.get()));
+        } catch (IOException | PluginRefusedException e) {
+            LOG.error("Cannot read '{}': {}", file.orElseThrow(), e.toString());
+            return Optional.empty();
+        }
+    }
+
+    @Override
+    public Optional<String> offReason() {
+        boolean missing = !extensions.complete() && (!shipped || extensions.hasDefaultPlugin());
+        return support.problem()
+                .map(problem -> problem.replaceFirst("[.]$", ""))
+                .or(extensions::fault)
+                .or(() -> Optional.of("the agent has no resource estimator or QoS controller. Restore 'plugins/%s'"
+                                .formatted(ZIP))
+                        .filter(reason -> missing));
+    }
+
+    @Override
+    public LongFunction<Optional<Reading>> readings() {
+        var kernel = support.readings();
+        return pid -> kernel.apply(pid)
+                .map(read -> new Reading(read.cpuTime(), read.memBytes(), read.cpuWait(), read.memWait()));
+    }
+
+    @Override
+    public OptionalLong memAvailableBytes() {
+        return support.memAvailableBytes();
+    }
+
+    @Override
+    public Optional<Resources> estimate(HostSample sample) {
+        return extensions.estimate(sample, reclaimed -> EstimateReports.problem(sample, reclaimed));
+    }
+
+    @Override
+    public Optional<List<Eviction>> evictions(HostSample sample, Resources reclaimed) {
+        return extensions.evictions(sample, reclaimed);
+    }
+}
