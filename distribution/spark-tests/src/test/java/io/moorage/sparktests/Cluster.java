@@ -61,6 +61,13 @@ final class Cluster implements AutoCloseable {
         return agent;
     }
 
+    void limitCpus(String role, double cpus) throws Exception {
+        moor(
+                        "quota-" + processes.size(),
+                        List.of("quota", "set", role, "--limit", "cpus=" + cpus, "--force", "--master", address))
+                .expectExit(0);
+    }
+
     List<JsonNode> tasks() throws IOException {
         return get("/tasks?partial=true").path("tasks").valueStream().toList();
     }
@@ -79,17 +86,23 @@ final class Cluster implements AutoCloseable {
                 .anyMatch(framework -> framework.path("name").asText().equals("jobs.py"));
     }
 
-    private JsonNode get(String path) throws IOException {
+    JsonNode get(String path) throws IOException {
         try (var in = URI.create("http://" + address + path).toURL().openStream()) {
             return JSON.readTree(in);
         }
     }
 
     private Child moor(String subcommand, String name, String... flags) throws IOException {
+        var arguments = new ArrayList<>(List.of(subcommand, "--data=" + home.resolve(name)));
+        Collections.addAll(arguments, flags);
+        return moor(name, arguments);
+    }
+
+    private Child moor(String name, List<String> arguments) throws IOException {
         var command = new ArrayList<>(
                 List.of(System.getProperty("java.home") + "/bin/java", "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC"));
-        Collections.addAll(command, "-jar", JAR.toString(), subcommand, "--data=" + home.resolve(name));
-        Collections.addAll(command, flags);
+        Collections.addAll(command, "-jar", JAR.toString());
+        command.addAll(arguments);
         processes.add(new Child(name, home, Map.of("HOME", home.toString()), command));
         return processes.getLast();
     }

@@ -160,6 +160,40 @@ class SparkTest {
         }
     }
 
+    /** One failure of a task or an executor would end this application. A lower quota limit causes each eviction. */
+    @Test
+    void shouldCountNoEvictionAsAFailureAndUseRegularResourcesAfterThree() throws Exception {
+        cluster.addAgent("process", RESOURCES);
+        try (var app = new Application(
+                Spark.V4,
+                cluster,
+                directory,
+                "spark.moorage.role=analytics",
+                "spark.moorage.executor.revocable=true",
+                "spark.task.maxFailures=1",
+                "spark.executor.maxNumFailures=1")) {
+            var reached = directory.resolve("evicted.reached");
+            hold(app, "evicted", 2);
+            for (int eviction = 0; eviction < 3; eviction++) {
+                assertThat(isRevocable(onlyExecutor(app))).isTrue();
+                cluster.limitCpus("analytics", 0.5);
+                app.process.await("an eviction", () -> cluster.running().isEmpty());
+                Files.delete(reached);
+                cluster.limitCpus("analytics", 4);
+                app.process.await("a task on the new executor", () -> Files.exists(reached));
+            }
+            assertThat(isRevocable(onlyExecutor(app))).isFalse();
+            release(app, "evicted");
+            app.stop();
+        }
+    }
+
+    private boolean isRevocable(JsonNode task) throws Exception {
+        return cluster.get("/moorage/v1/lists/tasks?q=" + task.path("id").asText())
+                .at("/items/0/revocable")
+                .asBoolean();
+    }
+
     private JsonNode onlyExecutor(Application app) throws Exception {
         app.process.await("one executor", () -> cluster.running().size() == 1);
         return cluster.running().getFirst();

@@ -183,6 +183,17 @@ class RevocableTest {
         assertThat(response.body().toUtf8()).contains("/revocable", "true or false");
     }
 
+    @Test
+    void shouldRejectAPersistentVolume() {
+        var response = host.request(
+                "POST",
+                "",
+                "{'id':'j','command':'x','array':1,'revocable':true,'container':{'volumes':[{'containerPath':'d','persistent':{'size':1}}]}}");
+
+        assertThat(response.status()).isEqualTo(422);
+        assertThat(response.body().toUtf8()).contains("persistent", "Only host volumes are supported");
+    }
+
     private void submit(String id, String fields) {
         host.submit("{'id':'%s','command':'x',%s}".formatted(id, fields));
     }

@@ -12,6 +12,7 @@ import io.moorage.engines.model.Variables;
 import io.moorage.engines.template.Supervisor;
 import io.moorage.workload.kind.Workload;
 import io.moorage.workload.kind.Workload.State;
+import io.moorage.workload.launch.Evictions;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
@@ -28,7 +29,10 @@ record ClusterReport(Clusters clusters, Controller controller, Cluster cluster, 
         definition.remove("kind");
         var report = new Workload(cluster.id(), cluster.role()).definition(definition);
         var instances = clusters.instances(cluster.id());
-        instances.forEach(task -> report.task(task.launch().component(), task.taskId(), task.agentId(), task.state()));
+        instances.forEach(task -> addTask(report, task));
+        if (clusters.spec(cluster).revocable()) {
+            report.revocable(clusters.evictions().total(cluster));
+        }
         clusters.volumes().withPrefix(cluster.id() + "/").forEach(volume -> report.volumeOn(volume.agentId()));
         if (cluster.phase() != Cluster.Phase.ACTIVE) {
             return instances.isEmpty()
@@ -65,6 +69,24 @@ record ClusterReport(Clusters clusters, Controller controller, Cluster cluster, 
         return report;
     }
 
+    private void addTask(Workload report, Instance task) {
+        var name = task.launch().component();
+        int index = task.launch().index();
+        var component = clusters.spec(cluster).components().get(name);
+        if (component != null && component.revocable() && task.goal() != Instance.Goal.STOP) {
+            var evictions = clusters.evictions();
+            report.task(
+                    name,
+                    task.taskId(),
+                    task.agentId(),
+                    task.state(),
+                    evictions.revocable(cluster, component, index),
+                    evictions.of(cluster, name, index));
+        } else {
+            report.task(name, task.taskId(), task.agentId(), task.state());
+        }
+    }
+
     /** Adds a component, and returns why it is waiting for an agent if it is. */
     private Optional<String> addComponent(Workload report, Component component) {
         int ready = clusters.ready(cluster.id(), component);
@@ -76,7 +98,10 @@ record ClusterReport(Clusters clusters, Controller controller, Cluster cluster, 
         }
         var waiting = controller.waiting(cluster, component);
         waiting.ifPresent(report::waiting);
-        return waiting.map(work -> String.join(" ", work.sentences()));
+        return waiting.map(work -> String.join(" ", work.sentences())
+                + (component.revocable() && !work.claim().revocable()
+                        ? " After %d evictions, it needs regular resources.".formatted(Evictions.MAX)
+                        : ""));
     }
 
     private String stopHint(Instance task) {

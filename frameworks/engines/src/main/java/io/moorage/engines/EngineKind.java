@@ -117,7 +117,7 @@ record EngineKind(Clusters clusters, Controller controller) implements WorkloadK
             return Optional.of(RoleUse.noRoom(cluster.role()));
         }
         return spec.components().values().stream()
-                .flatMap(component -> cluster.member(component, 0).volumes().stream())
+                .flatMap(component -> cluster.member(component, 0, false).volumes().stream())
                 .flatMap(request -> clusters.volumes().conflict(request).stream())
                 .findFirst();
     }

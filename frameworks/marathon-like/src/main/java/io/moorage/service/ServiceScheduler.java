@@ -100,7 +100,7 @@ final class ServiceScheduler extends BundledScheduler {
 
     @Override
     protected Response answer(Turn turn, Request request) {
-        var response = route(turn, request);
+        var response = RevocableWarning.addTo(route(turn, request), request);
         if (leaderUrl.isEmpty() || KindRoutes.kindOf(request).isPresent()) {
             return response;
         }

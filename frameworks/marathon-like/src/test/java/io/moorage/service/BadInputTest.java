@@ -143,4 +143,14 @@ class BadInputTest {
         assertRefused(host.request("POST", "/v2/apps", "{'id':'/web','cmd':'run'}"), 409);
         assertRefused(host.request("PUT", "/v2/apps/web", "{'id':'/other','cmd':'run'}"), 422);
     }
+
+    @Test
+    void shouldAcceptARevocableAppAsMarathonDoesButWarn() {
+        var response = host.request("POST", "/v2/apps", "{'id':'/spare','cmd':'run','revocable':true}");
+        var labelled = host.request("POST", "/v2/apps", "{'id':'/other','cmd':'run','labels':{'revocable':'true'}}");
+
+        assertThat(response.status()).isEqualTo(201);
+        assertThat(response.headers().get("Warning")).contains("'revocable' is ignored");
+        assertThat(labelled.headers()).doesNotContainKey("Warning");
+    }
 }

@@ -25,6 +25,7 @@ final class ApplicationConfig {
             "connectTimeout",
             "failoverTimeout",
             "executor.home",
+            "executor.revocable",
             "docker.image",
             "docker.volumes",
             "docker.parameters");
@@ -60,6 +61,14 @@ final class ApplicationConfig {
                 .addCapabilities(Capability.newBuilder().setType(Capability.Type.MULTI_ROLE))
                 .addCapabilities(Capability.newBuilder().setType(Capability.Type.RESERVATION_REFINEMENT));
         get("spark.moorage.principal").ifPresent(framework::setPrincipal);
+        if (revocable()) {
+            framework.addCapabilities(Capability.newBuilder().setType(Capability.Type.REVOCABLE_RESOURCES));
+            framework
+                    .getLabelsBuilder()
+                    .addLabelsBuilder()
+                    .setKey("moorage.offers.revocable")
+                    .setValue("idle");
+        }
         if (webUi.isDefined()) {
             framework.setWebuiUrl(webUi.get());
         }
@@ -81,6 +90,16 @@ final class ApplicationConfig {
                 throw new UncheckedIOException("Cannot read 'spark.moorage.secretFile': " + e, e);
             }
         });
+    }
+
+    /** Returns whether executors run on revocable resources. */
+    boolean revocable() {
+        var value = get(PREFIX + "executor.revocable").orElse("false").strip();
+        if (!value.matches("(?i)true|false")) {
+            throw new IllegalArgumentException(
+                    "Property '%sexecutor.revocable' must be true or false; got '%s'.".formatted(PREFIX, value));
+        }
+        return Boolean.parseBoolean(value);
     }
 
     long connectSeconds() {

@@ -2,6 +2,8 @@ package io.moorage.spark;
 
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -12,6 +14,8 @@ import org.apache.mesos.Protos.SlaveID;
 /** The wanted and the launched executors of an application, with their recent failures. Not thread-safe. */
 final class ExecutorPool {
     private static final int BACKOFF_DOUBLINGS_MAX = 6;
+    /** The number of evictions after which an executor's replacement waits for regular resources. */
+    private static final int EVICTIONS_MAX = 3;
 
     enum Phase {
         STARTING,
@@ -19,7 +23,8 @@ final class ExecutorPool {
         KILLING
     }
 
-    record Member(String id, SlaveID agent, Phase phase) {}
+    /** An executor, with the evictions of the executors that it replaces. */
+    record Member(String id, SlaveID agent, Phase phase, int evictions) {}
 
     private record Backoff(int doublings, Instant until) {}
 
@@ -27,17 +32,23 @@ final class ExecutorPool {
     private final InstantSource clock;
     private final Map<String, Member> members = new LinkedHashMap<>();
     private final Map<SlaveID, Backoff> backoffs = new HashMap<>();
+    /** The evictions of each lost executor that has no replacement yet, highest first. */
+    private final List<Integer> replacements = new ArrayList<>();
+
+    private final boolean revocable;
     private int target;
     private int nextId;
     private int failures;
 
-    ExecutorPool(Optional<Integer> failuresMax, InstantSource clock) {
+    ExecutorPool(Optional<Integer> failuresMax, boolean revocable, InstantSource clock) {
+        this.revocable = revocable;
         this.failuresMax = failuresMax;
         this.clock = clock;
     }
 
     void resize(int executors) {
         target = executors;
+        dropSurplusReplacements();
     }
 
     /** Returns the number of executors to launch; negative if there are too many. */
@@ -56,9 +67,22 @@ final class ExecutorPool {
         return members.containsKey(id);
     }
 
-    String add(SlaveID agent) {
+    /** Returns whether an executor is missing that needs revocable, or else regular, resources. */
+    boolean wants(boolean revocableResources) {
+        long regular = revocable
+                ? replacements.stream().filter(count -> count >= EVICTIONS_MAX).count()
+                : missing();
+        return revocableResources ? missing() > regular : regular > 0;
+    }
+
+    /** Adds an executor of a class that the pool {@link #wants}. */
+    String add(SlaveID agent, boolean revocableResources) {
+        var replaced = replacements.stream()
+                .filter(count -> (count < EVICTIONS_MAX) == revocableResources)
+                .findFirst();
+        replaced.ifPresent(replacements::remove);
         var id = Integer.toString(nextId++);
-        members.put(id, new Member(id, agent, Phase.STARTING));
+        members.put(id, new Member(id, agent, Phase.STARTING, replaced.orElse(0)));
         return id;
     }
 
@@ -68,13 +92,18 @@ final class ExecutorPool {
         if (member == null || member.phase() == Phase.KILLING) {
             return false;
         }
-        members.put(id, new Member(id, member.agent(), phase));
+        members.put(id, new Member(id, member.agent(), phase, member.evictions()));
         return true;
     }
 
     /** Removes an executor, and returns false if it was already gone. */
-    boolean remove(String id, boolean failed) {
+    boolean remove(String id, boolean failed, boolean preempted) {
         var member = members.remove(id);
+        if (member != null && revocable && (preempted || member.phase() != Phase.KILLING)) {
+            replacements.add(Math.min(member.evictions() + (preempted ? 1 : 0), EVICTIONS_MAX));
+            replacements.sort(Comparator.reverseOrder());
+            dropSurplusReplacements();
+        }
         if (member != null && failed) {
             failures++;
             var last = backoffs.get(member.agent());
@@ -82,6 +111,12 @@ final class ExecutorPool {
             backoffs.put(member.agent(), new Backoff(doublings, clock.instant().plusSeconds(1L << doublings)));
         }
         return member != null;
+    }
+
+    private void dropSurplusReplacements() {
+        replacements
+                .subList(Math.min(replacements.size(), Math.max(0, missing())), replacements.size())
+                .clear();
     }
 
     boolean isBackingOff(SlaveID agent) {

@@ -55,6 +55,10 @@ final class ExecutorScheduler implements Scheduler {
         pool.advance(executorId, Phase.CONNECTED);
     }
 
+    synchronized boolean contains(String executorId) {
+        return pool.contains(executorId);
+    }
+
     synchronized void madeProgress() {
         pool.resetFailures();
     }
@@ -102,12 +106,14 @@ final class ExecutorScheduler implements Scheduler {
         var placements = offers.stream()
                 .map(offer -> new Placement(offer, new OfferedResources(offer), new ArrayList<>()))
                 .toList();
-        // Taking turns spreads the executors over the agents.
-        var turns = new ArrayDeque<>(placements);
-        while (!turns.isEmpty() && pool.missing() > 0) {
-            var placement = turns.remove();
-            if (place(placement)) {
-                turns.add(placement);
+        for (boolean revocable : List.of(false, true)) {
+            // Taking turns spreads the executors over the agents.
+            var turns = new ArrayDeque<>(placements);
+            while (!turns.isEmpty() && pool.wants(revocable)) {
+                var placement = turns.remove();
+                if (place(placement, revocable)) {
+                    turns.add(placement);
+                }
             }
         }
         updateDemand(driver);
@@ -124,7 +130,9 @@ final class ExecutorScheduler implements Scheduler {
     public void statusUpdate(SchedulerDriver driver, TaskStatus status) {
         var taskId = status.getTaskId().getValue();
         var executorId = taskId.substring(taskId.lastIndexOf('.') + 1);
-        boolean failed = status.getState() == TaskState.TASK_FAILED || status.getState() == TaskState.TASK_ERROR;
+        boolean preempted = status.getReason() == TaskStatus.Reason.REASON_CONTAINER_PREEMPTED;
+        boolean failed =
+                !preempted && (status.getState() == TaskState.TASK_FAILED || status.getState() == TaskState.TASK_ERROR);
         boolean giveUp;
         synchronized (this) {
             if (ACTIVE.contains(status.getState())) {
@@ -134,7 +142,7 @@ final class ExecutorScheduler implements Scheduler {
                 }
                 return;
             }
-            if (!pool.remove(executorId, failed)) {
+            if (!pool.remove(executorId, failed, preempted)) {
                 return;
             }
             giveUp = failed && pool.hasFailedTooOften();
@@ -171,19 +179,19 @@ final class ExecutorScheduler implements Scheduler {
     @Override
     public void frameworkMessage(SchedulerDriver driver, ExecutorID executor, SlaveID agent, byte[] data) {}
 
-    private boolean place(Placement placement) {
+    private boolean place(Placement placement, boolean revocable) {
         var offer = placement.offer();
         if (pool.isBackingOff(offer.getSlaveId())
                 || application.excludes(offer.getHostname())
-                || !placement.unused().covers(executorResources)) {
+                || !placement.unused().covers(executorResources, revocable)) {
             return false;
         }
-        var id = pool.add(offer.getSlaveId());
+        var id = pool.add(offer.getSlaveId(), revocable);
         var task = application
                 .task(id, offer)
                 .setTaskId(taskId(id))
                 .setSlaveId(offer.getSlaveId())
-                .addAllResources(placement.unused().take(executorResources));
+                .addAllResources(placement.unused().take(executorResources, revocable));
         placement.tasks().add(task.build());
         return true;
     }

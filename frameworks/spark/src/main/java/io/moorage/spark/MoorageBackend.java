@@ -14,6 +14,7 @@ import org.apache.mesos.Protos.TaskInfo;
 import org.apache.mesos.SchedulerDriver;
 import org.apache.spark.SparkContext;
 import org.apache.spark.resource.ResourceProfile;
+import org.apache.spark.rpc.RpcAddress;
 import org.apache.spark.scheduler.ExecutorExited;
 import org.apache.spark.scheduler.SparkListener;
 import org.apache.spark.scheduler.SparkListenerExecutorAdded;
@@ -33,6 +34,7 @@ final class MoorageBackend extends CoarseGrainedSchedulerBackend {
     private static final Logger LOG = LoggerFactory.getLogger(MoorageBackend.class);
     private static final Duration EXIT_TIMEOUT = Duration.ofSeconds(5);
     private static final long RECONCILE_SECONDS = 15;
+    private static final long LOSS_REASON_SECONDS = 30;
 
     private final TaskSchedulerImpl tasks;
     private final SparkContext context;
@@ -51,7 +53,7 @@ final class MoorageBackend extends CoarseGrainedSchedulerBackend {
         this.masters = masters;
         config = new ApplicationConfig(context.conf());
         application = new SparkApplication();
-        var pool = new ExecutorPool(config.failuresMax(), InstantSource.system());
+        var pool = new ExecutorPool(config.failuresMax(), config.revocable(), InstantSource.system());
         executors = new ExecutorScheduler(pool, config.executorResources(), application);
         var framework = config.framework(context.uiWebUrl());
         driver = config.credential()
@@ -102,6 +104,12 @@ final class MoorageBackend extends CoarseGrainedSchedulerBackend {
         }
     }
 
+    /** Runs in the superclass' constructor, so the endpoint reads this object's fields only later. */
+    @Override
+    public DriverEndpoint createDriverEndpoint() {
+        return new EvictionAwareEndpoint();
+    }
+
     @Override
     public String applicationId() {
         return frameworkId.join();
@@ -140,6 +148,32 @@ final class MoorageBackend extends CoarseGrainedSchedulerBackend {
             executors.reconcileUnsettled(driver);
             CompletableFuture.delayedExecutor(RECONCILE_SECONDS, TimeUnit.SECONDS)
                     .execute(this::reconcilePeriodically);
+        }
+    }
+
+    /**
+     * An evicted executor disconnects before its status update arrives, and Spark would count its tasks as failed. This
+     * endpoint only disables the executor, and leaves the cause to the update.
+     */
+    private final class EvictionAwareEndpoint extends DriverEndpoint {
+        @Override
+        public void onDisconnected(RpcAddress address) {
+            var executor = addressToExecutorId().get(address);
+            if (executor.isEmpty() || !config.revocable()) {
+                super.onDisconnected(address);
+            } else if (disableExecutor(executor.get())) {
+                CompletableFuture.delayedExecutor(LOSS_REASON_SECONDS, TimeUnit.SECONDS)
+                        .execute(() -> stopWaiting(executor.get()));
+            }
+        }
+
+        private void stopWaiting(String executorId) {
+            if (executors.contains(executorId)) {
+                application.executorExited(
+                        executorId,
+                        true,
+                        "It disconnected, and its agent reported no cause within %d s.".formatted(LOSS_REASON_SECONDS));
+            }
         }
     }
 

@@ -20,19 +20,25 @@ final class OfferedResources {
                 .toList();
     }
 
-    boolean covers(Map<String, Long> amounts) {
+    boolean covers(Map<String, Long> amounts, boolean revocable) {
         return amounts.entrySet().stream()
-                .allMatch(amount -> named(amount.getKey()).stream()
+                .allMatch(amount -> named(amount.getKey(), revocable).stream()
                                 .mapToLong(OfferedResources::thousandths)
                                 .sum()
                         >= amount.getValue() * 1000);
     }
 
-    List<Resource> take(Map<String, Long> amounts) {
+    /** Takes the amounts. Free resources are offered as both regular and revocable, so regular ones reduce both. */
+    List<Resource> take(Map<String, Long> amounts, boolean revocable) {
+        var fromRevocable = subtract(amounts, true);
+        return revocable ? fromRevocable : subtract(amounts, false);
+    }
+
+    private List<Resource> subtract(Map<String, Long> amounts, boolean revocable) {
         var taken = new ArrayList<Resource>();
         amounts.forEach((name, amount) -> {
             long needed = amount * 1000;
-            for (var resource : named(name)) {
+            for (var resource : named(name, revocable)) {
                 long part = Math.min(needed, thousandths(resource));
                 if (part > 0) {
                     taken.add(resource.clone().setScalar(scalar(part)).build());
@@ -44,9 +50,9 @@ final class OfferedResources {
         return taken;
     }
 
-    private List<Resource.Builder> named(String name) {
+    private List<Resource.Builder> named(String name, boolean revocable) {
         return remaining.stream()
-                .filter(resource -> resource.getName().equals(name))
+                .filter(resource -> resource.getName().equals(name) && resource.hasRevocable() == revocable)
                 .toList();
     }
 

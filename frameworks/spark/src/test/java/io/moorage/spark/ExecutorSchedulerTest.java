@@ -26,8 +26,7 @@ class ExecutorSchedulerTest {
     private final List<String> effects = new ArrayList<>();
     private final List<TaskInfo> launched = new ArrayList<>();
     private Instant now = Instant.EPOCH;
-    private final ExecutorScheduler scheduler = new ExecutorScheduler(
-            new ExecutorPool(Optional.empty(), () -> now), Map.of("cpus", 1L), new FakeApplication());
+    private ExecutorScheduler scheduler;
     private final SchedulerDriver driver = (SchedulerDriver) Proxy.newProxyInstance(
             getClass().getClassLoader(), new Class<?>[] {SchedulerDriver.class}, (proxy, method, arguments) -> {
                 effects.add(method.getName());
@@ -39,6 +38,12 @@ class ExecutorSchedulerTest {
 
     @BeforeEach
     void register() {
+        register(false);
+    }
+
+    private void register(boolean revocable) {
+        scheduler = new ExecutorScheduler(
+                new ExecutorPool(Optional.empty(), revocable, () -> now), Map.of("cpus", 1L), new FakeApplication());
         scheduler.resize(driver, 1);
         scheduler.registered(driver, FrameworkID.newBuilder().setValue("f").build(), MasterInfo.getDefaultInstance());
     }
@@ -147,6 +152,32 @@ class ExecutorSchedulerTest {
         assertThat(effects).endsWith("exited 0", "fail");
     }
 
+    @Test
+    void shouldReplaceAnEvictedExecutorAtOnceAndUseRegularResourcesAfterThreeEvictions() {
+        register(true);
+        for (var state : List.of(TaskState.TASK_KILLED, TaskState.TASK_LOST, TaskState.TASK_FAILED)) {
+            scheduler.resourceOffers(driver, List.of(offer("a", cpus(1), revocableCpus(1))));
+            scheduler.statusUpdate(
+                    driver,
+                    TaskStatus.newBuilder()
+                            .setTaskId(launched.get(launched.size() - 1).getTaskId())
+                            .setState(state)
+                            .setReason(TaskStatus.Reason.REASON_CONTAINER_PREEMPTED)
+                            .build());
+        }
+        scheduler.resourceOffers(driver, List.of(offer("a", revocableCpus(1))));
+        assertThat(launched).hasSize(3).allMatch(task -> task.getResourcesList().equals(List.of(revocableCpus(1))));
+
+        // The one free CPU is in both amounts, so only one of the two new executors fits.
+        scheduler.resize(driver, 3);
+        scheduler.resourceOffers(driver, List.of(offer("a", cpus(1), revocableCpus(2))));
+
+        assertThat(launched.subList(3, launched.size()))
+                .extracting(TaskInfo::getResourcesList)
+                .isEqualTo(List.of(List.of(cpus(1)), List.of(revocableCpus(1))));
+        assertThat(effects).doesNotContain("fail");
+    }
+
     private void launchOn(String agent) {
         scheduler.resourceOffers(driver, List.of(offer(agent, cpus(1))));
         effects.clear();
@@ -172,6 +203,12 @@ class ExecutorSchedulerTest {
                 .setHostname(agent)
                 .addAllResources(List.of(resources))
                 .buildPartial();
+    }
+
+    private static Resource revocableCpus(double amount) {
+        return cpus(amount).toBuilder()
+                .setRevocable(Resource.RevocableInfo.getDefaultInstance())
+                .build();
     }
 
     private static Resource cpus(double amount) {

@@ -16,6 +16,9 @@ mem: 64
 # The most tasks that run at a time.
 #concurrency: 10
 
+# Run on idle resources, at the risk of evictions.
+#revocable: true
+
 # Time limit per attempt.
 #timeoutSeconds: 600
 

@@ -18,6 +18,9 @@ disk: 16
 # Extra attempts after a failure.
 retries: 2
 
+# Run on idle resources, at the risk of evictions.
+#revocable: true
+
 # Time limit in seconds.
 #maxCompletionTime: 600
 

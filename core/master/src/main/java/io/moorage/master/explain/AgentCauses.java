@@ -81,7 +81,7 @@ final class AgentCauses {
     /** The master does not store the attributes of an absent agent, so only its hostname can meet a constraint. */
     private boolean suits(AdmittedAgent agent, Demand demand) {
         var live = state.live().agent(agent);
-        Resources free = live.map(known -> demand.claim().usable(known.unused()))
+        Resources free = live.map(known -> demand.claim().withRevocable(false).usable(known.unused()))
                 .orElseGet(agent::resources)
                 .flattened();
         return demand.task().entrySet().stream().allMatch(need -> free.thousandths(need.getKey()) >= need.getValue())

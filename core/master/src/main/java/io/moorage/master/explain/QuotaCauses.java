@@ -1,5 +1,6 @@
 package io.moorage.master.explain;
 
+import io.moorage.api.OfferTerms;
 import io.moorage.api.Quota;
 import io.moorage.api.Resources;
 import io.moorage.api.Role;
@@ -30,6 +31,7 @@ final class QuotaCauses {
     private final Map<Optional<Role>, List<Role>> children;
 
     private final Map<Role, Resources> consumed = new HashMap<>();
+    private final Map<Role, Resources> revocable = new HashMap<>();
     private final Map<String, Long> free = new HashMap<>();
     private @Nullable Holdings holdings;
 
@@ -49,6 +51,11 @@ final class QuotaCauses {
             return Optional.empty();
         }
         var or = otherFix.isEmpty() ? "." : ", or " + otherFix + ".";
+        if (demand.claim().revocable()) {
+            return demand.launch().entrySet().stream()
+                    .flatMap(wanted -> checkRevocable(demand, wanted.getKey(), wanted.getValue(), or).stream())
+                    .findFirst();
+        }
         var reserved = freeReservations(demand);
         return demand.launch().entrySet().stream()
                 .flatMap(wanted -> {
@@ -104,6 +111,35 @@ final class QuotaCauses {
                 : Optional.empty();
     }
 
+    /** Revocable tasks count only against limits, together with the role's regular tasks. */
+    private Optional<Cause> checkRevocable(Demand demand, String resource, long need, String or) {
+        return roles.stream()
+                .filter(role -> demand.role().within(role))
+                .filter(role -> need > quota(role).limit(resource) - used(demand, role, resource))
+                .findFirst()
+                .map(role -> limited(demand, role, resource, need, 0, or));
+    }
+
+    private long used(Demand demand, Role role, String resource) {
+        return consumed(role, resource)
+                + (demand.claim().revocable()
+                        ? revocable.computeIfAbsent(role, this::revocableWithin).thousandths(resource)
+                        : 0);
+    }
+
+    private Resources revocableWithin(Role role) {
+        return Resources.sum(state.agents().stream()
+                .flatMap(agent -> agent.uses().stream())
+                .filter(use -> use.role().within(role) && use.resources().anyRevocable())
+                .filter(use -> state.live()
+                        .framework(use.frameworkId())
+                        .flatMap(framework ->
+                                framework.info().offerTerms(use.role()).revocable())
+                        .equals(Optional.of(OfferTerms.Revocable.IDLE)))
+                .map(use -> use.resources().revocable().scalars())
+                .toList());
+    }
+
     private Cause limited(Demand demand, Role role, String resource, long need, long heldBack, String or) {
         if (!sight.role(role) || !sight.quota(role)) {
             return new Cause(
@@ -116,7 +152,7 @@ final class QuotaCauses {
                                     needs(demand, need)),
                     "Ask an operator to raise the limit" + or);
         }
-        long used = consumed(role, resource);
+        long used = used(demand, role, resource);
         return new Cause(
                 Cause.Type.QUOTA,
                 "Role '%s' has a quota limit of %s and is using %s%s; %s."
@@ -134,7 +170,9 @@ final class QuotaCauses {
     }
 
     private static String needs(Demand demand, long need) {
-        return (demand.together() ? "the launch needs " : "the next task needs ") + new Scalar(need);
+        var kind = demand.claim().revocable() ? "revocable " : "";
+        return (demand.together() ? "the %slaunch needs %s" : "the next %stask needs %s")
+                .formatted(kind, new Scalar(need));
     }
 
     private static String text(String resource, long amount) {

@@ -147,6 +147,8 @@ components:
         endedAt: {type: string, format: date-time}
         tasksPerSecond: {type: number}
         secondsLeft: {type: number}
+        revocable: {type: boolean, description: Present if the workload has revocable tasks.}
+        evictions: {type: integer}
         workflow: {type: string, description: The workflow that this job is a step of.}
     StepLinks:
       description: A step's position in its workflow.
@@ -226,6 +228,7 @@ components:
         tasks: {type: array, items: {type: string}}
         matrix: {type: object, additionalProperties: {type: array, items: {type: [string, number]}}}
         gang: {type: boolean}
+        revocable: {type: boolean}
         priority: {type: integer}
         concurrency: {type: integer}
         timeoutSeconds: {type: number}
@@ -282,5 +285,7 @@ components:
         outcome: {type: string}
         sentence: {type: string}
         tries: {type: integer}
+        revocable: {type: boolean, description: Present in a revocable workload; false after three evictions.}
+        evictions: {type: integer}
         taskId: {type: string}
         agentId: {type: string}

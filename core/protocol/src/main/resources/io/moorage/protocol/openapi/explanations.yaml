@@ -86,6 +86,7 @@ components:
         waiting: {type: integer, description: The number of tasks that wait for an offer.}
         role: {type: string}
         takes: {type: string, enum: [reserved, unreserved]}
+        revocable: {type: boolean}
         frameworkId: {type: string}
         wants: {$ref: '#/components/schemas/Amounts'}
         sentences: {type: array, items: {type: string}}

@@ -97,6 +97,8 @@ components:
         unhealthy: {type: integer}
         failed: {type: integer}
         steps: {type: integer}
+        revocable: {type: string, enum: ['true']}
+        evictions: {type: integer}
         type: {type: string}
         image: {type: string}
         command: {type: string}

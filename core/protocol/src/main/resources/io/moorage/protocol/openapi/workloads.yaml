@@ -107,6 +107,8 @@ components:
         ready: {type: integer}
         desired: {type: integer}
         components: {type: array, items: {$ref: '#/components/schemas/WorkloadComponent'}}
+        revocable: {type: boolean, description: Present if the workload has revocable tasks.}
+        evictions: {type: integer}
         endpoints:
           type: array
           items: {type: object, required: [name, address], properties: {name: {type: string}, address: {type: string}}}
@@ -142,6 +144,8 @@ components:
                   component: {type: string}
                   agentId: {type: string}
                   state: {$ref: '#/components/schemas/TaskState'}
+                  revocable: {type: boolean, description: Present in a revocable workload; false after three evictions.}
+                  evictions: {type: integer}
             waiting: {type: array, items: {$ref: '#/components/schemas/WaitingWork'}}
             definition: {$ref: '#/components/schemas/WorkloadDefinition'}
     WorkloadDefinition:

@@ -3,8 +3,10 @@ package io.moorage.workload.gang;
 import io.moorage.api.AgentId;
 import io.moorage.api.Offer;
 import io.moorage.api.Resources;
+import io.moorage.api.Role;
 import io.moorage.workload.Entropy;
 import io.moorage.workload.offer.AgentOffer;
+import io.moorage.workload.offer.RoleClaim;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
@@ -34,7 +36,7 @@ final class KnownAgents {
                 .map(seen -> seen.idle().remaining())
                 .orElse(Resources.NONE);
         var total = offer.agentResources()
-                .map(KnownAgents::idle)
+                .map(all -> idle(all, offer.role()))
                 .orElseGet(() -> before.plus(offer.resources().minusUpTo(before)));
         agents.put(offer.agentId(), new Seen(new AgentOffer(offer, now).withRemaining(total), now));
         if (!total.equals(before)) {
@@ -42,9 +44,11 @@ final class KnownAgents {
         }
     }
 
-    /** An idle agent lends all its unreserved resources, unless it is configured with fixed revocable ones. */
-    private static Resources idle(Resources total) {
-        return total.anyRevocable() ? total : total.plus(total.unreserved().asRevocable());
+    /** An idle agent lends all that the role may use, unless it is configured with fixed revocable ones. */
+    private static Resources idle(Resources total, Role role) {
+        return total.anyRevocable()
+                ? total
+                : total.plus(RoleClaim.of(role).usable(total).asRevocable());
     }
 
     void remove(AgentId agentId) {

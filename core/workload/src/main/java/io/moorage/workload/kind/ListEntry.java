@@ -91,8 +91,8 @@ public final class ListEntry {
         return status(
                 Status.UNSCHEDULABLE,
                 cause.isEmpty()
-                        ? "No resources are being offered to role '%s'. The cluster may be full, or the role at its quota."
-                                .formatted(role.value())
+                        ? "No %sresources are being offered to role '%s'. The cluster may be full, or the role at its quota."
+                                .formatted(work.claim().revocable() ? "revocable " : "", role.value())
                         : cause);
     }
 

@@ -107,6 +107,32 @@ public final class Workload {
     }
 
     /**
+     * Adds a task of a revocable component.
+     *
+     * @param revocable false if the task holds regular resources after too many evictions
+     * @param evictions the evictions of the tasks that it replaces
+     * @since 0.3
+     */
+    public Workload task(
+            String component, TaskId taskId, AgentId agentId, TaskState taskState, boolean revocable, int evictions) {
+        task(component, taskId, agentId, taskState);
+        json.withObject("/tasks/" + (json.path("tasks").size() - 1))
+                .put("revocable", revocable)
+                .put("evictions", evictions);
+        return this;
+    }
+
+    /**
+     * Marks a workload that has revocable tasks, and sets the sum of their evictions.
+     *
+     * @since 0.3
+     */
+    public Workload revocable(int evictions) {
+        json.put("revocable", true).put("evictions", evictions);
+        return this;
+    }
+
+    /**
      * Notes that an agent holds a persistent volume of the workload, for the warning that marking it gone loses data.
      *
      * @since 0.3
@@ -156,6 +182,9 @@ public final class Workload {
                 .status(
                         ListEntry.Status.valueOf(state().name()),
                         json.path("message").asText());
+        if (json.has("revocable")) {
+            entry.revocable(json.path("evictions").asInt());
+        }
         unreachable.forEach(agent -> entry.unreachable(agent, volumeAgents.contains(agent)));
         waiting.stream().filter(work -> work.waiting() > 0).findFirst().ifPresent(work -> entry.waiting(work, false));
         if (state() == State.WAITING || state() == State.STARTING) {

@@ -84,7 +84,7 @@ public final class GangSupervisor {
                 new Planner());
     }
 
-    /** Throws {@link RejectedException} if the members are too many or conflict with existing volumes. */
+    /** Throws {@link RejectedException} if the members are too many, are revocable or conflict with existing volumes. */
     public void validate(List<Member> members) {
         if (members.isEmpty() || members.size() > Gang.MEMBERS_MAX) {
             throw new RejectedException(422, "A workload must have 1 to %d members.".formatted(Gang.MEMBERS_MAX));
@@ -93,6 +93,12 @@ public final class GangSupervisor {
             throw new RejectedException(422, RoleUse.noRoom(role(members)));
         }
         for (var member : members) {
+            if (member.spec().claim().revocable()) {
+                throw new RejectedException(
+                        422,
+                        "Member '%s' cannot be revocable: this framework does not handle evictions."
+                                .formatted(member.name()));
+            }
             member.volumes().flatMap(volumes::conflict).ifPresent(message -> {
                 throw new RejectedException(409, message);
             });

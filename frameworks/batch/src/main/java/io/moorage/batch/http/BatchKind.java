@@ -67,11 +67,19 @@ public final class BatchKind extends ForwardingKind {
             if (taskId.isPresent() && agentId.isPresent()) {
                 var ended =
                         job.kind(ordinal) == Outcome.Kind.SUCCEEDED ? TaskState.TASK_FINISHED : TaskState.TASK_FAILED;
-                workload.task(
-                        component(job),
-                        taskId.get(),
-                        agentId.get(),
-                        job.live(ordinal).map(BatchKind::state).orElse(ended));
+                boolean evicted = job.kind(ordinal) == Outcome.Kind.NONE && job.evictions(ordinal) > 0;
+                var state = job.live(ordinal).map(BatchKind::state).orElse(evicted ? TaskState.TASK_KILLED : ended);
+                if (job.definition().claim().revocable()) {
+                    workload.task(
+                            component(job),
+                            taskId.get(),
+                            agentId.get(),
+                            state,
+                            job.revocable(ordinal),
+                            job.evictions(ordinal));
+                } else {
+                    workload.task(component(job), taskId.get(), agentId.get(), state);
+                }
             }
         }
     }
@@ -102,6 +110,9 @@ public final class BatchKind extends ForwardingKind {
         var workload = new Workload(id, jobs.getFirst().definition().role());
         jobs.forEach(job ->
                 workload.component(component(job), job.count(Outcome.Kind.SUCCEEDED), job.tasks() - job.skipped()));
+        if (jobs.stream().anyMatch(job -> job.definition().claim().revocable())) {
+            workload.revocable(jobs.stream().mapToInt(Job::evictions).sum());
+        }
         return workload.state(state(jobs, failed)).message(failed == 0 ? "" : failed + " failed");
     }
 

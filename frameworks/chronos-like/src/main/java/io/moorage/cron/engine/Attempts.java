@@ -8,6 +8,7 @@ import io.moorage.cron.engine.HistoryEntry.Ended;
 import io.moorage.cron.engine.HistoryEntry.Outcome;
 import io.moorage.cron.engine.Instance.Stop;
 import io.moorage.workload.Turn;
+import io.moorage.workload.launch.Evictions;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
@@ -18,6 +19,7 @@ final class Attempts {
     private final Runs runs;
     private final Notifications notifications;
     private final Duration retryAfter;
+    private final Evictions evictions = new Evictions();
 
     Attempts(CronState state, Runs runs, Duration retryAfter) {
         this.state = state;
@@ -42,6 +44,11 @@ final class Attempts {
                     "The result is unknown: the cluster was restored from a backup.",
                     turn.now());
             state.putProgress(job.get());
+            return;
+        }
+        if (instance.stopping().isEmpty() && instance.revocable() && status.preempted()) {
+            evictions.count(turn);
+            state.put(instance.run().evicted(turn.entropy().hex()));
             return;
         }
         if (instance.stopping().isEmpty() && neverWas(instance, status)) {
@@ -145,7 +152,8 @@ final class Attempts {
                 outcome,
                 exit,
                 message,
-                instance.elements());
+                instance.elements(),
+                run.evictions());
         state.tell(job.name(), entry);
         return entry;
     }

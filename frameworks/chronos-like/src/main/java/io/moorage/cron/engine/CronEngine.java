@@ -86,9 +86,9 @@ public final class CronEngine {
                 job.name().value(),
                 frameworkId(),
                 state.runs(job.name()).size(),
-                job.definition().claim(),
+                state.demand(job).claim(),
                 job.definition().spec().sizes(),
-                state.ledgers().of(job.definition().demand()),
+                state.ledgers().of(state.demand(job)),
                 explain(job, now),
                 job.definition().spec().secrets().names(),
                 job.definition().spec().placementNeeds());

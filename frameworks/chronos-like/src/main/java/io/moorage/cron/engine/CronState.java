@@ -204,6 +204,22 @@ public final class CronState {
         return ledgers;
     }
 
+    /** Returns the demand of the job's first waiting run, or of a new run if none waits. */
+    Demand demand(Job job) {
+        return job.definition()
+                .demand(runs(job.name()).stream()
+                        .min(Run.RETRIES_FIRST)
+                        .map(Run::evictions)
+                        .orElse(0));
+    }
+
+    /** Returns the evictions of the job's waiting and active runs. */
+    public int evictions(JobName name) {
+        return Stream.concat(runs(name).stream(), instances(name).stream().map(Instance::run))
+                .mapToInt(Run::evictions)
+                .sum();
+    }
+
     /** Returns the records that could not be read. */
     public Quarantine quarantine() {
         return quarantine;
@@ -279,9 +295,10 @@ public final class CronState {
 
     void remove(Run run) {
         var siblings = runs.getOrDefault(run.job(), Map.of());
-        if (siblings.remove(run.id()) != null) {
+        var removed = siblings.remove(run.id());
+        if (removed != null) {
             runCount--;
-            countWaiting(job(run.job()), -1);
+            countWaiting(job(run.job()), removed, -1);
             backfills.remove(run);
         }
         if (siblings.isEmpty()) {
@@ -414,11 +431,12 @@ public final class CronState {
                 runs.computeIfAbsent(run.job(), name -> new LinkedHashMap<>()).put(run.id(), run);
         if (before == null) {
             runCount++;
-            countWaiting(job(run.job()), 1);
             backfills.add(run);
         } else {
+            countWaiting(job(run.job()), before, -1);
             queue.remove(before);
         }
+        countWaiting(job(run.job()), run, 1);
         requeue(run.job());
     }
 
@@ -460,18 +478,20 @@ public final class CronState {
         return before;
     }
 
-    private void countWaiting(Optional<Job> job, int change) {
-        if (job.isPresent() && change != 0) {
-            waitingByDemand.merge(job.get().definition().demand(), change, (a, b) -> a + b == 0 ? null : a + b);
+    private void countWaiting(Optional<Job> job, Run run, int change) {
+        if (job.isPresent()) {
+            waitingByDemand.merge(
+                    job.get().definition().demand(run.evictions()), change, (a, b) -> a + b == 0 ? null : a + b);
         }
     }
 
     private void relate(Optional<Job> before, Optional<Job> after) {
-        int waiting = before.or(() -> after).map(job -> runs(job.name()).size()).orElse(0);
-        countWaiting(before, -waiting);
-        countWaiting(after, waiting);
-        after.ifPresent(job -> roles.add(job.definition().role()));
-        before.ifPresent(job -> roles.remove(job.definition().role()));
+        for (var run : before.or(() -> after).map(job -> runs(job.name())).orElse(List.of())) {
+            countWaiting(before, run, -1);
+            countWaiting(after, run, 1);
+        }
+        after.ifPresent(job -> roles.add(job.definition().claim()));
+        before.ifPresent(job -> roles.remove(job.definition().claim()));
         before.ifPresent(job -> job.parents().forEach(parent -> unrelate(parent, job.name())));
         after.ifPresent(job -> job.parents()
                 .forEach(parent -> children.computeIfAbsent(parent, absent -> new TreeSet<>())

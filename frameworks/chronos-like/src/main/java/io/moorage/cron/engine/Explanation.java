@@ -34,10 +34,10 @@ final class Explanation {
                     run.notBefore().isAfter(now)
                             ? "The run scheduled for %s will be retried at %s (failed attempts: %d)."
                                     .formatted(run.due(), run.notBefore(), run.attempt())
-                            : "The run scheduled for %s is waiting for a matching offer.".formatted(run.due()));
+                            : "The run scheduled for %s is waiting for %s.".formatted(run.due(), awaited(job, run)));
         }
         if (!launchable.isEmpty()) {
-            state.ledgers().of(job.definition().demand()).ifPresent(ledger -> sentences.addAll(ledger.sentences()));
+            state.ledgers().of(state.demand(job)).ifPresent(ledger -> sentences.addAll(ledger.sentences()));
         }
         int queued = state.runs(job.name()).size() - launchable.size();
         if (queued > 0) {
@@ -49,6 +49,15 @@ final class Explanation {
         }
         state.outbox().error(job.name()).ifPresent(error -> sentences.add("The last webhook call failed: " + error));
         return sentences;
+    }
+
+    private static String awaited(Job job, Run run) {
+        if (job.definition().claim(run.evictions()).revocable()) {
+            return "a matching offer of revocable resources";
+        }
+        return job.definition().claim().revocable()
+                ? "regular resources after %d evictions".formatted(run.evictions())
+                : "a matching offer";
     }
 
     private static String trigger(Job job) {

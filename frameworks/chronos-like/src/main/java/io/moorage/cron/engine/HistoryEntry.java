@@ -20,7 +20,8 @@ public sealed interface HistoryEntry {
             Outcome outcome,
             Optional<ExitStatus> exit,
             String message,
-            long elements)
+            long elements,
+            int evictions)
             implements HistoryEntry {
         /** Longer messages of agents are cut, so that a history stays small. */
         public static final int MESSAGE_LENGTH_MAX = 512;

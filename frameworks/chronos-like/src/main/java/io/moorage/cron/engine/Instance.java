@@ -13,6 +13,7 @@ import java.util.Optional;
  * @param location the agent's attributes that constraints compare between tasks
  * @param stopping why we want it gone; absent if we do not, never undone
  * @param elements the number of processed elements that the task has reported
+ * @param revocable whether the task holds revocable resources
  */
 public record Instance(
         TaskId taskId,
@@ -24,7 +25,8 @@ public record Instance(
         Optional<Instant> startedAt,
         Optional<Instant> unreachableSince,
         Optional<Stop> stopping,
-        long elements)
+        long elements,
+        boolean revocable)
         implements LaunchedTask {
 
     /** Why a task is ended before its own end. */
@@ -63,10 +65,21 @@ public record Instance(
 
     Instance plusElements(long more) {
         return new Instance(
-                taskId, run, agentId, host, location, stagedAt, startedAt, unreachableSince, stopping, elements + more);
+                taskId,
+                run,
+                agentId,
+                host,
+                location,
+                stagedAt,
+                startedAt,
+                unreachableSince,
+                stopping,
+                elements + more,
+                revocable);
     }
 
     private Instance with(Optional<Instant> started, Optional<Instant> unreachable, Optional<Stop> stop) {
-        return new Instance(taskId, run, agentId, host, location, stagedAt, started, unreachable, stop, elements);
+        return new Instance(
+                taskId, run, agentId, host, location, stagedAt, started, unreachable, stop, elements, revocable);
     }
 }

@@ -85,7 +85,7 @@ final class Notifications {
     }
 
     private static boolean canBeLate(Run run) {
-        return run.attempt() == 0 && !run.backfill();
+        return run.first() && !run.backfill();
     }
 
     /** Returns whether the condition changed. Only a job with a webhook can raise one. */

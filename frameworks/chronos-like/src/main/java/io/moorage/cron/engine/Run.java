@@ -18,6 +18,7 @@ import java.util.regex.Pattern;
  * @param mark tells runs apart that share job and time
  * @param attempt 0 for the first
  * @param notBefore when it may be launched
+ * @param evictions how often the run's revocable tasks were evicted, over all attempts
  */
 public record Run(
         JobName job,
@@ -27,7 +28,8 @@ public record Run(
         int attempt,
         RunInput input,
         Origin origin,
-        Instant notBefore) {
+        Instant notBefore,
+        int evictions) {
     /** Those that waited longest first, and those of one {@link Waves.Wave} together. */
     static final Comparator<Run> ORDER = (a, b) -> {
         // Written out, because a chain of comparators is not inlined and a burst compares each run dozens of times.
@@ -39,19 +41,19 @@ public record Run(
 
     /** The order of one job's runs if they must not overlap. */
     static final Comparator<Run> RETRIES_FIRST =
-            Comparator.comparing((Run run) -> run.attempt == 0).thenComparing(ORDER);
+            Comparator.comparing(Run::first).thenComparing(ORDER);
 
     private static final Pattern TASK_ID = Pattern.compile(
             "ct\\.(?<due>\\d{1,18})\\.(?<attempt>\\d{1,9})\\.(?<job>.{1," + JobName.LENGTH_MAX + "})\\.(?<mark>\\w+)");
 
     /** The first attempt for a slot. */
     static Run ofSlot(JobName job, Instant due, String mark, Instant now) {
-        return new Run(job, due, true, mark, 0, RunInput.NONE, Origin.NONE, now);
+        return new Run(job, due, true, mark, 0, RunInput.NONE, Origin.NONE, now, 0);
     }
 
     /** Returns the first attempt of a manual, dependent or backfill run. */
     static Run unscheduled(Turn turn, JobName job, Instant due, RunInput input, Origin origin) {
-        return new Run(job, due, false, turn.entropy().hex(), 0, input, origin, turn.now());
+        return new Run(job, due, false, turn.entropy().hex(), 0, input, origin, turn.now(), 0);
     }
 
     /** Returns whether the run belongs to a backfill of its job or of an ancestor. */
@@ -80,21 +82,32 @@ public record Run(
                         Integer.parseInt(parts.group("attempt")),
                         RunInput.NONE,
                         Origin.NONE,
-                        Instant.EPOCH))
+                        Instant.EPOCH,
+                        0))
                 : Optional.empty();
     }
 
     /** The same attempt under a task id of its own. */
     Run anew(String otherMark) {
-        return new Run(job, due, slot, otherMark, attempt, input, origin, notBefore);
+        return new Run(job, due, slot, otherMark, attempt, input, origin, notBefore, evictions);
+    }
+
+    /** Returns whether no task of this run has been launched before. */
+    boolean first() {
+        return attempt == 0 && evictions == 0;
+    }
+
+    /** Returns the same attempt after an eviction, under a new task ID. */
+    Run evicted(String otherMark) {
+        return new Run(job, due, slot, otherMark, attempt, input, origin, notBefore, evictions + 1);
     }
 
     /** The same attempt at another time. */
     Run at(Instant earliest) {
-        return new Run(job, due, slot, mark, attempt, input, origin, earliest);
+        return new Run(job, due, slot, mark, attempt, input, origin, earliest, evictions);
     }
 
     Run again(Instant at) {
-        return new Run(job, due, slot, mark, attempt + 1, input, origin, at);
+        return new Run(job, due, slot, mark, attempt + 1, input, origin, at, evictions);
     }
 }

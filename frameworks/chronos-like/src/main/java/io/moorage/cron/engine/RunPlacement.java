@@ -51,7 +51,7 @@ final class RunPlacement implements Placement<Run, Demand, TaskCandidate> {
 
     @Override
     public Demand kind(Run run) {
-        return job(run).demand();
+        return job(run).demand(run.evictions());
     }
 
     @Override
@@ -59,7 +59,7 @@ final class RunPlacement implements Placement<Run, Demand, TaskCandidate> {
         return candidates.computeIfAbsent(kind(run), demand -> {
             var active = state.instances(run.job());
             return new TaskCandidate(
-                    job(run).spec(),
+                    job(run).spec().withRevocable(demand.claim().revocable()),
                     active.size() + state.runs(run.job()).size(),
                     round.offers(),
                     active.stream().map(Instance::location));
@@ -93,7 +93,8 @@ final class RunPlacement implements Placement<Run, Demand, TaskCandidate> {
                 Optional.empty(),
                 Optional.empty(),
                 Optional.empty(),
-                0));
+                0,
+                kind(run).claim().revocable()));
         new Notifications(state).launched(turn, run);
         var job = job(run);
         return new TaskBuilder(job.spec(), environment(job, run))

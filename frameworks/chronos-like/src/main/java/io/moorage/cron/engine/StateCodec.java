@@ -75,6 +75,7 @@ final class StateCodec {
         json.put("arguments", run.input().arguments());
         StoredJson.texts(json, "parameters", run.input().parameters());
         ProgressCodec.writeOrigin(json, run.origin());
+        writeEvictions(json, run.evictions());
         time(json, "notBefore", run.notBefore());
         return json;
     }
@@ -88,7 +89,8 @@ final class StateCodec {
                 json.path("attempt").asInt(),
                 readInput(json),
                 ProgressCodec.readOrigin(json),
-                time(json, "notBefore"));
+                time(json, "notBefore"),
+                json.path("evictions").asInt());
     }
 
     static ObjectNode write(Wave wave) {
@@ -119,7 +121,11 @@ final class StateCodec {
         }
         StoredJson.texts(json, "parameters", run.input().parameters());
         ProgressCodec.writeOrigin(json, run.origin());
+        writeEvictions(json, run.evictions());
         writeElements(json, instance.elements());
+        if (instance.revocable()) {
+            json.put("revocable", true);
+        }
         time(json, "notBefore", run.notBefore());
         json.put("agentId", instance.agentId().value());
         json.put("host", instance.host());
@@ -142,7 +148,8 @@ final class StateCodec {
                 optionalTime(json, "startedAt"),
                 optionalTime(json, "unreachableSince"),
                 Optional.ofNullable(json.get("stopping")).map(why -> Instance.Stop.valueOf(why.textValue())),
-                json.path("elements").asLong());
+                json.path("elements").asLong(),
+                json.path("revocable").asBoolean());
     }
 
     private static Run readRun(TaskId taskId, JsonNode json) {
@@ -156,7 +163,8 @@ final class StateCodec {
                 named.attempt(),
                 readInput(json),
                 ProgressCodec.readOrigin(json),
-                time(json, "notBefore"));
+                time(json, "notBefore"),
+                json.path("evictions").asInt());
     }
 
     static ObjectNode write(HistoryEntry entry, long number) {
@@ -186,6 +194,7 @@ final class StateCodec {
         ended.exit().ifPresent(exit -> EXIT.write(json, exit));
         json.put("message", ended.message());
         writeElements(json, ended.elements());
+        writeEvictions(json, ended.evictions());
     }
 
     static long readNumber(JsonNode json) {
@@ -223,7 +232,8 @@ final class StateCodec {
                 Outcome.valueOf(text(json, "outcome")),
                 EXIT.read(json),
                 text(json, "message"),
-                json.path("elements").asLong());
+                json.path("elements").asLong(),
+                json.path("evictions").asInt());
     }
 
     private static RunInput readInput(JsonNode json) {
@@ -233,6 +243,12 @@ final class StateCodec {
     private static void writeElements(ObjectNode json, long elements) {
         if (elements > 0) {
             json.put("elements", elements);
+        }
+    }
+
+    private static void writeEvictions(ObjectNode json, int evictions) {
+        if (evictions > 0) {
+            json.put("evictions", evictions);
         }
     }
 }

@@ -76,7 +76,7 @@ final class Steering implements EventDispatcher.Planner {
         var demands = new HashSet<Demand>();
         for (var ready = state.queue().readyKeys().iterator(); !room.isEmpty() && ready.hasNext(); ) {
             var run = ready.next();
-            var kind = state.job(run.job()).orElseThrow().definition().demand();
+            var kind = state.job(run.job()).orElseThrow().definition().demand(run.evictions());
             if (room.containsKey(kind)) {
                 room.computeIfPresent(kind, (same, count) -> count == 1 ? null : count - 1);
                 wanted.add(new Launchable<>(run, 1));

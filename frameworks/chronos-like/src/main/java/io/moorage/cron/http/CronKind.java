@@ -53,7 +53,19 @@ public final class CronKind extends ForwardingKind {
                     .definition(JobJson.write(job))
                     .waiting(engine.waitingWork(job, turn.now()));
             var running = engine.state().instances(job.name());
-            running.forEach(run -> workload.task(RUNS, run.taskId(), run.agentId(), state(run)));
+            for (var run : running) {
+                if (run.revocable() || run.run().evictions() > 0) {
+                    workload.task(
+                            RUNS,
+                            run.taskId(),
+                            run.agentId(),
+                            state(run),
+                            run.revocable(),
+                            run.run().evictions());
+                } else {
+                    workload.task(RUNS, run.taskId(), run.agentId(), state(run));
+                }
+            }
             if (running.isEmpty()) {
                 engine.state().history(job.name()).entries().stream()
                         .filter(HistoryEntry.Ended.class::isInstance)
@@ -85,10 +97,14 @@ public final class CronKind extends ForwardingKind {
 
     private Workload summarize(Job job) {
         int running = engine.state().instances(job.name()).size();
-        return new Workload(job.name().value(), job.definition().spec().claim().role())
+        var workload = new Workload(
+                        job.name().value(), job.definition().spec().claim().role())
                 .component(
                         RUNS, running, running + engine.state().runs(job.name()).size())
                 .state(Workload.State.READY);
+        return job.definition().claim().revocable()
+                ? workload.revocable(engine.state().evictions(job.name()))
+                : workload;
     }
 
     private Optional<Job> job(String id) {

@@ -40,19 +40,26 @@ final class JobJson {
         var sentences = ours.putArray("sentences");
         engine.explain(job, now).forEach(sentences::add);
         ours.put("finished", job.finished());
+        if (job.definition().claim().revocable()) {
+            ours.put("revocable", true).put("evictions", engine.state().evictions(job.name()));
+        }
         writeNextSlots(ours, job);
         var backfills = ours.putArray("backfills");
         job.progress().backfills().forEach(backfill -> backfills.add(write(backfill)));
         var running = ours.putArray("running");
-        engine.state()
-                .instances(job.name())
-                .forEach(instance -> running.addObject()
-                        .put("taskId", instance.taskId().value())
-                        .put("due", Timestamps.print(instance.run().due()))
-                        .put("attempt", instance.run().attempt())
-                        .put("agentId", instance.agentId().value())
-                        .put("stagedAt", Timestamps.print(instance.stagedAt()))
-                        .put("host", instance.host()));
+        engine.state().instances(job.name()).forEach(instance -> {
+            var task = running.addObject()
+                    .put("taskId", instance.taskId().value())
+                    .put("due", Timestamps.print(instance.run().due()))
+                    .put("attempt", instance.run().attempt())
+                    .put("agentId", instance.agentId().value())
+                    .put("stagedAt", Timestamps.print(instance.stagedAt()))
+                    .put("host", instance.host());
+            if (instance.revocable() || instance.run().evictions() > 0) {
+                task.put("revocable", instance.revocable())
+                        .put("evictions", instance.run().evictions());
+            }
+        });
         var history = ours.putArray("history");
         engine.state().history(job.name()).entries().forEach(entry -> write(history.addObject(), entry));
         return json;
@@ -76,6 +83,9 @@ final class JobJson {
                 json.put("endedAt", Timestamps.print(ended.endedAt()));
                 ended.exit().ifPresent(exit -> ExitStatusJson.NESTED.write(json.putObject("exit"), exit));
                 json.put("message", ended.message());
+                if (ended.evictions() > 0) {
+                    json.put("evictions", ended.evictions());
+                }
             }
             case Missed missed -> {
                 json.put("missed", missed.reason().name());

@@ -26,6 +26,9 @@ record JobListEntry(CronEngine engine, Job job, Instant now) {
                         job.definition().trigger() instanceof Trigger.Scheduled scheduled ? scheduled.text() : "")
                 .column("parents", job.parents().stream().map(JobName::value).collect(Collectors.joining(", ")))
                 .column("nextRunAt", job.nextSlot().map(Timestamps::print).orElse(""));
+        if (spec.claim().revocable()) {
+            entry.revocable(engine.state().evictions(job.name()));
+        }
         var counters = job.progress().counters();
         var lastRun = failed() ? counters.lastError() : counters.lastSuccess();
         lastRun.ifPresent(at -> entry.column("lastRunAt", Timestamps.print(at))

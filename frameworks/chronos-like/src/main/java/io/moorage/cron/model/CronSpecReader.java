@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import io.moorage.api.FetchUri;
 import io.moorage.api.NamedNetwork;
 import io.moorage.workload.json.Cursor;
+import io.moorage.workload.offer.RoleClaim;
 import io.moorage.workload.offer.Sizes;
 import io.moorage.workload.spec.ContainerReader;
 import io.moorage.workload.spec.ContainerSpec;
@@ -50,6 +51,11 @@ final class CronSpecReader extends SpecReader {
     private static double size(Cursor job, String name, double absent, double max) {
         double value = job.number(name, absent, 0, max);
         return value == 0 ? absent : value;
+    }
+
+    @Override
+    protected RoleClaim claim(Cursor job) {
+        return super.claim(job).withRevocable(job.bool("revocable", false));
     }
 
     @Override

@@ -2,6 +2,7 @@ package io.moorage.cron.model;
 
 import io.moorage.api.Role;
 import io.moorage.api.tenancy.Requester;
+import io.moorage.workload.launch.Evictions;
 import io.moorage.workload.offer.RoleClaim;
 import io.moorage.workload.offer.Sizes;
 import io.moorage.workload.spec.Constraint;
@@ -51,12 +52,13 @@ public record JobDefinition(JobName name, Trigger trigger, TaskSpec spec, Policy
 
     /** What an agent must have for a run: of jobs that are alike in this, what does not fit for one fits for none. */
     public record Demand(
-            Sizes sizes, Role role, List<Constraint> constraints, boolean image, Optional<JobName> peersOf) {}
+            Sizes sizes, RoleClaim claim, List<Constraint> constraints, boolean image, Optional<JobName> peersOf) {}
 
-    public Demand demand() {
+    /** Returns the demand of a run that has been evicted this often. */
+    public Demand demand(int evictions) {
         return new Demand(
                 spec.sizes(),
-                role(),
+                claim(evictions),
                 spec.constraints(),
                 spec.image().isPresent(),
                 spec.dependsOnPeers() ? Optional.of(name) : Optional.empty());
@@ -64,6 +66,11 @@ public record JobDefinition(JobName name, Trigger trigger, TaskSpec spec, Policy
 
     public RoleClaim claim() {
         return spec.claim();
+    }
+
+    /** Returns the claim of a run that has been evicted this often. */
+    public RoleClaim claim(int evictions) {
+        return evictions < Evictions.MAX ? claim() : claim().withRevocable(false);
     }
 
     public Role role() {

@@ -62,6 +62,7 @@ public final class JobWriter {
         writeExtensions(json, job.policy());
         SpecWriter.constraints(json, job.spec());
         SpecWriter.otherResources(json, job.spec());
+        SpecWriter.revocable(json, job.spec());
         switch (job.trigger()) {
             case Trigger.Scheduled scheduled -> {
                 json.put("epsilon", scheduled.epsilon().toString());

@@ -41,8 +41,8 @@ public record Cluster(
     }
 
     /** Returns the placement requirements of an instance. */
-    public Member member(Component component, int index) {
-        return new Member(component.name(), index, taskSpec(component), component.portCount())
+    public Member member(Component component, int index, boolean revocable) {
+        return new Member(component.name(), index, taskSpec(component).withRevocable(revocable), component.portCount())
                 .withVolumes(
                         id,
                         component.volumeMib() == 0

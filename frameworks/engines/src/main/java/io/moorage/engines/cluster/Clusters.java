@@ -9,6 +9,7 @@ import io.moorage.workload.Turn;
 import io.moorage.workload.json.Dialect;
 import io.moorage.workload.json.Problems;
 import io.moorage.workload.launch.RoleUse;
+import io.moorage.workload.offer.RoleClaim;
 import io.moorage.workload.state.StateStore;
 import io.moorage.workload.state.StateTable;
 import io.moorage.workload.task.InstanceTracker;
@@ -22,6 +23,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
 
 /** The plugin's durable state. It tracks which clusters have changed, so that a turn plans only those. */
 public final class Clusters implements VolumeOwner {
@@ -30,6 +32,7 @@ public final class Clusters implements VolumeOwner {
     private final StateTable<ComponentHistory> histories;
     private final StateTable<Instance> tasks;
     private final PersistentVolumes volumes;
+    private final WorkerEvictions evictions;
     private final RoleUse roles = new RoleUse();
     private final InstanceTracker<String, Instance> tracker =
             new InstanceTracker<>(task -> task.launch().cluster());
@@ -49,7 +52,8 @@ public final class Clusters implements VolumeOwner {
             }
         }
         volumes = new PersistentVolumes("engines", store, roles);
-        all().values().forEach(cluster -> roles.add(cluster.role()));
+        evictions = new WorkerEvictions(store.table("evictions", WorkerEvictions.Count.class));
+        all().values().forEach(cluster -> roles.add(claim(cluster)));
         tasks.all().values().forEach(tracker::put);
     }
 
@@ -67,21 +71,31 @@ public final class Clusters implements VolumeOwner {
                 id -> ClusterReader.read(cluster.template(), cluster.definition(), new Problems(Dialect.NATIVE)));
     }
 
-    /** Stores a cluster and clears its failures, so that failed components and avoided agents are tried again. */
+    private RoleClaim claim(Cluster cluster) {
+        return RoleClaim.of(cluster.role()).withRevocable(spec(cluster).revocable());
+    }
+
+    /** Stores a cluster and clears its failures and the evictions of waiting workers, so that all are tried again. */
     public void put(Cluster cluster) {
-        boolean created = find(cluster.id()).isEmpty();
+        var before = find(cluster.id()).map(this::claim);
         clusters.put(cluster.id(), cluster);
-        if (created) {
-            roles.add(cluster.role());
-        }
         specs.remove(cluster.id());
+        roles.add(claim(cluster));
+        before.ifPresent(roles::remove);
+        evictions.resetExcept(
+                cluster,
+                instances(cluster.id()).stream()
+                        .map(task -> cluster.key(
+                                task.launch().component(), task.launch().index()))
+                        .collect(Collectors.toSet()));
         historiesOf(cluster).forEach((key, history) -> histories.put(key, history.withoutFailures()));
         changed.add(cluster.id());
     }
 
     void delete(Cluster cluster) {
         clusters.remove(cluster.id());
-        roles.remove(cluster.role());
+        roles.remove(claim(cluster));
+        evictions.resetExcept(cluster, Set.of());
         specs.remove(cluster.id());
         historiesOf(cluster).keySet().forEach(histories::remove);
     }
@@ -169,6 +183,10 @@ public final class Clusters implements VolumeOwner {
 
     public PersistentVolumes volumes() {
         return volumes;
+    }
+
+    public WorkerEvictions evictions() {
+        return evictions;
     }
 
     public RoleUse roles() {

@@ -119,7 +119,7 @@ record Planner(Clusters clusters, Cluster cluster, Turn turn) {
             clusters.volumes().destroy(key);
         }
         var history = clusters.history(cluster.id(), component.name());
-        var member = cluster.member(component, index)
+        var member = cluster.member(component, index, clusters.evictions().revocable(cluster, component, index))
                 .withPreferredPorts(history.ports())
                 .withExcludedAgents(history.setupErrors().stream()
                         .collect(Collectors.toMap(ComponentHistory.Failure::agentId, error -> "had a setup error")));

@@ -43,11 +43,24 @@ record TaskUpdates(Clusters clusters) implements InstanceListener<Instance> {
     @Override
     public void ended(Turn turn, Instance task, TaskStatus status) {
         clusters.removeInstance(task);
+        countEviction(turn, task, status);
         boolean failed = status.state() == TaskState.TASK_FAILED
                 || status.state() == TaskState.TASK_ERROR
                 || (status.state() == TaskState.TASK_FINISHED && !task.launch().elastic());
         if (failed && task.goal() == Instance.Goal.RUN && !status.disrupted()) {
             component(task).ifPresent(component -> recordFailure(turn.now(), task, component, status));
+        }
+    }
+
+    /** Counts an eviction. A worker that was stopped or left by itself has no replacement, so its count is reset. */
+    private void countEviction(Turn turn, Instance task, TaskStatus status) {
+        var launch = task.launch();
+        var cluster = clusters.find(launch.cluster()).orElseThrow();
+        if (task.goal() != Instance.Goal.RUN || (launch.elastic() && status.state() == TaskState.TASK_FINISHED)) {
+            clusters.evictions().reset(cluster.key(launch.component(), launch.index()));
+        } else if (status.preempted()) {
+            component(task)
+                    .ifPresent(component -> clusters.evictions().preempted(turn, cluster, component, launch.index()));
         }
     }
 

@@ -16,6 +16,7 @@ import java.util.TreeMap;
 public final class ClusterReader {
     static final int TASKS_MAX = 2000;
     static final int DEMAND_MAX = 100;
+    static final String REVOCABLE = "revocable";
     private static final String COMPONENTS = "components";
     private static final List<String> CLUSTER_FIELDS =
             List.of("kind", "id", "role", "template", "name", COMPONENTS, "endpoints", "hints");
@@ -64,14 +65,17 @@ public final class ClusterReader {
             JsonNode template, JsonNode definition, Set<String> names, Problems problems) {
         var merged = JsonText.object();
         for (var name : names) {
-            merged.withObjectProperty(COMPONENTS)
-                    .set(
-                            name,
-                            merge(
-                                    shared(template),
-                                    template.path(COMPONENTS).path(name),
-                                    shared(definition),
-                                    definition.path(COMPONENTS).path(name)));
+            var inTemplate = template.path(COMPONENTS).path(name);
+            var inDefinition = definition.path(COMPONENTS).path(name);
+            var component = merge(shared(template), inTemplate, shared(definition), inDefinition);
+            // The cluster's "revocable" applies only to the workers that can be evicted.
+            if (!inTemplate.has(REVOCABLE)
+                    && !inDefinition.has(REVOCABLE)
+                    && (!component.path("scalable").asBoolean()
+                            || component.path("volume").asInt() > 0)) {
+                component.remove(REVOCABLE);
+            }
+            merged.withObjectProperty(COMPONENTS).set(name, component);
         }
         var components = new TreeMap<String, Component>();
         new Cursor(merged, problems)

@@ -22,11 +22,17 @@ record ClusterRules(ClusterSpec spec, Cursor root) {
         if (components.stream().mapToInt(component -> component.scaling().max()).sum() > ClusterReader.TASKS_MAX) {
             root.invalidAt("components", "Too many tasks in one cluster (limit %d).", ClusterReader.TASKS_MAX);
         }
+        if (root.get(ClusterReader.REVOCABLE).asBoolean()
+                && components.stream()
+                        .noneMatch(component -> component.scaling().scalable() && component.volumeMib() == 0)) {
+            root.invalidAt(ClusterReader.REVOCABLE, "Needs a scalable component without a persistent volume.");
+        }
         var variables = new HashMap<>(Map.of(Variables.CLUSTER_ID, ""));
         for (var component : components) {
             var path = "components/" + component.name();
             checkHooks(path, component.program());
             checkScaling(path, component);
+            checkRevocable(path, component);
             checkFiles(path, component);
             if (!component.scaling().scalable()) {
                 variables.putAll(sampleAddress(component));
@@ -64,6 +70,18 @@ record ClusterRules(ClusterSpec spec, Cursor root) {
                         path,
                         "'uses' and 'demandFrom' must name components that are not scalable, unlike '%s'.",
                         name));
+    }
+
+    private void checkRevocable(String path, Component component) {
+        if (component.revocable() && component.volumeMib() > 0) {
+            root.invalidAt(
+                    path + "/revocable",
+                    "A component with a persistent volume cannot be revocable. Remove 'revocable' or 'volume'.");
+        } else if (component.revocable() && !component.scaling().scalable()) {
+            root.invalidAt(
+                    path + "/revocable",
+                    "Only a scalable component can be revocable. Set it on the workers, or once for the cluster.");
+        }
     }
 
     private void checkFiles(String path, Component component) {

@@ -19,6 +19,10 @@ public record ClusterSpec(
         return Objects.requireNonNull(components.get(componentName), componentName);
     }
 
+    public boolean revocable() {
+        return components.values().stream().anyMatch(Component::revocable);
+    }
+
     public boolean hasVolumes() {
         return components.values().stream().anyMatch(component -> component.volumeMib() > 0);
     }

@@ -37,6 +37,10 @@ public record Component(
         return Stream.concat(after.stream(), uses.stream()).toList();
     }
 
+    public boolean revocable() {
+        return task.claim().revocable();
+    }
+
     public int portCount() {
         return ports.values().stream().mapToInt(Integer::intValue).sum();
     }

@@ -59,7 +59,7 @@ final class ComponentReader extends SpecReader {
 
     @Override
     protected RoleClaim claim(Cursor json) {
-        return RoleClaim.DEFAULT;
+        return RoleClaim.DEFAULT.withRevocable(json.bool(ClusterReader.REVOCABLE, false));
     }
 
     @Override

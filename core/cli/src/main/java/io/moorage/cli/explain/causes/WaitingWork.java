@@ -18,6 +18,10 @@ public record WaitingWork(String plugin, JsonNode json) {
         return json.path("waiting").asInt();
     }
 
+    public boolean revocable() {
+        return json.path("revocable").asBoolean();
+    }
+
     public JsonNode wants() {
         return json.path("wants");
     }
@@ -54,7 +58,8 @@ public record WaitingWork(String plugin, JsonNode json) {
         if (waiting() == 0) {
             return lines;
         }
-        lines.add(wantsText() + " requested"
+        lines.add(wantsText()
+                + (revocable() ? " requested as revocable" : " requested")
                 + (json.has("offersConsidered")
                         ? ", %s considered"
                                 .formatted(Words.count(

@@ -13,6 +13,7 @@ import io.moorage.cli.text.TaskResources;
 import io.moorage.cli.text.Words;
 import io.moorage.cli.workload.kind.Cluster;
 import io.moorage.cli.workload.kind.KindClient;
+import io.moorage.cli.workload.kind.Revocability;
 import io.moorage.cli.workload.kind.Workload;
 import java.time.Duration;
 import java.util.List;
@@ -137,6 +138,7 @@ record BatchJob(BatchJobs jobs, JsonNode json) implements Workload {
                 .map(step -> step.json.path("name").asText())
                 .toList();
         parts.add(count("live") + " active" + (active.isEmpty() ? "" : " in " + String.join(", ", active)));
+        Revocability.of(json).ifPresent(parts::add);
         double rate = json.path("tasksPerSecond").asDouble();
         if (rate > 0) {
             parts.add(Words.number(rate) + " per second");

@@ -49,6 +49,9 @@ public final class BatchRunVerb extends AskingVerb {
     @Option(names = "--priority", paramLabel = "N", description = "start before the role's jobs with a lower priority")
     private Optional<Integer> priority = Optional.empty();
 
+    @Option(names = "--revocable", description = "run on idle resources; an evicted command starts again")
+    private boolean revocable;
+
     @Option(
             names = {"-e", "--env"},
             paramLabel = "NAME=VALUE",
@@ -120,6 +123,9 @@ public final class BatchRunVerb extends AskingVerb {
         image.ifPresent(name -> json.putObject("container").putObject("docker").put("image", name));
         role.ifPresent(name -> json.put("role", name));
         priority.ifPresent(value -> json.put("priority", value));
+        if (revocable) {
+            json.put("revocable", true);
+        }
         timeLimit.ifPresent(seconds -> json.put("timeoutSeconds", seconds));
         environment.forEach(json.putObject("env")::put);
         return json;

@@ -11,6 +11,7 @@ import io.moorage.cli.command.AskingVerb;
 import io.moorage.cli.text.Table;
 import io.moorage.cli.text.Words;
 import io.moorage.cli.workload.kind.Listing;
+import io.moorage.cli.workload.kind.Revocability;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
@@ -114,6 +115,9 @@ public final class BatchVerb extends AskingVerb {
         columns.put("STATE", result -> result.path("state").asText());
         columns.put("EXIT", BatchVerb::exit);
         columns.put("ATTEMPTS", result -> result.path("tries").asText());
+        if (page.stream().anyMatch(result -> result.has("revocable"))) {
+            columns.put("RESOURCES", result -> Revocability.of(result).orElse("regular"));
+        }
         columns.put("TASK", result -> result.path("taskId").asText());
         columns.put("AGENT", result -> agentName.apply(result.path("agentId").asText()));
         if (page.stream().anyMatch(result -> result.has("parameters"))) {

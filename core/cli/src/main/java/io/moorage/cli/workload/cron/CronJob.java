@@ -9,7 +9,9 @@ import io.moorage.cli.explain.causes.PlacementPrinter;
 import io.moorage.cli.tasks.client.PlacedTask;
 import io.moorage.cli.tasks.client.Sandbox;
 import io.moorage.cli.text.TaskResources;
+import io.moorage.cli.text.Words;
 import io.moorage.cli.workload.kind.KindClient;
+import io.moorage.cli.workload.kind.Revocability;
 import io.moorage.cli.workload.kind.Workload;
 import java.util.List;
 import java.util.Locale;
@@ -90,7 +92,10 @@ record CronJob(CronJobs jobs, JsonNode json) implements Workload {
     void printStatus(Verb verb) {
         var causes = Causes.of(jobs.master(), kind(), id());
         verb.answer(causes.addTo(json));
-        verb.say(id());
+        verb.say(id()
+                + Revocability.of(json.path("moorage.explain"))
+                        .map(": "::concat)
+                        .orElse(""));
         causes.before(sentences()).forEach(sentence -> verb.say("  " + sentence));
         if (!nextSlots().isEmpty()) {
             verb.say("Next: " + String.join(", ", nextSlots()));
@@ -135,11 +140,14 @@ record CronJob(CronJobs jobs, JsonNode json) implements Workload {
             return "%s  missed %d: %s"
                     .formatted(entry.path("first").asText(), entry.path("count").asLong(), message);
         }
-        return "%s  %s%s  on %s, task %s%s"
+        return "%s  %s%s%s  on %s, task %s%s"
                 .formatted(
                         entry.path("due").asText(),
                         entry.path("outcome").asText().toLowerCase(Locale.ROOT),
                         exit(entry.path("exit")),
+                        entry.has("evictions")
+                                ? ", " + Words.count(entry.path("evictions").asInt(), "eviction")
+                                : "",
                         entry.path("host").asText(),
                         entry.path("taskId").asText(),
                         entry.has("exit") || message.isEmpty() ? "" : ": " + message);

@@ -110,6 +110,12 @@ public final class DefinitionFile {
     private void add(ObjectNode json, String group) {
         var kind = Definition.Kind.of(json);
         var definition = new Definition(kind, json, file, source, List.copyOf(enclosingGroups));
+        if (definition.hasPathId() && json.has("revocable")) {
+            warn(
+                    source.line(json, "revocable"),
+                    "'revocable' is ignored: services always run on regular resources. It applies to batch jobs, cron jobs and the workers of engines.");
+            json.remove("revocable");
+        }
         catalog.apply(kind, json);
         if (kind == Definition.Kind.POD && !enclosingGroups.isEmpty()) {
             warn(

@@ -87,6 +87,9 @@ public record Cluster(List<Agent> agents) {
 
     /** Why no agent has room for one instance now; empty if one has. */
     public Optional<String> doesNotFitNow(JsonNode app) {
+        if (app.path("revocable").asBoolean()) {
+            return Optional.empty(); // It can also run on reclaimed resources.
+        }
         return missing(app, "currently has only", (agent, resource) -> agent.free(resource, app));
     }
 

@@ -80,6 +80,7 @@ public class WorkloadReport implements Workload {
         verb.answer(causes.addTo(json));
         verb.say(label() + ": " + progress(causes));
         verb.say("  role: " + json.path("role").asText());
+        Revocability.of(json).ifPresent(text -> verb.say("  resources: " + text));
         usage().forEach(verb::say);
         var agentName = new Agents(client.master()).names();
         var tasks = new Table("TASK", "COMPONENT", "STATE", "AGENT");
@@ -87,7 +88,8 @@ public class WorkloadReport implements Workload {
             tasks.row(
                     task.path("id").asText(),
                     task.path("component").asText(),
-                    new Task(task).state(),
+                    new Task(task).state()
+                            + Revocability.of(task).map(" (%s)"::formatted).orElse(""),
                     agentName.apply(task.path("agentId").asText()));
         }
         verb.say((Object) (tasks.isEmpty() ? "" : "\n" + tasks));

@@ -57,6 +57,20 @@ class DefinitionFileTest {
     }
 
     @Test
+    void shouldExplainThatAServiceCannotBeRevocable() {
+        var definitions = parse("id: a\nrevocable: true\n---\nid: b\narray: 1\nrevocable: yes");
+
+        assertThat(warnings)
+                .singleElement()
+                .asString()
+                .contains("line 2: 'revocable' is ignored: services always run on regular resources.");
+        assertThat(definitions)
+                .filteredOn(found -> found.json().path("revocable").booleanValue())
+                .extracting(Definition::id)
+                .containsExactly("b");
+    }
+
+    @Test
     void shouldReadAPodInAGroup() {
         var pod = parse("id: g\npods:\n- id: p\n  containers: [{name: 1, resources: {mem: 8, cpu: 1}}]")
                 .getFirst();
