@@ -120,3 +120,10 @@ groups:
         labels: {severity: info}
         annotations:
           summary: "{{ $labels.workload }} reaches its CPU limit in {{ $value | humanizePercentage }} of all periods."
+
+      - alert: MoorageFrequentEvictions
+        expr: 3600 * sum(rate(moorage_cluster_evictions_total[10m])) / sum(moorage_agents_connected) > 6
+        for: 15m
+        labels: {severity: info}
+        annotations:
+          summary: "Each agent evicts {{ $value | humanize }} revocable tasks an hour."

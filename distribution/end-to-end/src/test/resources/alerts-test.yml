@@ -29,6 +29,8 @@ tests:
       - {series: 'moorage_task_memory_limit_bytes', values: 100+0x30 100+0x30}
       - {series: 'moorage_task_cpu_periods_total', values: 0+10x30 310+10x30}
       - {series: 'moorage_task_cpu_throttled_periods_total', values: 0+4x30 126+6x30}
+      - {series: 'moorage_cluster_evictions_total', values: 0+1x30 32+2x30}
+      - {series: 'moorage_agents_connected', values: 11+0x61}
     promql_expr_test:
       - {expr: ALERTS, eval_time: 30m, exp_samples: []}
       - {expr: 'ALERTS{alertstate="firing"}', eval_time: 31m, exp_samples: []}
@@ -51,3 +53,4 @@ tests:
           - {labels: '{alertname="MoorageWorkloadFailed"}', value: 1}
           - {labels: '{alertname="MoorageTaskMemoryNearLimit"}', value: 1}
           - {labels: '{alertname="MoorageTaskCpuThrottled"}', value: 1}
+          - {labels: '{alertname="MoorageFrequentEvictions"}', value: 1}

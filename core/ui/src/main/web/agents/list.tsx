@@ -1,4 +1,4 @@
-import { type Column, PageHeader, Ratio, ServerTable, resourceTitle, statusColumn, tasksColumn, timeColumn } from '../components';
+import { type Column, PageHeader, Ratio, ServerTable, describeReclaim, resourceTitle, statusColumn, tasksColumn, timeColumn } from '../components';
 import type { AgentRow, Labels } from '../schema';
 import { href } from '../shell/router';
 
@@ -11,7 +11,12 @@ const allocationColumn = (id: string): Column<AgentRow> => ({
   id,
   title: `${resourceTitle(id)} allocated`,
   sortable: true,
-  cell: (agent) => <Ratio resource={id} value={agent.allocated[id]} total={agent.total[id]} />,
+  cell: (agent) => (
+    <>
+      <Ratio resource={id} value={agent.allocated[id]} total={agent.total[id]} />
+      <small>{describeReclaim(id, agent.reclaim)}</small>
+    </>
+  ),
 });
 
 const COLUMNS: Column<AgentRow>[] = [

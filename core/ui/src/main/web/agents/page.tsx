@@ -6,6 +6,7 @@ import { formatDuration, formatTime, plural } from '../format';
 import { PluginStatus } from '../plugins/list';
 import type { AgentDetail } from '../schema';
 import { TaskTable } from '../tasks/list';
+import { EvictionTable } from '../usage/evictions';
 import { UsagePlots } from '../usage/plots';
 import { AgentActions } from './actions';
 import { ExecutorTable, ReservationTable } from './holdings';
@@ -43,7 +44,7 @@ function Overview({ agent }: { agent: AgentDetail }) {
   const plugins = (agent.plugins ?? []).map(({ id, version, state, reason }): Fact => [`${id} ${version}`, <PluginStatus status={state} reason={reason} />]);
   return (
     <>
-      <AllocationTiles allocated={agent.allocated} total={agent.total} />
+      <AllocationTiles allocated={agent.allocated} total={agent.total} reclaimed={agent.reclaim?.reclaimed} revocableInUse={agent.reclaim?.revocableInUse} />
       <UsagePlots agent={agent.id} />
       <div class="columns">
         <Card title="Host">
@@ -52,6 +53,7 @@ function Overview({ agent }: { agent: AgentDetail }) {
               agent.ip && ['Address', `${agent.ip}:${agent.port}`],
               ['Version', agent.version],
               ['Fault domain', agent.domain],
+              agent.reclaim && ['Reclaim', agent.reclaim.enabled ? 'On' : `Off: ${agent.reclaim.reason}`],
               ['Attributes', describeAttributes(agent.attributes)],
               [agent.standing === 'ADMITTED' ? 'Registered' : 'Since', <Time iso={agent.since} />],
             ]}
@@ -78,6 +80,7 @@ function Details({ agent }: { agent: AgentDetail }) {
           { id: 'tasks', title: 'Tasks', count: agent.tasks, render: () => <TaskTable filter={{ agent: agent.id }} /> },
           { id: 'executors', title: 'Executors', count: executors.length, render: () => <ExecutorTable executors={executors} /> },
           { id: 'reservations', title: 'Reservations', count: reserved.length, render: () => <ReservationTable resources={reserved} /> },
+          { id: 'evictions', title: 'Evictions', render: () => <EvictionTable filter={{ agent: agent.id }} /> },
           { id: 'events', title: 'Events', render: () => <EventTable prefix="events." filter={{ agent: agent.id }} /> },
         ]}
       />

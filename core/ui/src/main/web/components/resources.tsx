@@ -34,12 +34,26 @@ export function Ratio({ resource = '', value = 0, total = 0, tone }: { resource?
   );
 }
 
-export function AllocationTiles({ allocated, total }: { allocated: Amounts; total: Amounts }) {
+interface Allocation {
+  allocated: Amounts;
+  total: Amounts;
+  reclaimed?: Amounts;
+  revocableInUse?: Amounts;
+}
+
+/** The amounts that overlap the allocation, such as "1.5 reclaimed, 1 revocable". Empty if there are none. */
+export const describeReclaim = (name: string, { reclaimed, revocableInUse }: Pick<Allocation, 'reclaimed' | 'revocableInUse'> = {}): string =>
+  Object.entries({ reclaimed: reclaimed?.[name], revocable: revocableInUse?.[name] })
+    .flatMap(([label, value]) => (value ? `${formatResource(name, value)} ${label}` : []))
+    .join(', ');
+
+export function AllocationTiles({ allocated, total, ...reclaim }: Allocation) {
   return (
     <div class="stats">
       {resourceNames(total).map((name) => (
         <Stat key={name} label={`${resourceTitle(name)} allocated`} value={formatPercent((allocated[name] ?? 0) / (total[name] || Infinity))}>
           <Ratio resource={name} value={allocated[name]} total={total[name]} />
+          {describeReclaim(name, reclaim)}
         </Stat>
       ))}
     </div>

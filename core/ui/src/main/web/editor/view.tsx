@@ -14,11 +14,13 @@ export interface Requested {
   disk?: number;
   gpus?: number;
   resources?: Record<string, number>;
+  revocable?: boolean;
 }
 
-export function describeResources({ cpus, mem, disk, gpus, resources }: Requested): string {
+export function describeResources({ cpus, mem, disk, gpus, resources, revocable }: Requested): string {
   return Object.entries({ cpus, mem, disk, gpus, ...resources })
     .flatMap(([name, value]) => (value ? `${formatResource(name, value)} ${name === 'mem' ? 'memory' : name}` : []))
+    .concat(revocable ? 'revocable' : [])
     .join(', ');
 }
 

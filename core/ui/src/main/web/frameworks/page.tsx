@@ -26,6 +26,7 @@ function Details({ framework }: { framework: FrameworkRow }) {
           <Facts
             items={[
               ['Allocated', describeAmounts(framework.allocated) || 'None'],
+              ['Revocable', describeAmounts(framework.revocableInUse ?? {})],
               ['Dominant share', formatPercent(framework.share)],
               ['Outstanding offers', framework.offers > 0 ? `${framework.offers}, with ${describeAmounts(framework.offered)}` : 'None'],
               framework.oldestOffer && ['Oldest offer', <Time iso={framework.oldestOffer} />],

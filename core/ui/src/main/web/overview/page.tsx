@@ -23,7 +23,7 @@ function CountTile({ label, counts = {} }: { label: string; counts?: StatusCount
   );
 }
 
-function Totals({ agents, tasks, workloads, allocated, total }: ClusterSummary) {
+function Totals({ agents, tasks, workloads, allocated, total, reclaimed, revocableInUse }: ClusterSummary) {
   const services = { ...workloads.service };
   for (const [status, count] of Object.entries(workloads.pod ?? {})) services[status] = (services[status] ?? 0) + count;
   return (
@@ -35,7 +35,7 @@ function Totals({ agents, tasks, workloads, allocated, total }: ClusterSummary) 
         <CountTile label="Batches" counts={workloads.batch} />
         <CountTile label="Tasks" counts={tasks} />
       </div>
-      <AllocationTiles allocated={allocated} total={total} />
+      <AllocationTiles allocated={allocated} total={total} reclaimed={reclaimed} revocableInUse={revocableInUse} />
     </>
   );
 }

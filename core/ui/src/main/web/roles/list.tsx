@@ -9,6 +9,7 @@ const COLUMNS: Column<RoleRow>[] = [
   { id: 'weight', title: 'Weight', sortable: true, numeric: true, value: (row) => row.weight },
   tasksColumn,
   ...resourceColumns<RoleRow>((row) => row.allocated),
+  { id: 'revocable', title: 'Revocable', value: (row) => describeAmounts(row.revocableInUse ?? {}) || '–' },
   { id: 'guarantees', title: 'Guarantee', value: (row) => describeAmounts(row.guarantees) || '–' },
   { id: 'limits', title: 'Limit', value: (row) => describeAmounts(row.limits) || '–' },
 ];

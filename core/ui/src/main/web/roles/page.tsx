@@ -6,6 +6,7 @@ import { formatNumber, formatPercent, formatResource } from '../format';
 import { FrameworkTable } from '../frameworks/list';
 import type { Amounts, RolePage as RoleList, RoleRow } from '../schema';
 import { TaskTable } from '../tasks/list';
+import { EvictionTable } from '../usage/evictions';
 import { UsagePlots } from '../usage/plots';
 import { WorkloadTable } from '../workloads/list';
 import { PriorityDialog, QuotaDialog, WeightDialog } from './dialogs';
@@ -32,11 +33,12 @@ function Overview({ role }: { role: RoleRow }) {
       </div>
       <Table
         title="Allocation and quota"
-        rows={resourceNames(role.allocated, role.guarantees, role.limits)}
+        rows={resourceNames(role.allocated, role.revocableInUse ?? {}, role.guarantees, role.limits)}
         rowKey={String}
         columns={[
           { id: 'name', title: 'Resource', value: resourceTitle },
           { id: 'allocated', title: 'Allocated', value: (name) => formatResource(name, role.allocated[name] ?? 0) },
+          { id: 'revocable', title: 'Revocable', value: (name) => formatResource(name, role.revocableInUse?.[name] ?? 0) },
           { id: 'guarantee', title: 'Guarantee', cell: against(role.guarantees, 'good') },
           { id: 'limit', title: 'Limit', cell: against(role.limits) },
           { id: 'cluster', title: 'Cluster capacity', cell: against(capacity) },
@@ -56,6 +58,7 @@ export function RolePage({ name }: { name: string }) {
     { id: 'workloads', title: 'Workloads', render: () => <WorkloadTable role={name} /> },
     { id: 'tasks', title: 'Tasks', count: role.tasks, render: () => <TaskTable filter={{ role: name }} /> },
     { id: 'frameworks', title: 'Frameworks', count: role.frameworks, render: () => <FrameworkTable role={name} prefix="frameworks." /> },
+    { id: 'evictions', title: 'Evictions', render: () => <EvictionTable filter={{ role: name }} /> },
   ];
   return (
     <>

@@ -23,6 +23,7 @@ import { ServicePage } from '../services/page';
 import { TasksPage } from '../tasks/list';
 import { TaskPage } from '../tasks/page';
 import { UsagePage } from '../usage/page';
+import { SavingsPage } from '../usage/savings';
 import { VolumesPage } from '../volumes/list';
 import { WorkloadsPage } from '../workloads/list';
 import { WorkloadPage } from '../workloads/page';
@@ -37,7 +38,7 @@ export function Page({ parts: [area, id, child] }: { parts: string[] }) {
     case 'events':
       return <EventsPage />;
     case 'usage':
-      return <UsagePage />;
+      return id === 'savings' ? <SavingsPage /> : <UsagePage />;
     case 'services':
     case 'pods':
       if (id && child === 'edit') return <EditPage kind={area === 'pods' ? KINDS.pod : KINDS.service} id={id} />;

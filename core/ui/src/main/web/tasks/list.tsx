@@ -16,6 +16,7 @@ const COLUMNS: Column<TaskRow>[] = [
           {shortTaskId(task.id)}
         </a>
         {!task.workload && <small class="one-line">{task.name}</small>}
+        {task.revocable && <small>revocable</small>}
       </>
     ),
   },

@@ -7,7 +7,7 @@ export interface Line {
   label: string;
   /** One value per time; null leaves a gap. */
   values: (number | null)[];
-  tone: 'allocated' | 'used' | 'capacity';
+  tone: 'allocated' | 'used' | 'revocable' | 'reclaimed' | 'capacity';
 }
 
 export interface ChartProps {

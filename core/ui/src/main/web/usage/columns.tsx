@@ -40,6 +40,7 @@ export function hoursColumns({ totals, prices }: UsageReport, byRole: boolean): 
   return [
     ...nameColumns<UsageRow>().filter(({ id }) => !byRole || id === 'role'),
     column('cpus', 'CPU-h', (row) => row.allocated.cpus),
+    ...(totals.revocable?.cpus ? [{ ...column('revocable', 'Of it revocable', (row) => row.revocable?.cpus), sortable: false }] : []),
     column('usedCpus', 'CPU-h used', (row) => row.used?.cpus),
     column('mem', 'GiB-h', (row) => row.allocated.mem),
     column('usedMem', 'GiB-h used', (row) => row.used?.mem),

@@ -1,8 +1,9 @@
 /** The dialogs that choose a report's dates and prices. */
-import { Field, FormDialog } from '../components';
+import { DialogButton, Field, FormDialog } from '../components';
 import { call, type Query, withQuery } from '../data/http';
 import type { UsagePrices } from '../schema';
 import { setQuery } from '../shell/router';
+import { PeriodPicker } from './plots';
 
 const DAY_MILLIS = 86_400_000;
 const PRICE_LABELS = { cpus: 'CPU-hour', mem: 'GiB-hour of memory', disk: 'GiB-hour of disk', gpus: 'GPU-hour', currency: 'Currency' };
@@ -15,7 +16,17 @@ async function apply(query: Query): Promise<void> {
   setQuery(query);
 }
 
-export function DatesDialog({ onClose }: { onClose: () => void }) {
+export function ReportControls({ from, prices }: { from: string; prices?: UsagePrices }) {
+  return (
+    <>
+      <PeriodPicker value={from} onChange={(age) => setQuery({ from: age, to: undefined })} />
+      <DialogButton text="Dates">{(close) => <DatesDialog onClose={close} />}</DialogButton>
+      <DialogButton text="Prices">{(close) => <PricesDialog prices={prices} onClose={close} />}</DialogButton>
+    </>
+  );
+}
+
+function DatesDialog({ onClose }: { onClose: () => void }) {
   const today = day(Date.now());
   const submit = (form: FormData) => apply({ from: String(form.get('first')), to: day(Date.parse(String(form.get('last'))) + DAY_MILLIS) });
   return (
@@ -30,7 +41,7 @@ export function DatesDialog({ onClose }: { onClose: () => void }) {
   );
 }
 
-export function PricesDialog({ prices, onClose }: { prices?: UsagePrices; onClose: () => void }) {
+function PricesDialog({ prices, onClose }: { prices?: UsagePrices; onClose: () => void }) {
   const names = Object.keys(PRICE_LABELS) as (keyof typeof PRICE_LABELS)[];
   const submit = (form: FormData) => apply({ prices: names.flatMap((name) => (form.get(name) ? `${name}=${form.get(name)}` : [])).join() });
   return (

@@ -1,14 +1,14 @@
 /** Resource-hours, cost and oversized requests over a period. */
-import { useState } from 'preact/hooks';
 import { Loaded, Notice, PageHeader, Stat, Tabs } from '../components';
 import { type Query, withQuery } from '../data/http';
 import { useData } from '../data/use-data';
 import { formatDuration, formatPercent, formatTime } from '../format';
 import type { UsageReport } from '../schema';
-import { href, setQuery, useRoute } from '../shell/router';
+import { href, useRoute } from '../shell/router';
 import { costTitle, formatAmount, hoursColumns, oversizedColumns } from './columns';
-import { DatesDialog, PricesDialog } from './dialogs';
-import { PeriodPicker, SeriesCharts } from './plots';
+import { ReportControls } from './dialogs';
+import { EvictionTable } from './evictions';
+import { SeriesCharts } from './plots';
 import { ReportTable } from './report-table';
 
 const path = (route: string, query: Query) => withQuery(`/moorage/v1/usage/${route}`, query);
@@ -52,15 +52,15 @@ function Reports({ summary, query }: { summary: UsageReport; query: Query }) {
       />
     </>
   );
-  return <Tabs label="Reports" tabs={[hours('workload', 'Workloads'), hours('role', 'Roles'), { id: 'oversized', title: 'Oversized requests', render: oversized }]} />;
+  const { role, kind, workload } = query;
+  const evictions = { id: 'evictions', title: 'Recent evictions', render: () => <EvictionTable filter={{ role, kind, workload }} /> };
+  return <Tabs label="Reports" tabs={[hours('workload', 'Workloads'), hours('role', 'Roles'), { id: 'oversized', title: 'Oversized requests', render: oversized }, evictions]} />;
 }
 
 export function UsagePage() {
   const { from = '24h', to, role, kind, workload, prices } = Object.fromEntries(useRoute().query);
   const scope = { from, to, role, kind, workload };
   const result = useData<UsageReport>(path('report', { ...scope, prices, by: 'role', limit: 0 }), { intervalMillis: 10_000, keepPrevious: true });
-  const [dialog, setDialog] = useState<'dates' | 'prices'>();
-  const close = () => setDialog(undefined);
   const subject = workload ?? (role && `role ${role}`);
   return (
     <>
@@ -69,13 +69,10 @@ export function UsagePage() {
         parent={subject ? ['All usage', href(['usage'], { from, to, prices })] : undefined}
         description={result.data && `${formatTime(result.data.from)} to ${formatTime(result.data.to)}`}
       >
-        <PeriodPicker value={from} onChange={(age) => setQuery({ from: age, to: undefined })} />
-        <button type="button" onClick={() => setDialog('dates')}>
-          Dates
-        </button>
-        <button type="button" onClick={() => setDialog('prices')}>
-          Prices
-        </button>
+        <ReportControls from={from} prices={result.data?.prices} />
+        <a class="button" href={href(['usage', 'savings'], { from, to, role, prices })}>
+          Savings
+        </a>
       </PageHeader>
       <Loaded result={result}>
         {(summary) => (
@@ -87,8 +84,6 @@ export function UsagePage() {
           </>
         )}
       </Loaded>
-      {dialog === 'dates' && <DatesDialog onClose={close} />}
-      {dialog === 'prices' && <PricesDialog prices={result.data?.prices} onClose={close} />}
     </>
   );
 }

@@ -8,7 +8,7 @@ import { useQuery } from '../shell/router';
 import { Chart } from './chart';
 
 const TITLES = { cpus: 'CPUs', mem: 'Memory', gpus: 'GPUs', disk: 'Disk' };
-const LABELS = { allocated: 'Allocated', used: 'Used', capacity: 'Capacity' };
+const LABELS = { allocated: 'Allocated', used: 'Used', revocable: 'Revocable', reclaimed: 'Reclaimed', capacity: 'Capacity' };
 const PERIODS = { '15m': '15 min', '1h': '1 h', '24h': '24 h', '7d': '7 d', '30d': '30 d' };
 
 export function PeriodPicker({ value, onChange }: { value: string; onChange: (age: string) => void }) {
@@ -24,13 +24,13 @@ export function PeriodPicker({ value, onChange }: { value: string; onChange: (ag
 }
 
 export function ResourceChart({ name, times, values }: { name: keyof typeof TITLES; times: number[]; values: UsageLines }) {
-  const lines = (['allocated', 'used', 'capacity'] as const).flatMap((tone) => (values[tone] ? { tone, label: LABELS[tone], values: values[tone] } : []));
+  const lines = (['allocated', 'used', 'reclaimed', 'revocable', 'capacity'] as const).flatMap((tone) => (values[tone] ? { tone, label: LABELS[tone], values: values[tone] } : []));
   return <Chart title={TITLES[name]} times={times} lines={lines} format={(value) => formatResource(name, value)} binary={name === 'mem' || name === 'disk'} />;
 }
 
 function Charts({ series }: { series: UsageSeries }) {
   if (series.times.length === 0) return <Empty>No usage is recorded for this period. Usage is recorded every 10 seconds.</Empty>;
-  const names = (['cpus', 'mem', 'gpus', 'disk'] as const).filter((name) => series[name].used || series[name].allocated.some(Boolean));
+  const names = (['cpus', 'mem', 'gpus', 'disk'] as const).filter((name) => series[name].used || series[name].revocable || series[name].allocated.some(Boolean));
   return (
     <>
       <div class="charts">

@@ -233,7 +233,7 @@ final class MasterFeatures implements LoopOutlet {
                 new AccessRoute(loop, authority, context.gate()),
                 new MembershipRoutes(membership, loop, secrets.exchange()),
                 new BackupRoutes(context, resources.data().plugins(), workloads, volumes),
-                new UsageReportRoutes(context, links.usage(), usage.store(), usageReports),
+                new UsageReportRoutes(context, links.usage(), chronicle.evictions(), usage.store(), usageReports),
                 new ExplainRoutes(context),
                 new ExecRoutes(context, links),
                 new FileRoutes(vertx, loop, links.files(), authority),
@@ -247,6 +247,7 @@ final class MasterFeatures implements LoopOutlet {
                         replication.grid(),
                         replication.events(),
                         chronicle,
+                        links.usage(),
                         config.dataDir()));
     }
 

@@ -7,6 +7,7 @@ import io.moorage.api.ClusterId;
 import io.moorage.api.Epoch;
 import io.moorage.api.FrameworkId;
 import io.moorage.api.Resources;
+import io.moorage.api.StatusReason;
 import io.moorage.api.StatusSource;
 import io.moorage.api.StatusUuid;
 import io.moorage.api.TaskId;
@@ -64,7 +65,7 @@ final class FakeAgent implements AutoCloseable {
     private final int port;
     private final String hostname;
     private final Resources resources;
-    private final Map<String, FrameworkId> owners = new ConcurrentHashMap<>();
+    final Map<String, FrameworkId> owners = new ConcurrentHashMap<>();
     private final FrameOrder order = new FrameOrder();
     private final WebSocket socket;
 
@@ -166,14 +167,18 @@ final class FakeAgent implements AutoCloseable {
 
     /** A task's new state, as its agent tells it. */
     void update(TaskId taskId, TaskState state) {
+        update(taskId, state, Optional.empty(), "");
+    }
+
+    void update(TaskId taskId, TaskState state, Optional<StatusReason> reason, String message) {
         var owner = owners.get(taskId.value());
         var uuid = UUID.randomUUID().toString();
         var status = new TaskStatus(
                 taskId,
                 state,
                 StatusSource.EXECUTOR,
-                Optional.empty(),
-                "",
+                reason,
+                message,
                 agentId,
                 Instant.now(),
                 Optional.of(new StatusUuid(uuid)),

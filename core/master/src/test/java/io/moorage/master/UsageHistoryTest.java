@@ -46,7 +46,7 @@ class UsageHistoryTest {
             assertThat(ops.json(USAGE + "report").encode()).contains("red-framework/red-task", TwoTenants.OF_BLUE);
             double own = cpuSeconds(ops.json(USAGE + "report?role=red"));
             for (var tenant : List.of(Asker.basic(master, "red"), confined)) {
-                for (var path : List.of("report", "report?by=role", "report?format=csv")) {
+                for (var path : List.of("report", "report?by=role", "report?format=csv", "savings")) {
                     assertThat(tenant.ask("GET", USAGE + path, "").body())
                             .contains("\"red\"")
                             .doesNotContain(TwoTenants.OF_BLUE);

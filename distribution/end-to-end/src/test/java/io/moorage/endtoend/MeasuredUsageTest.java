@@ -69,7 +69,8 @@ class MeasuredUsageTest {
             var current = Json.read(moor(cluster, "top", "workloads", "--json")).at("/items/0");
             assertThat(current.at("/used/cpus").asDouble()).isCloseTo(0.2, withinPercentage(25));
             assertThat(current.at("/used/mem").asDouble()).isBetween(200.0, 230.0);
-            assertThat(moor(cluster, "top", "agents")).containsPattern(" 2\\.00 +4\\.00 +2\\d\\d +1024 +4096");
+            assertThat(moor(cluster, "top", "agents"))
+                    .containsPattern(" 2\\.00 +([\\d.]+ +)?4\\.00 +2\\d\\d +1024 +(\\d+ +)?4096");
             assertThat(moor(cluster, "usage", "oversized"))
                     .containsPattern("/shop/burner .* 1\\.00 +0\\.1\\d +0\\.(15|20) +512 +1\\d\\d +160 ");
             assertThat(moor(cluster, "usage", "roles", "--prices", "cpus=1,currency=EUR"))

@@ -55,11 +55,21 @@ public record AgentDescription(Verb verb, MasterClient master, JsonNode agent) {
         field("runtimes", AgentRuntimes.available(agent));
         agent.path("runtimes")
                 .forEach(runtime -> field("warning", runtime.path("warning").asText()));
+        field("reclaim", reclaim(agent.path("reclaim")));
         field("drain", agent.has("drain") ? drain(agent.path("drain")) : "none");
         field("waiting for", agent.at("/drain/waitsFor").asText());
         field("maintenance", agent.has("maintenance") ? verb.ago(agent.at("/maintenance/start")) : "");
         field("not offered", agent.path("whyNotOffered").asText());
         field("tasks", agent.path("tasks").asText());
+    }
+
+    private static String reclaim(JsonNode reclaim) {
+        if (reclaim.isMissingNode()) {
+            return "";
+        }
+        return reclaim.path("enabled").asBoolean()
+                ? "on"
+                : "off: " + reclaim.path("reason").asText();
     }
 
     private String attributes() {
@@ -82,14 +92,15 @@ public record AgentDescription(Verb verb, MasterClient master, JsonNode agent) {
     private void printResources(JsonNode usage) {
         var names = new TreeSet<String>();
         agent.path("total").fieldNames().forEachRemaining(names::add);
-        var table = new Table("RESOURCE", "TOTAL", "ALLOCATED", "USED");
+        var table = new Table("RESOURCE", "TOTAL", "ALLOCATED", "USED", "RECLAIMED", "REVOCABLE");
         for (String name : names) {
-            JsonNode used = usage.path("used").path(name);
             table.row(
                     name,
                     amount(name, agent.path("total").path(name)),
                     amount(name, agent.path("allocated").path(name)),
-                    used.isNumber() ? amount(name, used) : "");
+                    amountIn(usage.path("used"), name),
+                    amountIn(agent.at("/reclaim/reclaimed"), name),
+                    amountIn(agent.at("/reclaim/revocableInUse"), name));
         }
         print(table);
         int unmeasured =
@@ -107,7 +118,7 @@ public record AgentDescription(Verb verb, MasterClient master, JsonNode agent) {
                     Task.name(task.path("id").asText()),
                     task.path("framework").asText(),
                     task.path("role").asText(),
-                    task.path("status").asText(),
+                    task.path("status").asText() + (task.path("revocable").asBoolean() ? ", revocable" : ""),
                     amount("cpus", task.at("/resources/cpus")),
                     amount("mem", task.at("/resources/mem")),
                     verb.ago(task.path("startedAt")));
@@ -117,6 +128,10 @@ public record AgentDescription(Verb verb, MasterClient master, JsonNode agent) {
             verb.say("Showing %d of %d tasks. List all with 'moor ps --tasks'."
                     .formatted(TASKS_MAX, page.path("total").asInt()));
         }
+    }
+
+    private static String amountIn(JsonNode amounts, String resource) {
+        return amounts.has(resource) ? amount(resource, amounts.path(resource)) : "";
     }
 
     private static String amount(String resource, JsonNode value) {

@@ -27,7 +27,7 @@ public final class AgentsVerb extends AskingVerb {
             say("No agents are registered. Start one with 'moor agent --master HOST:PORT'.");
             return ExitCode.OK;
         }
-        var table = new Table("AGENT", "HOST", "STATE", "OFFERED", "TASKS", "SINCE", "RUNTIMES");
+        var table = new Table("AGENT", "HOST", "STATE", "OFFERED", "TASKS", "SINCE", "RUNTIMES", "RECLAIM");
         for (JsonNode agent : agents) {
             table.row(
                     agent.path("id").asText(),
@@ -36,7 +36,8 @@ public final class AgentsVerb extends AskingVerb {
                     agent.has("whyNotOffered") ? "no" : "yes",
                     agent.path("tasks").asText(),
                     ago(agent.path("since")),
-                    AgentRuntimes.available(agent));
+                    AgentRuntimes.available(agent),
+                    reclaim(agent.path("reclaim")));
         }
         say((Object) table);
         printCustomResources(agents);
@@ -59,6 +60,13 @@ public final class AgentsVerb extends AskingVerb {
             say("");
             say((Object) table);
         }
+    }
+
+    private static String reclaim(JsonNode reclaim) {
+        if (reclaim.isMissingNode()) {
+            return "";
+        }
+        return reclaim.path("enabled").asBoolean() ? "on" : "off";
     }
 
     private String maintained(JsonNode agent) {

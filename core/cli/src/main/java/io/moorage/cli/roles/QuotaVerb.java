@@ -70,14 +70,15 @@ public final class QuotaVerb extends RoleVerb {
             say("No quotas are set. Set one with 'moor quota set ROLE --limit cpus=8'.");
             return ExitCode.OK;
         }
-        var table = new Table("ROLE", "GUARANTEE", "LIMIT", "CONSUMED", "OFFERED");
+        var table = new Table("ROLE", "GUARANTEE", "LIMIT", "CONSUMED", "OFFERED", "REVOCABLE");
         for (var quota : quotas) {
             table.row(
                     quota.use().role(),
                     amounts(quota.use().guarantees()),
                     amounts(quota.use().limits()),
                     amounts(quota.use().consumed()),
-                    amounts(quota.offered()));
+                    amounts(quota.offered()),
+                    amounts(quota.revocableInUse()));
         }
         say((Object) table);
         return ExitCode.OK;

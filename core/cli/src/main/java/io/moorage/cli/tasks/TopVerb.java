@@ -1,5 +1,6 @@
 package io.moorage.cli.tasks;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.moorage.cli.agents.Agents;
 import io.moorage.cli.client.ExitCode;
 import io.moorage.cli.client.Json;
@@ -13,13 +14,14 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-@Command(name = "top", description = "Show the CPU and memory that tasks use now.")
+@Command(name = "top", description = "Show the CPU and memory that tasks use now, and recent evictions.")
 public final class TopVerb extends UsageQueryVerb {
     enum View {
         tasks,
         workloads,
         agents,
-        roles
+        roles,
+        evictions
     }
 
     enum Sort {
@@ -43,17 +45,17 @@ public final class TopVerb extends UsageQueryVerb {
     @Override
     protected ExitCode run() {
         var master = master();
+        var agentId = agent.map(new Agents(master)::find).orElse("");
+        if (view == View.evictions) {
+            printEvictions(
+                    request(master, "evictions", Map.of("agent", agentId)).json());
+            return ExitCode.OK;
+        }
         var by = view.name().replaceFirst("s$", "");
         var page = request(
                         master,
                         "top",
-                        Map.of(
-                                "by",
-                                by,
-                                "sort",
-                                sort == Sort.cpu ? "-usedCpus" : "-usedMem",
-                                "agent",
-                                agent.map(new Agents(master)::find).orElse("")))
+                        Map.of("by", by, "sort", sort == Sort.cpu ? "-usedCpus" : "-usedMem", "agent", agentId))
                 .json();
         answer(page);
         if (page.path("total").asInt() == 0) {
@@ -63,6 +65,7 @@ public final class TopVerb extends UsageQueryVerb {
         var rows = Json.elements(page.path("items"));
         say(UsageTables.current(by, rows));
         sayIfTruncated(page);
+        printReclaim(page.path("totals"));
         int unmeasured = rows.stream()
                 .mapToInt(row ->
                         row.path("tasks").asInt() - row.path("measuredTasks").asInt())
@@ -71,5 +74,43 @@ public final class TopVerb extends UsageQueryVerb {
             say("Not measured: %s. The first measurement takes about 10 s.".formatted(Words.count(unmeasured, "task")));
         }
         return ExitCode.OK;
+    }
+
+    /** Prints nothing for a cluster that neither reclaims nor runs revocable work. */
+    private void printReclaim(JsonNode totals) {
+        if (totals.at("/reclaimed/cpus").asDouble() > 0
+                || totals.path("revocableTasks").asInt() > 0) {
+            say("CPUs in all: regular tasks request %s%s%s; revocable tasks hold %s%s."
+                    .formatted(
+                            cpus(totals, "allocated"),
+                            totals.has("used")
+                                    ? " and use "
+                                            + UsageTables.decimal(
+                                                    totals.at("/used/cpus").asDouble()
+                                                            - totals.at("/usedByRevocable/cpus")
+                                                                    .asDouble(),
+                                                    2)
+                                    : "",
+                            totals.has("reclaimed") ? "; %s are reclaimed".formatted(cpus(totals, "reclaimed")) : "",
+                            cpus(totals, "revocableInUse"),
+                            totals.has("used") ? " and use " + cpus(totals, "usedByRevocable") : ""));
+        }
+        if (totals.path("evictions").asInt() > 0) {
+            say("See the causes of evictions with 'moor top evictions'.");
+        }
+    }
+
+    private static String cpus(JsonNode row, String field) {
+        return UsageTables.decimal(row.path(field).path("cpus").asDouble(), 2);
+    }
+
+    private void printEvictions(JsonNode page) {
+        answer(page);
+        if (page.path("total").asInt() == 0) {
+            say("No recent evictions found.");
+        } else {
+            say(UsageTables.evictions(Json.elements(page.path("items")), this::ago));
+            sayIfTruncated(page);
+        }
     }
 }

@@ -18,6 +18,17 @@ public final class UsageTables {
 
     private UsageTables() {}
 
+    /** Returns the rows of {@code /usage/evictions}. */
+    public static Table evictions(List<JsonNode> rows, Function<JsonNode, String> age) {
+        return new UsageTables()
+                .column("EVICTED", row -> age.apply(row.path("at")))
+                .column("TASK", row -> Task.name(row.path("taskId").asText()))
+                .text("ROLE", "/role")
+                .text("HOST", "/hostname")
+                .text("CAUSE", "/cause")
+                .fill(rows);
+    }
+
     /** Returns the rows of {@code /usage/top}, grouped by task, workload, agent or role. */
     public static Table current(String by, List<JsonNode> rows) {
         var table = new UsageTables();
@@ -30,13 +41,63 @@ public final class UsageTables {
                 table.text("AGENT", "/agentId").text("HOST", "/hostname").text("TASKS", "/tasks");
             default -> table.names(by.equals("role")).text("TASKS", "/tasks");
         }
-        table.number("CPUS USED", "/used/cpus", 2)
-                .number("ALLOCATED", "/allocated/cpus", 2)
-                .unlessZero(rows, "TOTAL", "/capacity/cpus", 2);
-        table.number("MIB USED", "/used/mem", 0)
-                .number("ALLOCATED", "/allocated/mem", 0)
-                .unlessZero(rows, "TOTAL", "/capacity/mem", 0);
-        return table.unlessZero(rows, "GPUS", "/allocated/gpus", 0).fill(rows);
+        boolean sums = !by.equals("task");
+        table.resource(rows, sums, "CPUS USED", "cpus", 2)
+                .resource(rows, sums, "MIB USED", "mem", 0)
+                .unlessZero(rows, "GPUS", "/allocated/gpus", 0);
+        if (sums) {
+            table.unlessZero(rows, "REVOCABLE GPUS", "/revocableInUse/gpus", 0)
+                    .unlessZero(rows, "EVICTED 1H", "/evictions", 0);
+        } else if (rows.stream().anyMatch(row -> row.path("revocableTasks").asInt() > 0)) {
+            table.column("REVOCABLE", row -> row.path("revocableTasks").asInt() > 0 ? "yes" : "no");
+        }
+        return table.fill(rows);
+    }
+
+    private UsageTables resource(List<JsonNode> rows, boolean sums, String title, String name, int decimals) {
+        number(title, "/used/" + name, decimals)
+                .number("ALLOCATED", "/allocated/" + name, decimals)
+                .unlessZero(rows, "RECLAIMED", "/reclaimed/" + name, decimals);
+        if (sums) {
+            unlessZero(rows, "REVOCABLE", "/revocableInUse/" + name, decimals);
+        }
+        return unlessZero(rows, "TOTAL", "/capacity/" + name, decimals);
+    }
+
+    /** Returns the sizes that {@code /usage/savings} compares, and the differences between them. */
+    public static Table savings(JsonNode report) {
+        var rows = List.of(
+                size(report, "separate", "Separate clusters"),
+                size(report, "pool", "One pool"),
+                size(report, "saved", "Saved"),
+                size(report, "savedByPooling", "  by pooling"),
+                size(report, "savedByReclaim", "  by reclaim"));
+        return new UsageTables().text("PEAK", "/title").size(report, rows, "").fill(rows);
+    }
+
+    /** Returns the roles of {@code /usage/savings}. */
+    public static Table rolePeaks(JsonNode report) {
+        var rows = Json.elements(report.path("items"));
+        return new UsageTables()
+                .text("ROLE", "/role")
+                .size(report, rows, "/peak")
+                .number("MEAN CPUS", "/meanCpus", 2)
+                .column(
+                        "CPU PEAK AT",
+                        row -> UsageVerb.time(row.path("cpusPeakAt")).toString())
+                .fill(rows);
+    }
+
+    private static JsonNode size(JsonNode report, String field, String title) {
+        return report.path(field).<ObjectNode>deepCopy().put("title", title);
+    }
+
+    private UsageTables size(JsonNode report, List<JsonNode> rows, String at) {
+        return number("CPUS", at + "/cpus", 2)
+                .number("MEM MIB", at + "/mem", 0)
+                .unlessZero(rows, "DISK MIB", at + "/disk", 0)
+                .unlessZero(rows, "GPUS", at + "/gpus", 2)
+                .money(report, "COST", at + "/cost");
     }
 
     /** Returns the rows of {@code /usage/report} and their totals. */
@@ -46,6 +107,7 @@ public final class UsageTables {
         var table = new UsageTables()
                 .names(byRole)
                 .number("CPU-H", "/allocated/cpus", 3)
+                .unlessZero(rows, "REVOCABLE", "/revocable/cpus", 3)
                 .number("USED", "/used/cpus", 3)
                 .number("MEM GIB-H", "/allocated/mem", 3)
                 .number("USED", "/used/mem", 3)
@@ -118,7 +180,7 @@ public final class UsageTables {
         return table;
     }
 
-    private static String decimal(double value, int decimals) {
+    public static String decimal(double value, int decimals) {
         return BigDecimal.valueOf(value)
                 .setScale(decimals, RoundingMode.HALF_UP)
                 .toPlainString();

@@ -15,13 +15,14 @@ import picocli.CommandLine.Parameters;
 
 @Command(
         name = "usage",
-        description = "Report resource-hours, cost and oversized requests.",
+        description = "Report resource-hours, cost, oversized requests and savings.",
         footer = {"", "TIME is an age (90m, 24h, 7d), a UTC date (2026-03-01) or a time (2026-03-01T08:00:00Z)."})
 public final class UsageVerb extends UsageQueryVerb {
     enum View {
         workloads,
         roles,
-        oversized
+        oversized,
+        savings
     }
 
     @Parameters(
@@ -55,9 +56,12 @@ public final class UsageVerb extends UsageQueryVerb {
             throw FailedException.usage(
                     "Cannot print usage.", "Both CSV and JSON were requested.", "Choose one format.");
         }
+        if (csv && view == View.savings) {
+            throw FailedException.usage("Cannot print savings as CSV.", "The report is not one table.", "Use --json.");
+        }
         var response = request(
                 master(),
-                view == View.oversized ? "oversized" : "report",
+                view == View.oversized || view == View.savings ? view.name() : "report",
                 Map.of(
                         "by",
                         view == View.roles ? "role" : "",
@@ -89,6 +93,8 @@ public final class UsageVerb extends UsageQueryVerb {
                     view == View.oversized
                             ? "No oversized requests found. A workload needs a minute of measurements."
                             : "No tasks found.");
+        } else if (view == View.savings) {
+            printSavings(report);
         } else if (view == View.oversized) {
             say(UsageTables.oversized(report));
             say(
@@ -104,7 +110,32 @@ public final class UsageVerb extends UsageQueryVerb {
         }
     }
 
-    private static Instant time(JsonNode text) {
+    private void printSavings(JsonNode report) {
+        double separate = report.at("/separate/cpus").asDouble();
+        if (separate > 0) {
+            say("One pool needed %s%% fewer CPUs than a separate cluster for each role."
+                    .formatted(
+                            UsageTables.decimal(100 * report.at("/saved/cpus").asDouble() / separate, 0)));
+        }
+        say("");
+        say(UsageTables.savings(report));
+        say("");
+        say(UsageTables.rolePeaks(report));
+        say("");
+        say("Peaks are the highest mean requests over %s. Separate clusters need the sum of the roles' peaks."
+                .formatted(Words.duration(
+                        Duration.ofSeconds(report.path("stepSeconds").asLong()))));
+        if (report.has("capacity")) {
+            say("The pool had up to %s CPUs."
+                    .formatted(UsageTables.decimal(report.at("/capacity/cpus").asDouble(), 2)));
+        }
+        say(
+                report.has("prices")
+                        ? "COST is the price of keeping that size for the recorded time."
+                        : "Add --prices, such as cpus=0.04,mem=0.005,currency=USD, to see the cost.");
+    }
+
+    static Instant time(JsonNode text) {
         return Instant.parse(text.asText()).truncatedTo(ChronoUnit.SECONDS);
     }
 }

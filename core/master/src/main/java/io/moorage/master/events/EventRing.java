@@ -3,6 +3,7 @@ package io.moorage.master.events;
 import io.moorage.api.Epoch;
 import io.moorage.codec.RecordCodec;
 import io.moorage.engine.change.Change;
+import io.moorage.engine.change.LiveChange;
 import io.moorage.engine.turn.Turn;
 import io.moorage.master.loop.Weight;
 import io.moorage.master.server.Sequence;
@@ -29,7 +30,14 @@ public final class EventRing {
     private long disconnects;
 
     /** What one event of a stream holds. */
-    record TurnEvent(long term, long sequence, List<Change> changes) {}
+    record TurnEvent(long term, long sequence, List<Change> changes) {
+        TurnEvent {
+            // Estimates arrive from every agent all the time, and would push the other events out of the ring.
+            changes = changes.stream()
+                    .filter(change -> !(change instanceof LiveChange.ReclaimEstimated))
+                    .toList();
+        }
+    }
 
     /** One turn; rendered when the first stream needs it. */
     static final class Entry {
@@ -104,11 +112,12 @@ public final class EventRing {
     public void released(Turn turn) {
         synchronized (this) {
             newest = turn.number();
-            if (turn.changes().isEmpty()) {
+            var event = new TurnEvent(term, turn.number(), turn.changes());
+            if (event.changes().isEmpty()) {
                 return;
             }
-            entries.add(new Entry(new TurnEvent(term, turn.number(), turn.changes())));
-            changes += Weight.of(turn.changes());
+            entries.add(new Entry(event));
+            changes += Weight.of(event.changes());
             while (entries.size() > turnsMax || (changes > changesMax && entries.size() > 1)) {
                 var dropped = entries.remove();
                 droppedThrough = dropped.event.sequence();

@@ -19,6 +19,8 @@ import io.moorage.engine.state.AdmittedAgent.Standing;
 import io.moorage.engine.state.ClusterState;
 import io.moorage.engine.state.LiveTask;
 import io.moorage.engine.turn.Turn;
+import io.moorage.master.usage.EvictionLog;
+import io.moorage.master.usage.UsageKey;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -46,6 +48,7 @@ public final class Chronicle {
     private final Map<FrameworkId, FrameworkPast> frameworks = new ConcurrentHashMap<>();
     private final Map<AgentId, Instant> reregistrations = new ConcurrentHashMap<>();
     private final TaskRoles roles = new TaskRoles();
+    private final EvictionLog evictions = new EvictionLog();
     private final Listener listener;
     private volatile Counts counts = new Counts(frameworks);
     private volatile boolean standby;
@@ -69,6 +72,7 @@ public final class Chronicle {
     public void began() {
         frameworks.replaceAll((id, past) -> FrameworkPast.of(past.completed(), past.unreachable()));
         counts = new Counts(frameworks);
+        evictions.resetCounts();
         standby = false;
         firstTurn = true;
     }
@@ -76,6 +80,7 @@ public final class Chronicle {
     /** On the loop: a standby starts from a leader's history. */
     void restore(ClusterState state, List<TaskStory> active, Map<FrameworkId, FrameworkPast> removed) {
         standby = true;
+        evictions.resetCounts();
         tasks.clear();
         active.forEach(task -> tasks.put(task.key(), task));
         frameworks.clear();
@@ -110,7 +115,7 @@ public final class Chronicle {
                                 launched.role(),
                                 launched.agentId(),
                                 TaskState.TASK_STAGING)));
-            case LiveChange.TaskUpdated updated -> update(updated, now);
+            case LiveChange.TaskUpdated updated -> update(turn, updated, now);
             case LiveChange.TaskForgotten forgotten ->
                 Optional.ofNullable(tasks.remove(forgotten.task())).ifPresent(this::complete);
             case LiveChange.AgentConnected connected -> connected(turn, connected, now);
@@ -153,12 +158,13 @@ public final class Chronicle {
         tell(new Happening.TaskAdded(task));
     }
 
-    private void update(LiveChange.TaskUpdated change, Instant now) {
+    private void update(Turn turn, LiveChange.TaskUpdated change, Instant now) {
         var known = tasks.get(change.task());
         if (known == null) {
             return;
         }
         change.status().ifPresent(counts::heard);
+        change.status().filter(known::isNewEviction).ifPresent(status -> evicted(turn.after(), known, status, now));
         var told = known.with(known.state().terminal() ? known.state() : change.latest(), change.status());
         tasks.put(told.key(), told);
         if (told.state() != known.state()) {
@@ -171,6 +177,16 @@ public final class Chronicle {
                     .filter(status -> !known.statuses().contains(status))
                     .ifPresent(status -> tell(new Happening.TaskUpdated(told.key(), status, told.state())));
         }
+    }
+
+    private void evicted(ClusterState state, TaskStory task, TaskStatus status, Instant now) {
+        var account = UsageKey.of(state, task.key().frameworkId(), task.role(), task.info());
+        var hostname = state.decided()
+                .agent(task.agentId())
+                .map(AdmittedAgent::hostname)
+                .orElse("");
+        evictions.add(
+                new EvictionLog.Entry(now, task.key(), account, task.agentId(), hostname, status.message()), !standby);
     }
 
     private void tell(TaskStory task, TaskStatus status) {
@@ -416,6 +432,10 @@ public final class Chronicle {
     /** Returns the counters; a standby reports none, so that a sum over all masters stays correct. */
     public Counts counts() {
         return standby ? new Counts(Map.of()) : counts;
+    }
+
+    public EvictionLog evictions() {
+        return evictions;
     }
 
     /** Returns the role of a recent task, from any thread. */

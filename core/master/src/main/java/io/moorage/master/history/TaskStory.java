@@ -9,6 +9,7 @@ import io.moorage.api.TaskInfo;
 import io.moorage.api.TaskKey;
 import io.moorage.api.TaskState;
 import io.moorage.api.TaskStatus;
+import io.moorage.master.reclaim.Lending;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -89,6 +90,13 @@ public record TaskStory(
         return status.message().length() <= TEXT_MAX
                 ? status
                 : status.with(status.state(), status.reason(), status.message().substring(0, TEXT_MAX));
+    }
+
+    /** Returns whether the status is the first to report that this task was evicted. Agents repeat statuses. */
+    boolean isNewEviction(TaskStatus status) {
+        return status.preempted()
+                && Lending.revocable(info)
+                && statuses.stream().noneMatch(TaskStatus::preempted);
     }
 
     /** The newest that an agent sent and wants acknowledged. */

@@ -1,7 +1,7 @@
 package io.moorage.master.lists;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.moorage.engine.state.LiveAgent;
+import io.moorage.master.reclaim.Lending;
 import io.moorage.workload.json.JsonText;
 import java.time.Instant;
 import java.util.List;
@@ -21,10 +21,10 @@ final class ClusterSummary {
                 .put("term", epoch.term())
                 .put("now", now.toString());
         viewer.capacity().writeTo(json, "total");
-        viewer.sum(LiveAgent::used).writeTo(json, "allocated");
-        var offered = new Amounts();
-        viewer.offers().forEach(offer -> offered.add(offer.resources()));
-        offered.writeTo(json, "offered");
+        viewer.sum(Lending::allocated).writeTo(json, "allocated");
+        viewer.offered(viewer.offers()).writeTo(json, "offered");
+        viewer.sum(Lending::reclaimed).writeTo(json, "reclaimed");
+        viewer.sum(Lending::lent).writeTo(json, "revocableInUse");
         var active = new Allocation();
         tasks.forEachAllocation(viewer, (holder, part) -> active.add(part));
         active.tasksByStatus.forEach(json.putObject("tasks")::put);

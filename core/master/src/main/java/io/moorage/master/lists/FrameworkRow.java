@@ -24,6 +24,7 @@ record FrameworkRow(
         Set<Role> suppressed,
         Allocation allocation,
         List<MadeOffer> offers,
+        Amounts offered,
         double share) {
     static final Listing<FrameworkRow> LIST = new Listing<>("name", Comparator.comparing(FrameworkRow::id))
             .search(row -> List.of(
@@ -58,13 +59,15 @@ record FrameworkRow(
                 .map(framework -> {
                     var allocation = allocations.getOrDefault(framework.id(), new Allocation());
                     var live = viewer.state().live().framework(framework.id());
+                    var held = offers.getOrDefault(framework.id(), List.of());
                     return new FrameworkRow(
                             framework,
                             status(viewer.state(), framework),
                             viewer.roles(framework),
                             live.isPresent() ? live.get().suppressed() : Set.of(),
                             allocation,
-                            offers.getOrDefault(framework.id(), List.of()),
+                            held,
+                            viewer.offered(held.stream()),
                             allocation.resources.dominantShare(capacity, excluded));
                 })
                 .toList();
@@ -101,9 +104,7 @@ record FrameworkRow(
         framework.failoverDeadline().ifPresent(at -> json.put("failoverDeadline", at.toString()));
         roles.stream().map(Role::value).forEach(json.putArray("roles")::add);
         roles.stream().filter(suppressed::contains).map(Role::value).forEach(json.putArray("suppressed")::add);
-        allocation.resources.writeTo(json, "allocated");
-        var offered = new Amounts();
-        offers.forEach(offer -> offered.add(offer.resources()));
+        allocation.writeTo(json);
         offered.writeTo(json, "offered");
         offers.stream()
                 .map(MadeOffer::madeAt)

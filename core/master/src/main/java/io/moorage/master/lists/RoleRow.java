@@ -103,7 +103,7 @@ record RoleRow(DecidedRole settings, Quota quota, Allocation allocation, int fra
         quota.guarantees().forEach((name, amount) -> guarantees.put(name, amount.units()));
         var limits = json.putObject("limits");
         quota.limits().forEach((name, amount) -> limits.put(name, amount.units()));
-        allocation.resources.writeTo(json, "allocated");
+        allocation.writeTo(json);
         return json;
     }
 }

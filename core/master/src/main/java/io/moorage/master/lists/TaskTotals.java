@@ -2,7 +2,6 @@ package io.moorage.master.lists;
 
 import io.moorage.api.FrameworkId;
 import io.moorage.api.Role;
-import io.moorage.api.TaskState;
 import io.moorage.engine.change.Claimant;
 import io.moorage.engine.notice.ChangeText;
 import io.moorage.engine.state.LiveAgent;
@@ -20,11 +19,8 @@ final class TaskTotals {
     static TaskTotals of(TaskSource source, LiveAgent agent) {
         var totals = new TaskTotals();
         source.on(agent).forEach(totals::add);
-        for (var executor : agent.executors().values()) {
-            totals.allocation(executor.frameworkId(), executor.role())
-                    .resources
-                    .add(executor.info().resources().exclusive());
-        }
+        agent.uses()
+                .forEach(use -> totals.allocation(use.frameworkId(), use.role()).hold(agent, use.resources()));
         return totals;
     }
 
@@ -44,11 +40,7 @@ final class TaskTotals {
             failures.add(row);
         }
         if (!task.state().terminal()) {
-            var allocation = allocation(task.key().frameworkId(), task.role());
-            allocation.tasksByStatus.merge(row.status(), 1, Integer::sum);
-            if (task.state() != TaskState.TASK_UNREACHABLE) {
-                allocation.resources.add(task.info().resources().exclusive());
-            }
+            allocation(task.key().frameworkId(), task.role()).tasksByStatus.merge(row.status(), 1, Integer::sum);
         }
     }
 

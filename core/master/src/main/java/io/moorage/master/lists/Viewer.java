@@ -9,6 +9,7 @@ import io.moorage.engine.state.ClusterState;
 import io.moorage.engine.state.DecidedFramework;
 import io.moorage.engine.state.LiveAgent;
 import io.moorage.engine.state.Sight;
+import io.moorage.master.reclaim.Lending;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -56,6 +57,12 @@ public final class Viewer {
 
     Stream<MadeOffer> offers() {
         return state.live().offers().all().stream().filter(offer -> sight.framework(state, offer.frameworkId()));
+    }
+
+    Amounts offered(Stream<MadeOffer> offers) {
+        var sum = new Amounts();
+        offers.forEach(offer -> sum.add(Lending.offered(state, offer)));
+        return sum;
     }
 
     /** Leaves out what is reserved to hidden roles. */

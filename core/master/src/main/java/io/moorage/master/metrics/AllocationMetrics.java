@@ -9,6 +9,8 @@ import io.moorage.engine.state.ClusterState;
 import io.moorage.engine.state.LiveFramework;
 import io.moorage.master.history.Chronicle;
 import io.moorage.master.history.Tally;
+import io.moorage.master.reclaim.Lending;
+import io.moorage.master.reclaim.LentHoldings;
 import java.util.HashMap;
 import java.util.Locale;
 import java.util.stream.Stream;
@@ -19,6 +21,7 @@ public final class AllocationMetrics {
 
     /** Collects from the part of the state that the caller may see. */
     public static void collect(Scrape scrape, ClusterState state, Chronicle chronicle) {
+        var lent = new LentHoldings(state);
         for (var framework : state.decided().frameworks().values()) {
             if (framework.tornDownAt().isEmpty()) {
                 String[] labels = {
@@ -27,21 +30,24 @@ public final class AllocationMetrics {
                     "framework_id",
                     framework.id().value()
                 };
-                addGauges(scrape, state, framework.id(), labels);
+                addGauges(scrape, state, lent, framework.id(), labels);
                 addCounters(scrape, chronicle.framework(framework.id()).tally(), labels);
             }
         }
         var byRole = new HashMap<Role, Resources>();
         for (var agent : state.agents()) {
             agent.uses()
-                    .forEach(use ->
-                            byRole.merge(use.role(), use.resources().flattened().scalars(), Resources::plus));
+                    .forEach(use -> byRole.merge(
+                            use.role(),
+                            Lending.allocated(agent, use.resources()).scalars(),
+                            Resources::plus));
         }
         byRole.forEach((role, used) -> scrape.resources(
                 "moorage_role_allocated", "Resources of a role, without its sub-roles.", used, "role", role.value()));
     }
 
-    private static void addGauges(Scrape scrape, ClusterState state, FrameworkId id, String[] labels) {
+    private static void addGauges(
+            Scrape scrape, ClusterState state, LentHoldings lent, FrameworkId id, String[] labels) {
         var live = state.live().framework(id);
         boolean connected = live.filter(LiveFramework::connected).isPresent();
         scrape.flag("moorage_framework_connected", "Whether the scheduler is connected.", connected, labels);
@@ -49,7 +55,7 @@ public final class AllocationMetrics {
         scrape.gauge("moorage_framework_tasks", "Tasks that are active or await an acknowledgement.", tasks, labels);
         int offers = state.live().offers().of(id).size();
         scrape.gauge("moorage_framework_offers", "Outstanding offers.", offers, labels);
-        var used = live.map(LiveFramework::used).orElse(Resources.NONE);
+        var used = live.map(lent::allocated).orElse(Resources.NONE);
         scrape.resources("moorage_framework_allocated", "Resources of tasks and executors.", used, labels);
     }
 

@@ -8,6 +8,7 @@ import io.moorage.engine.state.ClusterState;
 import io.moorage.engine.state.Holdings;
 import io.moorage.engine.state.LiveAgent;
 import io.moorage.engine.state.LiveFramework;
+import io.moorage.master.reclaim.Lending;
 import java.util.EnumMap;
 import java.util.Optional;
 
@@ -35,7 +36,8 @@ public final class ClusterMetrics {
                     "moorage_cluster_capacity",
                     "Resources of registered agents.",
                     agent.info().resources());
-            scrape.resources("moorage_cluster_allocated", "Resources of tasks and executors.", agent.used());
+            scrape.resources(
+                    "moorage_cluster_allocated", "Resources of tasks and executors.", Lending.allocated(agent));
         }
     }
 

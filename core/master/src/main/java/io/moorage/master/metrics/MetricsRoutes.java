@@ -14,6 +14,7 @@ import io.moorage.master.server.Feature;
 import io.moorage.master.server.Gzip;
 import io.moorage.master.server.MasterContext;
 import io.moorage.master.server.Routes;
+import io.moorage.master.usage.UsageTable;
 import io.moorage.protocol.Operation;
 import io.moorage.protocol.Permission;
 import io.moorage.protocol.StandbyMode;
@@ -31,6 +32,7 @@ public record MetricsRoutes(
         MasterGrid grid,
         EventRing events,
         Chronicle chronicle,
+        UsageTable usage,
         Path dataDirectory)
         implements Feature {
     @Override
@@ -78,8 +80,12 @@ public record MetricsRoutes(
         var published = master.loop().published();
         LoopMetrics.collect(scrape, master.loop(), grid);
         ClusterMetrics.collect(scrape, published.state());
-        AllocationMetrics.collect(
-                scrape, published.seenBy(authority.sight(caller)).state(), chronicle);
+        var sight = authority.sight(caller);
+        var visible = published.seenBy(sight).state();
+        AllocationMetrics.collect(scrape, visible, chronicle);
+        ReclaimMetrics.collectCluster(scrape, published.state(), usage);
+        ReclaimMetrics.collectRoles(scrape, visible, usage);
+        ReclaimMetrics.collectEvictions(scrape, chronicle.evictions(), sight);
         PluginMetrics.collect(scrape, plugins.host());
         ServerMetrics.collect(scrape, master.version(), dataDirectory);
         scrape.gauge("moorage_event_streams", "Connected event stream clients.", events.followers());

@@ -31,6 +31,35 @@ public final class Lending {
         return allocated(agent, agent.used());
     }
 
+    /** Returns the amounts that {@link #allocated(LiveAgent, Resources)} leaves out, as plain scalars. */
+    public static Resources lent(LiveAgent agent, Resources held) {
+        return held.anyRevocable() && !agent.info().resources().anyRevocable()
+                ? held.revocable().scalars()
+                : Resources.NONE;
+    }
+
+    /** Returns the lent amounts that the agent's tasks and executors hold. */
+    public static Resources lent(LiveAgent agent) {
+        return lent(agent, agent.used());
+    }
+
+    /**
+     * Returns the agent's total as Mesos reports it, with the oversubscribed resources as revocable ones. These cover
+     * what revocable tasks hold, so that no share exceeds 100%.
+     */
+    public static Resources oversubscribedTotal(LiveAgent agent) {
+        var held = lent(agent);
+        var oversubscribed = held.plus(reclaimed(agent).minusUpTo(held));
+        return oversubscribed.isEmpty()
+                ? agent.info().resources()
+                : agent.info().resources().plus(oversubscribed.asRevocable());
+    }
+
+    /** Returns the plain amounts that the agent lends although regular tasks requested them. */
+    public static Resources reclaimed(LiveAgent agent) {
+        return agent.lendsIdleResources() ? agent.reclaimed() : Resources.NONE;
+    }
+
     /** Returns the part of an offer that counts against its agent's total. */
     public static Resources offered(ClusterState state, MadeOffer offer) {
         var resources = offer.resources();

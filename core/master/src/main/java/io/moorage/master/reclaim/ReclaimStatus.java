@@ -15,10 +15,9 @@ import java.util.Optional;
  */
 public record ReclaimStatus(Optional<String> offReason, Resources reclaimed, Resources revocableInUse) {
     public static ReclaimStatus of(LiveAgent agent) {
-        var offReason = offReason(agent);
         return new ReclaimStatus(
-                offReason,
-                offReason.isEmpty() ? agent.reclaimed() : Resources.NONE,
+                offReason(agent),
+                Lending.reclaimed(agent),
                 agent.used().revocable().scalars());
     }
 

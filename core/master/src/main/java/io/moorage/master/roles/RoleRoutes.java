@@ -72,6 +72,10 @@ public final class RoleRoutes implements Feature {
 
     private static Stream<RoleApi.Quota> quotas(ClusterState state, Predicate<Role> wanted) {
         var holdings = Holdings.of(state);
+        var revocable = state.agents().stream()
+                .filter(agent -> agent.used().anyRevocable())
+                .flatMap(agent -> agent.uses().stream())
+                .toList();
         return roles(state)
                 .filter(role -> !role.quota().equals(Quota.NONE) && wanted.test(role.role()))
                 .map(role -> new RoleApi.Quota(
@@ -80,7 +84,11 @@ public final class RoleRoutes implements Feature {
                                 convert(role.quota().guarantees(), Scalar::units),
                                 convert(role.quota().limits(), Scalar::units),
                                 amounts(holdings.within(role.role()))),
-                        amounts(holdings.offeredWithin(role.role()))));
+                        amounts(holdings.offeredWithin(role.role())),
+                        amounts(Resources.sum(revocable.stream()
+                                .filter(use -> use.role().within(role.role()))
+                                .map(use -> use.resources().revocable().scalars())
+                                .toList()))));
     }
 
     private static Map<String, Double> amounts(Resources scalars) {

@@ -21,6 +21,7 @@ import io.moorage.engine.state.LiveTask;
 import io.moorage.link.RunningExecutor;
 import io.moorage.master.loop.Published;
 import io.moorage.master.reclaim.Lending;
+import io.moorage.master.reclaim.LentHoldings;
 import io.moorage.master.reclaim.ReclaimStatus;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
@@ -97,12 +98,13 @@ public final class StateJson {
                 .flatMap(agent -> state.live().agent(agent).stream())
                 .map(agent -> agent.info().resources().scalars())
                 .reduce(Resources.NONE, Resources::plus);
+        var lent = new LentHoldings(state);
         var frameworks = state.decided().frameworks().values().stream()
                 .filter(framework -> framework.tornDownAt().isEmpty())
                 .toList();
         out.whole("sequence", published.sequence())
                 .list("agents", agents, agent -> out.object(() -> writeAgent(agent)))
-                .list("frameworks", frameworks, framework -> out.object(() -> writeFramework(framework, total)))
+                .list("frameworks", frameworks, framework -> out.object(() -> writeFramework(framework, total, lent)))
                 .list("offers", offers, offer -> out.object(() -> writeOffer(offer)));
     }
 
@@ -136,8 +138,11 @@ public final class StateJson {
         out.generator().writeFieldName("reclaim");
         out.generator().writeRawValue(ReclaimStatus.of(agent).toJson().toString());
         writeResources("resources", info.resources());
-        writeResources("used", agent.used());
-        writeResources("offered", sum(offersByAgent.getOrDefault(agent.id(), List.of())));
+        var offered = Resources.sum(offersByAgent.getOrDefault(agent.id(), List.of()).stream()
+                .map(MadeOffer::resources)
+                .toList());
+        writeResources("used", Lending.allocated(agent), agent.used());
+        writeResources("offered", Lending.allocated(agent, offered), offered);
         writeValues("attributes", info.attributes());
         out.text("domain", info.domain())
                 .list("tasks", agent.tasks().values(), task -> out.object(() -> writeTask(task)))
@@ -185,7 +190,7 @@ public final class StateJson {
         }
     }
 
-    private void writeFramework(DecidedFramework framework, Resources total) throws IOException {
+    private void writeFramework(DecidedFramework framework, Resources total, LentHoldings lent) throws IOException {
         var live = state.live().framework(framework.id());
         out.text("id", framework.id().value())
                 .text("name", framework.info().name())
@@ -197,11 +202,14 @@ public final class StateJson {
                         "roles",
                         framework.info().roles().stream().map(Role::value).toList())
                 .flag("connected", live.filter(LiveFramework::connected).isPresent());
-        var used = live.map(LiveFramework::used).orElse(Resources.NONE);
+        var used = live.map(lent::allocated).orElse(Resources.NONE);
         var its = offersByFramework.getOrDefault(framework.id(), List.of());
-        var offered = sum(its).scalars();
+        var offered = Resources.sum(
+                        its.stream().map(offer -> Lending.offered(state, offer)).toList())
+                .scalars();
         writeResources("used", used);
         writeResources("offered", offered);
+        writeValues("revocableInUse", lent.of(framework.id()).byName());
         out.generator().writeNumberField("share", share(used.plus(offered), total));
         out.whole("tasks", live.map(known -> known.tasks().size()).orElse(0)).whole("offers", its.size());
         if (shared.containsKey(framework.id())) { // it may accept these, too, unless their holder does first
@@ -210,10 +218,6 @@ public final class StateJson {
         var suppressed = live.stream().flatMap(known -> known.suppressed().stream());
         out.text("oldestOffer", its.stream().map(MadeOffer::madeAt).min(Comparator.naturalOrder()))
                 .texts("suppressed", suppressed.map(Role::value).toList());
-    }
-
-    private static Resources sum(List<MadeOffer> offers) {
-        return Resources.sum(offers.stream().map(MadeOffer::resources).toList());
     }
 
     /** The largest of the fractions that it holds of each resource (its dominant share). */
@@ -232,7 +236,7 @@ public final class StateJson {
                 .text("agentId", offer.agentId().value())
                 .text("role", offer.role().value())
                 .text("madeAt", offer.madeAt().toString());
-        writeResources("resources", offer.resources());
+        writeResources("resources", Lending.offered(state, offer), offer.resources());
         if (!offer.sharers().isEmpty()) { // an optimistic offer
             var ids =
                     offer.sharers().stream().map(sharer -> sharer.frameworkId().value());
@@ -240,9 +244,13 @@ public final class StateJson {
         }
     }
 
-    /** All kinds by name, and under {@code FIELDByKind} what is not plain, if there is some. */
     private void writeResources(String field, Resources resources) throws IOException {
-        writeValues(field, resources.flattened().byName());
+        writeResources(field, resources, resources);
+    }
+
+    /** Writes the counted resources by name, and under {@code FIELDByKind} all that are not plain, if there are any. */
+    private void writeResources(String field, Resources counted, Resources resources) throws IOException {
+        writeValues(field, counted.flattened().byName());
         if (!resources.special().isEmpty()) {
             out.list(field + "ByKind", resources.special(), one -> ResourceJsonWriter.write(one, out.generator()));
         }

@@ -4,6 +4,7 @@ package io.moorage.master.usage;
 final class Account {
     private final Integral tasks = new Integral();
     private final Integral executors = new Integral();
+    private final Integral revocable = new Integral();
     private final Integral measured = new Integral();
     private final Integral used = new Integral();
     private Quantities peak = Quantities.NONE;
@@ -18,8 +19,9 @@ final class Account {
         return request;
     }
 
-    void allocate(Quantities size, boolean executor, int sign, long now) {
+    void allocate(Quantities size, Quantities lent, boolean executor, int sign, long now) {
         (executor ? executors : tasks).change(size, sign, now);
+        revocable.change(lent, sign, now);
     }
 
     void measure(Quantities size, Quantities sample, int sign, long now) {
@@ -43,7 +45,8 @@ final class Account {
                 ofTasks.seconds(),
                 ofMeasured.seconds(),
                 peak.equals(Quantities.NONE) ? peakBefore : peak,
-                request);
+                request,
+                revocable.take(now).quantities());
         // A measurement can outlast an interval.
         peakBefore = used.isEmpty() ? Quantities.NONE : usage.peak();
         peak = Quantities.NONE;

@@ -11,6 +11,8 @@ import org.jspecify.annotations.Nullable;
 final class AgentAccount {
     private final Account total = new Account();
     private final Integral capacity = new Integral();
+    private final Integral reclaimed = new Integral();
+    private final Integral reclaimedInUse = new Integral();
     /** By {@code TaskKey} or {@code ExecutorKey}. */
     private final Map<Record, Holding> holdings = new HashMap<>();
 
@@ -20,13 +22,15 @@ final class AgentAccount {
     private static final class Holding {
         final Account workload;
         final Quantities size;
+        final Quantities lent;
 
         @Nullable
         Quantities sample;
 
-        Holding(Account workload, Quantities size) {
+        Holding(Account workload, Quantities size, Quantities lent) {
             this.workload = workload;
             this.size = size;
+            this.lent = lent;
         }
     }
 
@@ -42,8 +46,14 @@ final class AgentAccount {
         resources = newResources;
     }
 
-    void hold(Record key, Account workload, Quantities size, long now) {
-        var holding = new Holding(workload, workload.request(size));
+    /** Sets the reclaimed amounts, and the part of them that revocable work holds. */
+    void reclaim(Quantities estimate, Quantities inUse, long now) {
+        reclaimed.set(estimate, now);
+        reclaimedInUse.set(inUse, now);
+    }
+
+    void hold(Record key, Account workload, Quantities size, Quantities lent, long now) {
+        var holding = new Holding(workload, workload.request(size), lent);
         var replaced = holdings.put(key, holding);
         if (replaced != null) {
             allocate(key, replaced, -1, now);
@@ -75,7 +85,11 @@ final class AgentAccount {
         if (now >= samplesExpireAt) {
             measure(List.of(), Long.MAX_VALUE, now);
         }
-        return new AgentUsage(capacity.take(now).quantities(), total.take(now));
+        return new AgentUsage(
+                capacity.take(now).quantities(),
+                total.take(now),
+                reclaimed.take(now).quantities(),
+                reclaimedInUse.take(now).quantities());
     }
 
     boolean isEmpty() {
@@ -84,8 +98,8 @@ final class AgentAccount {
 
     private void allocate(Record key, Holding holding, int sign, long now) {
         sample(holding, null, now);
-        total.allocate(holding.size, key instanceof ExecutorKey, sign, now);
-        holding.workload.allocate(holding.size, key instanceof ExecutorKey, sign, now);
+        total.allocate(holding.size, holding.lent, key instanceof ExecutorKey, sign, now);
+        holding.workload.allocate(holding.size, holding.lent, key instanceof ExecutorKey, sign, now);
     }
 
     private void sample(Holding holding, @Nullable Quantities next, long now) {

@@ -28,6 +28,15 @@ final class Integral {
         gpus = sum(gpus, sign * term.gpus());
     }
 
+    /** Replaces the sum, for a level that has no terms. */
+    void set(Quantities level, long now) {
+        advance(now);
+        cpus = level.cpus();
+        mem = level.mem();
+        disk = level.disk();
+        gpus = level.gpus();
+    }
+
     boolean isEmpty() {
         return count == 0;
     }

@@ -29,6 +29,11 @@ public record Quantities(double cpus, double mem, double disk, double gpus) {
         return new Quantities(cpus + other.cpus, mem + other.mem, disk + other.disk, gpus + other.gpus);
     }
 
+    /** Returns the difference, clamping each amount at zero. */
+    public Quantities minusUpTo(Quantities other) {
+        return plus(other.times(-1)).max(NONE);
+    }
+
     public Quantities times(double factor) {
         return new Quantities(cpus * factor, mem * factor, disk * factor, gpus * factor);
     }

@@ -1,5 +1,7 @@
 package io.moorage.master.usage;
 
+import java.util.Objects;
+
 /**
  * What a set of tasks held and used during a period.
  *
@@ -8,6 +10,7 @@ package io.moorage.master.usage;
  * @param used the resource-seconds used during that part
  * @param peak the highest measurement of one task
  * @param request the size of the newest task
+ * @param revocable the part of {@code allocated} that was lent to revocable work
  */
 public record Usage(
         Quantities allocated,
@@ -16,9 +19,32 @@ public record Usage(
         double taskSeconds,
         double measuredSeconds,
         Quantities peak,
-        Quantities request) {
+        Quantities request,
+        Quantities revocable) {
     public static final Usage NONE =
             new Usage(Quantities.NONE, Quantities.NONE, Quantities.NONE, 0, 0, Quantities.NONE, Quantities.NONE);
+
+    public Usage {
+        // Release 0.2 did not store it.
+        revocable = Objects.requireNonNullElse(revocable, Quantities.NONE);
+    }
+
+    /** Creates the usage of regular tasks. */
+    public Usage(
+            Quantities allocated,
+            Quantities measured,
+            Quantities used,
+            double taskSeconds,
+            double measuredSeconds,
+            Quantities peak,
+            Quantities request) {
+        this(allocated, measured, used, taskSeconds, measuredSeconds, peak, request, Quantities.NONE);
+    }
+
+    /** Returns the part of {@link #allocated} that counted against the capacity of agents. */
+    public Quantities regular() {
+        return allocated.minusUpTo(revocable);
+    }
 
     /** Returns the sum, with the request of the argument. */
     public Usage plus(Usage later) {
@@ -29,7 +55,8 @@ public record Usage(
                 taskSeconds + later.taskSeconds,
                 measuredSeconds + later.measuredSeconds,
                 peak.max(later.peak),
-                later.request);
+                later.request,
+                revocable.plus(later.revocable));
     }
 
     /** Returns whether tasks ran but none was measured, so that {@link #used} means unknown instead of zero. */

@@ -1,6 +1,7 @@
 package io.moorage.master.usage;
 
 import io.moorage.api.AgentId;
+import io.moorage.api.Resources;
 import io.moorage.api.Role;
 import io.moorage.api.TaskInfo;
 import io.moorage.api.TaskKey;
@@ -9,6 +10,7 @@ import io.moorage.engine.state.ClusterState;
 import io.moorage.engine.turn.Turn;
 import io.moorage.link.RunningExecutor;
 import io.moorage.link.ToMaster;
+import io.moorage.master.reclaim.Lending;
 import java.util.HashMap;
 import java.util.Map;
 
@@ -31,27 +33,24 @@ public final class UsageLedger {
         for (var change : turn.changes()) {
             switch (change) {
                 case LiveChange.TasksLaunched launched -> {
-                    var agent = agent(launched.agentId());
+                    var id = launched.agentId();
                     for (var task : launched.tasks()) {
-                        hold(
-                                state,
-                                agent,
-                                new TaskKey(launched.frameworkId(), task.taskId()),
-                                launched.role(),
-                                task,
-                                now);
+                        hold(state, id, new TaskKey(launched.frameworkId(), task.taskId()), launched.role(), task, now);
                     }
+                    reclaim(state, id, now);
                 }
                 case LiveChange.TaskUpdated updated -> {
                     if (updated.latest().terminal()) {
-                        agent(updated.agentId()).release(updated.task(), now);
+                        release(state, updated.agentId(), updated.task(), now);
                     }
                 }
-                case LiveChange.TaskForgotten forgotten ->
-                    agent(forgotten.agentId()).release(forgotten.task(), now);
-                case LiveChange.ExecutorAdded added -> hold(state, agent(added.agentId()), added.executor(), now);
-                case LiveChange.ExecutorRemoved removed ->
-                    agent(removed.agentId()).release(removed.executor(), now);
+                case LiveChange.TaskForgotten forgotten -> release(state, forgotten.agentId(), forgotten.task(), now);
+                case LiveChange.ExecutorAdded added -> {
+                    hold(state, added.agentId(), added.executor(), now);
+                    reclaim(state, added.agentId(), now);
+                }
+                case LiveChange.ExecutorRemoved removed -> release(state, removed.agentId(), removed.executor(), now);
+                case LiveChange.ReclaimEstimated estimated -> reclaim(state, estimated.agentId(), now);
                 case LiveChange.AgentConnected connected -> reload(state, connected.agentId(), now);
                 case LiveChange.AgentRemoved removed -> reload(state, removed.agentId(), now);
                 default -> {}
@@ -81,28 +80,50 @@ public final class UsageLedger {
     }
 
     private void reload(ClusterState state, AgentId id, long now) {
-        var account = agent(id);
         var live = state.agent(id);
-        account.reset(live.map(agent -> Quantities.of(agent.info().resources())).orElse(null), now);
+        agent(id)
+                .reset(
+                        live.map(agent -> Quantities.of(agent.info().resources()))
+                                .orElse(null),
+                        now);
         live.ifPresent(agent -> {
             agent.tasks().values().stream()
                     .filter(task -> !task.latest().terminal())
-                    .forEach(task -> hold(state, account, task.key(), task.role(), task.info(), now));
-            agent.executors().values().forEach(executor -> hold(state, account, executor, now));
+                    .forEach(task -> hold(state, id, task.key(), task.role(), task.info(), now));
+            agent.executors().values().forEach(executor -> hold(state, id, executor, now));
         });
+        reclaim(state, id, now);
     }
 
-    private void hold(ClusterState state, AgentAccount agent, TaskKey key, Role role, TaskInfo task, long now) {
-        agent.hold(
-                key, workload(UsageKey.of(state, key.frameworkId(), role, task)), Quantities.of(task.resources()), now);
+    private void hold(ClusterState state, AgentId id, TaskKey key, Role role, TaskInfo task, long now) {
+        var account = workload(UsageKey.of(state, key.frameworkId(), role, task));
+        agent(id).hold(key, account, Quantities.of(task.resources()), lent(state, id, task.resources()), now);
     }
 
-    private void hold(ClusterState state, AgentAccount agent, RunningExecutor executor, long now) {
-        agent.hold(
-                executor.key(),
-                workload(UsageKey.of(state, executor)),
-                Quantities.of(executor.info().resources()),
-                now);
+    private void hold(ClusterState state, AgentId id, RunningExecutor executor, long now) {
+        var held = executor.info().resources();
+        var account = workload(UsageKey.of(state, executor));
+        agent(id).hold(executor.key(), account, Quantities.of(held), lent(state, id, held), now);
+    }
+
+    private static Quantities lent(ClusterState state, AgentId id, Resources held) {
+        return held.anyRevocable()
+                ? state.agent(id)
+                        .map(agent -> Quantities.of(Lending.lent(agent, held)))
+                        .orElse(Quantities.NONE)
+                : Quantities.NONE;
+    }
+
+    private void release(ClusterState state, AgentId id, Record key, long now) {
+        agent(id).release(key, now);
+        reclaim(state, id, now);
+    }
+
+    private void reclaim(ClusterState state, AgentId id, long now) {
+        var live = state.agent(id);
+        var reclaimed = live.map(Lending::reclaimed).orElse(Resources.NONE);
+        var inUse = reclaimed.intersect(live.map(Lending::lent).orElse(Resources.NONE));
+        agent(id).reclaim(Quantities.of(reclaimed), Quantities.of(inUse), now);
     }
 
     private Account workload(UsageKey key) {

@@ -22,6 +22,7 @@ import io.moorage.engine.state.ClusterAppliers;
 import io.moorage.engine.state.ClusterState;
 import io.moorage.engine.state.Decided;
 import io.moorage.engine.turn.Turn;
+import io.moorage.link.Capabilities;
 import io.moorage.link.ToMaster;
 import java.time.Duration;
 import java.time.Instant;
@@ -77,7 +78,15 @@ public final class UsageFixture {
     }
 
     Turn connect(List<ToMaster.ReportedTask> tasks) {
-        var info = new AgentInfo("host", "127.0.0.1", 1, Resources.of(8, 8192, 0), new TreeMap<>(), "test");
+        var info = new AgentInfo(
+                "host",
+                "127.0.0.1",
+                1,
+                Resources.of(8, 8192, 0),
+                new TreeMap<>(),
+                "test",
+                Optional.empty(),
+                Capabilities.AGENT);
         return turn(new LiveChange.AgentConnected(AGENT, 0, info, 1, 1, tasks));
     }
 

@@ -16,10 +16,12 @@ import io.moorage.api.TaskUsage;
 import io.moorage.api.Value;
 import io.moorage.engine.change.LiveChange;
 import io.moorage.engine.turn.Turn;
+import io.moorage.link.ReclaimEstimate;
 import io.moorage.link.RunningExecutor;
 import io.moorage.link.ToMaster;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -56,6 +58,24 @@ class UsageLedgerTest {
         assertThat(usage.measured().cpus()).isEqualTo(14);
         assertThat(usage.allocated().cpus()).isEqualTo(18);
         assertThat(usage.peak().cpus()).isEqualTo(1);
+    }
+
+    @Test
+    void shouldRecordRevocableWorkApartAndCreditOnlyThePartOnReclaimedResources() {
+        var service = Resources.of(6, 100, 0);
+        ledger.follow(cluster.launch("service", "web", service), 0);
+        ledger.follow(cluster.launch("t", "job", Resources.of(3, 100, 0).asRevocable()), 0);
+        var estimate = new ReclaimEstimate(service, Resources.of(2, 0, 0), Optional.empty());
+        ledger.follow(cluster.turn(new LiveChange.ReclaimEstimated(AGENT, estimate)), 1_000);
+        ledger.follow(cluster.finish("t"), 4_000);
+        ledger.follow(cluster.finish("service"), 6_000);
+
+        var agent = ledger.take(10_000).agents().get(AGENT.value());
+
+        assertThat(agent.usage().regular().cpus()).isEqualTo(36);
+        assertThat(agent.usage().revocable()).isEqualTo(new Quantities(12, 400, 0, 0));
+        assertThat(agent.reclaimed()).isEqualTo(new Quantities(10, 0, 0, 0));
+        assertThat(agent.reclaimedInUse()).isEqualTo(new Quantities(6, 0, 0, 0));
     }
 
     @Test

@@ -69,7 +69,10 @@ public final class RoleApi {
 
     public record Quota(
             @Field(inline = true) QuotaUse use,
-            @Field("Part of `consumed`.") Map<String, Double> offered) {}
+            @Field("Part of `consumed`.") Map<String, Double> offered,
+
+            @Field("What revocable tasks hold. Not part of `consumed`.")
+            Map<String, Double> revocableInUse) {}
 
     public record QuotaUse(
             String role, Map<String, Double> guarantees, Map<String, Double> limits, Map<String, Double> consumed) {}

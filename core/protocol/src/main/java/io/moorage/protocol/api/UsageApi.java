@@ -44,6 +44,32 @@ public final class UsageApi {
                             .with("default", "-usedCpus"))
             .returns(200, "The usage that the caller may see.", schema("CurrentUsagePage"));
 
+    public static final Operation<Empty, Void> LIST_EVICTIONS = Operation.get(
+                    "/usage/evictions", READ, "List recent evictions of revocable tasks")
+            .needs(LEADER)
+            .with(
+                    ROLE,
+                    KIND,
+                    WORKLOAD,
+                    ListApi.SEARCH,
+                    ListApi.OFFSET,
+                    ListApi.LIMIT,
+                    Parameter.text("agent", "An agent ID."),
+                    Parameter.text("sort", "at; - reverses.").with("default", "-at"))
+            .returns(200, "The evictions that the caller may see.", schema("EvictionPage"));
+    public static final Operation<Empty, Void> GET_SAVINGS = Operation.get(
+                    "/usage/savings", READ, "Compare the pool with a separate cluster for each role")
+            .needs(LEADER)
+            .with(
+                    FROM,
+                    TO,
+                    ROLE,
+                    PRICES,
+                    ListApi.SEARCH,
+                    ListApi.OFFSET,
+                    ListApi.LIMIT,
+                    Parameter.text("sort", "role, cpus or mem; - reverses.").with("default", "-cpus"))
+            .returns(200, "The comparison for the roles that the caller may see.", schema("SavingsReport"));
     public static final Operation<Empty, Void> GET_USAGE_SERIES = Operation.get(
                     "/usage/series", READ, "Get mean allocation and use over time")
             .needs(LEADER)

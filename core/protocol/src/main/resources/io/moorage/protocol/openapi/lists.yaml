@@ -211,6 +211,7 @@ components:
         tasks: {type: integer}
         allocated: {$ref: '#/components/schemas/Amounts'}
         offered: {$ref: '#/components/schemas/Amounts'}
+        revocableInUse: {$ref: '#/components/schemas/Amounts'}
         offers: {type: integer}
         oldestOffer: {type: string, format: date-time}
         share: {type: number}
@@ -228,6 +229,7 @@ components:
         guarantees: {$ref: '#/components/schemas/Amounts'}
         limits: {$ref: '#/components/schemas/Amounts'}
         allocated: {$ref: '#/components/schemas/Amounts'}
+        revocableInUse: {$ref: '#/components/schemas/Amounts'}
         share: {type: number}
         tasks: {type: integer}
         frameworks: {type: integer}
@@ -268,6 +270,8 @@ components:
         total: {$ref: '#/components/schemas/Amounts'}
         allocated: {$ref: '#/components/schemas/Amounts'}
         offered: {$ref: '#/components/schemas/Amounts'}
+        reclaimed: {$ref: '#/components/schemas/Amounts'}
+        revocableInUse: {$ref: '#/components/schemas/Amounts'}
         agents: {$ref: '#/components/schemas/StatusCounts'}
         frameworks: {$ref: '#/components/schemas/StatusCounts'}
         tasks: {$ref: '#/components/schemas/StatusCounts'}

@@ -82,6 +82,7 @@ components:
         usedByKind: {$ref: '#/components/schemas/MesosResources'}
         offered: {$ref: '#/components/schemas/Values'}
         offeredByKind: {$ref: '#/components/schemas/MesosResources'}
+        revocableInUse: {$ref: '#/components/schemas/Values'}
         share: {type: number, description: The dominant share.}
         tasks: {type: integer}
         offers: {type: integer}

@@ -35,7 +35,9 @@ components:
         unrecordedSeconds: {type: number}
         prices: {$ref: '#/components/schemas/UsagePrices'}
     CurrentUsageRow:
-      description: Memory and disk are in MiB. `used` is absent if no task is measured.
+      description: >-
+        Memory and disk are in MiB. `used` is absent if no task is measured, and includes `usedByRevocable`. `allocated`
+        includes `revocableInUse` only in the row of a task.
       allOf:
         - $ref: '#/components/schemas/UsageName'
         - type: object
@@ -50,6 +52,11 @@ components:
             allocated: {$ref: '#/components/schemas/UsageAmounts'}
             used: {$ref: '#/components/schemas/MeasuredAmounts'}
             capacity: {$ref: '#/components/schemas/UsageAmounts'}
+            reclaimed: {$ref: '#/components/schemas/MeasuredAmounts'}
+            revocableInUse: {$ref: '#/components/schemas/UsageAmounts'}
+            usedByRevocable: {$ref: '#/components/schemas/MeasuredAmounts'}
+            revocableTasks: {type: integer}
+            evictions: {type: integer, description: In the last hour.}
     CurrentUsagePage:
       allOf:
         - $ref: '#/components/schemas/ListPage'
@@ -57,9 +64,65 @@ components:
           required: [at, items]
           properties:
             at: {type: string, format: date-time}
+            totals: {$ref: '#/components/schemas/CurrentUsageRow'}
             items: {type: array, items: {$ref: '#/components/schemas/CurrentUsageRow'}}
+    EvictionRow:
+      allOf:
+        - $ref: '#/components/schemas/UsageName'
+        - type: object
+          required: [at, taskId, frameworkId, agentId, hostname, cause]
+          properties:
+            at: {type: string, format: date-time}
+            taskId: {type: string}
+            frameworkId: {type: string}
+            agentId: {type: string}
+            hostname: {type: string}
+            cause: {type: string}
+    EvictionPage:
+      allOf:
+        - $ref: '#/components/schemas/ListPage'
+        - type: object
+          required: [items]
+          properties:
+            items: {type: array, items: {$ref: '#/components/schemas/EvictionRow'}}
+    ClusterSize:
+      description: Memory and disk are in MiB. The cost is that of keeping this size for the recorded time.
+      allOf:
+        - $ref: '#/components/schemas/UsageAmounts'
+        - type: object
+          properties:
+            cost: {type: number}
+    RolePeak:
+      description: The highest request of a role without its sub-roles, revocable work included.
+      type: object
+      required: [role, peak, cpusPeakAt, meanCpus]
+      properties:
+        role: {type: string}
+        peak: {$ref: '#/components/schemas/ClusterSize'}
+        cpusPeakAt: {type: string, format: date-time}
+        meanCpus: {type: number}
+    SavingsReport:
+      description: >-
+        Peaks are the highest means over `stepSeconds`. `separate` is the sum of the roles' peaks, `pooled` the peak of
+        their sum, and `pool` the peak of that sum less the revocable work that reclaimed resources covered. `capacity`
+        is the peak of the agents' resources, and is absent unless the report covers all roles.
+      allOf:
+        - $ref: '#/components/schemas/ListPage'
+        - $ref: '#/components/schemas/UsagePeriod'
+        - type: object
+          required: [stepSeconds, separate, pooled, pool, savedByPooling, savedByReclaim, saved, items]
+          properties:
+            stepSeconds: {type: integer}
+            separate: {$ref: '#/components/schemas/ClusterSize'}
+            pooled: {$ref: '#/components/schemas/ClusterSize'}
+            pool: {$ref: '#/components/schemas/ClusterSize'}
+            savedByPooling: {$ref: '#/components/schemas/ClusterSize'}
+            savedByReclaim: {$ref: '#/components/schemas/ClusterSize'}
+            saved: {$ref: '#/components/schemas/ClusterSize'}
+            capacity: {$ref: '#/components/schemas/ClusterSize'}
+            items: {type: array, items: {$ref: '#/components/schemas/RolePeak'}}
     UsageRow:
-      description: In CPU-hours, GiB-hours and GPU-hours. `used` covers the `measured` part of `allocated`.
+      description: In CPU-hours, GiB-hours and GPU-hours. `revocable` and `measured` are parts of `allocated`, and `used` covers `measured`.
       allOf:
         - $ref: '#/components/schemas/UsageName'
         - type: object
@@ -68,6 +131,7 @@ components:
             taskHours: {type: number}
             coverage: {type: number, description: The measured fraction of the tasks' run time.}
             allocated: {$ref: '#/components/schemas/UsageAmounts'}
+            revocable: {$ref: '#/components/schemas/UsageAmounts'}
             measured: {$ref: '#/components/schemas/MeasuredAmounts'}
             used: {$ref: '#/components/schemas/MeasuredAmounts'}
             cost: {type: number}
@@ -106,12 +170,14 @@ components:
           properties:
             items: {type: array, items: {$ref: '#/components/schemas/OversizedRow'}}
     UsageLines:
-      description: One mean per step, or null if it is unknown. Memory and disk are in MiB.
+      description: One mean per step, or null if it is unknown. Memory and disk are in MiB. `allocated` excludes `revocable`.
       type: object
       required: [allocated]
       properties:
         allocated: {type: array, items: {type: [number, 'null']}}
         used: {type: array, items: {type: [number, 'null']}}
+        revocable: {type: array, items: {type: [number, 'null']}}
+        reclaimed: {type: array, items: {type: [number, 'null']}}
         capacity: {type: array, items: {type: [number, 'null']}}
     UsageSeries:
       description: The times are the starts of the steps, in epoch seconds.

@@ -44,11 +44,11 @@ final class AgentPages {
         }
         out.text("pid", agent.pid())
                 .time("registered_time", agent.admitted().since())
-                .resources("resources", info.resources())
+                .resources("resources", agent.total())
                 .resources("used_resources", agent.live().used())
                 .resources("offered_resources", agent.offered())
                 .object("reserved_resources", () -> reserved(agent.reserved()))
-                .resources("unreserved_resources", info.resources().unreserved())
+                .resources("unreserved_resources", agent.total().unreserved())
                 .flag("active", agent.active())
                 .flag("deactivated", agent.admitted().deactivatedAt().isPresent())
                 .text("version", MasterFacts.MESOS_VERSION)
@@ -81,7 +81,7 @@ final class AgentPages {
                     messages(role.getKey().value(), ResourceMessages.shown(role.getValue(), Optional.empty()));
                 }
             });
-            var unreserved = agent.live().info().resources().unreserved();
+            var unreserved = agent.total().unreserved();
             messages("unreserved_resources_full", ResourceMessages.shown(unreserved, Optional.empty()));
             messages("used_resources_full", OperatorMessages.held(agent.usedByRole()));
             messages("offered_resources_full", OperatorMessages.held(agent.offeredByRole()));

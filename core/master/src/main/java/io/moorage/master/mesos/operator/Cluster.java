@@ -21,6 +21,8 @@ import io.moorage.master.history.Chronicle;
 import io.moorage.master.history.FrameworkPast;
 import io.moorage.master.history.TaskStory;
 import io.moorage.master.loop.Published;
+import io.moorage.master.reclaim.Lending;
+import io.moorage.master.reclaim.LentHoldings;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -42,6 +44,7 @@ final class Cluster {
     private final ClusterState state;
     private final Chronicle chronicle;
     private final List<Agent> agents;
+    private final LentHoldings lent;
     private final Map<AgentId, List<MadeOffer>> offersByAgent;
     private final Map<FrameworkId, List<MadeOffer>> offersByFramework;
     private final Map<FrameworkId, List<LiveTask>> tasksByFramework = new HashMap<>();
@@ -51,6 +54,7 @@ final class Cluster {
         this.published = published;
         this.state = published.state();
         this.chronicle = chronicle;
+        lent = new LentHoldings(state);
         var offers = state.live().offers().all();
         offersByAgent = offers.stream().collect(Collectors.groupingBy(MadeOffer::agentId));
         offersByFramework = offers.stream().collect(Collectors.groupingBy(MadeOffer::frameworkId));
@@ -116,6 +120,7 @@ final class Cluster {
                             .filter(placed -> placed.executor().frameworkId().equals(id))
                             .toList(),
                     state.live().offers().of(id),
+                    new LentHoldings(state),
                     chronicle,
                     task -> false);
         });
@@ -141,6 +146,10 @@ final class Cluster {
         /** As libprocess names an agent; tools take it apart. */
         String pid() {
             return "slave(1)@%s:%d".formatted(live.info().ip(), live.info().port());
+        }
+
+        Resources total() {
+            return Lending.oversubscribedTotal(live);
         }
 
         Resources offered() {
@@ -182,6 +191,7 @@ final class Cluster {
             List<LiveTask> tasks,
             List<PlacedExecutor> executors,
             List<MadeOffer> offers,
+            LentHoldings lent,
             Chronicle chronicle,
             Predicate<TaskStory> tasksSeen) {
         String id() {
@@ -198,7 +208,9 @@ final class Cluster {
         }
 
         Resources used() {
-            return live.map(LiveFramework::used).orElse(Resources.NONE);
+            return live.map(lent::allocated)
+                    .orElse(Resources.NONE)
+                    .plus(lent.of(decided.id()).asRevocable());
         }
 
         Resources offered() {
@@ -305,6 +317,7 @@ final class Cluster {
                 tasksByFramework.getOrDefault(decided.id(), List.of()),
                 executorsByFramework.getOrDefault(decided.id(), List.of()),
                 offersByFramework.getOrDefault(decided.id(), List.of()),
+                lent,
                 chronicle,
                 task -> published.sight().tasksInRole(state, decided.id(), task.role()));
     }

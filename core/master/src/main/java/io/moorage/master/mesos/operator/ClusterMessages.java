@@ -47,9 +47,7 @@ final class ClusterMessages {
                 .set("pid", agent.pid())
                 .set("registered_time", time(agent.admitted().since()))
                 .set("reregistered_time", agent.reregistered().map(StatusMessages::time))
-                .set(
-                        "total_resources",
-                        ResourceMessages.shown(agent.live().info().resources(), Optional.empty()))
+                .set("total_resources", ResourceMessages.shown(agent.total(), Optional.empty()))
                 .set("allocated_resources", held(agent.usedByRole()))
                 .set("offered_resources", held(agent.offeredByRole()))
                 .set("capabilities", CAPABILITIES)

@@ -12,6 +12,7 @@ import io.moorage.master.loop.Lane;
 import io.moorage.master.loop.Latencies;
 import io.moorage.master.loop.LoopStatistics;
 import io.moorage.master.loop.Published;
+import io.moorage.master.reclaim.Lending;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -151,11 +152,16 @@ final class MetricsSnapshot {
                 .toList());
         var used = Resources.sum(
                 cluster.agents().stream().map(agent -> agent.live().used()).toList());
-        var offered = Resources.sum(
-                cluster.agents().stream().map(Cluster.Agent::offered).toList());
+        var oversubscribed = Resources.sum(cluster.agents().stream()
+                .map(agent -> agent.total().revocable())
+                .toList());
         share("", total.nonRevocable().flattened(), used.nonRevocable().flattened());
-        share("_revocable", total.revocable().flattened(), used.revocable().flattened());
-        var held = used.flattened().plus(offered.flattened());
+        share("_revocable", oversubscribed.flattened(), used.revocable().flattened());
+        var held = Resources.sum(cluster.agents().stream()
+                        .flatMap(agent -> Stream.of(
+                                Lending.allocated(agent.live()), Lending.allocated(agent.live(), agent.offered())))
+                        .toList())
+                .flattened();
         var names = new TreeSet<>(total.scalars().byName().keySet());
         names.addAll(ALWAYS);
         names.forEach(name -> {

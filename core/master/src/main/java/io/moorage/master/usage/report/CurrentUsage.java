@@ -4,11 +4,15 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.moorage.api.Resources;
 import io.moorage.engine.state.ClusterState;
 import io.moorage.engine.state.LiveAgent;
+import io.moorage.engine.state.Sight;
+import io.moorage.master.reclaim.Lending;
+import io.moorage.master.usage.EvictionLog;
 import io.moorage.master.usage.Quantities;
 import io.moorage.master.usage.UsageKey;
 import io.moorage.master.usage.UsageTable;
 import io.moorage.workload.list.ListQuery;
 import io.moorage.workload.list.Listing;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -18,6 +22,7 @@ import java.util.Optional;
 
 /** The current allocation and the latest measurements, by task, workload, agent or role. Serves one request. */
 public final class CurrentUsage {
+    private static final Duration EVICTIONS_PERIOD = Duration.ofHours(1);
     private static final Listing<Row> LISTING = new Listing<Row>(
                     "-usedCpus",
                     Comparator.<Row>comparingDouble(row -> -row.used.mem())
@@ -48,7 +53,12 @@ public final class CurrentUsage {
         final Group group;
         Quantities allocated = Quantities.NONE;
         Quantities used = Quantities.NONE;
+        Quantities lent = Quantities.NONE;
+        Quantities usedByRevocable = Quantities.NONE;
         Optional<Quantities> capacity = Optional.empty();
+        Quantities reclaimed = Quantities.NONE;
+        int revocableTasks;
+        int evictions;
         int tasks;
         int measuredTasks;
 
@@ -64,13 +74,34 @@ public final class CurrentUsage {
                     .put("frameworkId", group.frameworkId())
                     .put("taskId", group.taskId())
                     .put("tasks", tasks)
-                    .put("measuredTasks", measuredTasks);
-            json.set("allocated", UsageJson.all(allocated));
+                    .put("measuredTasks", measuredTasks)
+                    .put("revocableTasks", revocableTasks)
+                    .put("evictions", evictions);
+            // A task shows its own size; a sum leaves out what overlaps other requests.
+            json.set("allocated", UsageJson.all(group.taskId().isEmpty() ? allocated : allocated.plus(lent)));
+            json.set("revocableInUse", UsageJson.all(lent));
             if (measuredTasks > 0 || tasks == 0) {
                 json.set("used", UsageJson.measurable(used));
+                json.set("usedByRevocable", UsageJson.measurable(usedByRevocable));
             }
-            capacity.ifPresent(total -> json.set("capacity", UsageJson.all(total)));
+            capacity.ifPresent(total -> {
+                json.set("capacity", UsageJson.all(total));
+                json.set("reclaimed", UsageJson.measurable(reclaimed));
+            });
             return json;
+        }
+
+        void add(Row other) {
+            allocated = allocated.plus(other.allocated);
+            used = used.plus(other.used);
+            lent = lent.plus(other.lent);
+            usedByRevocable = usedByRevocable.plus(other.usedByRevocable);
+            capacity = other.capacity.map(capacity.orElse(Quantities.NONE)::plus);
+            reclaimed = reclaimed.plus(other.reclaimed);
+            tasks += other.tasks;
+            measuredTasks += other.measuredTasks;
+            revocableTasks += other.revocableTasks;
+            evictions += other.evictions;
         }
     }
 
@@ -83,18 +114,34 @@ public final class CurrentUsage {
     }
 
     /** Returns one page. The state must hold only what the viewer may see. */
-    public ObjectNode read(ClusterState state, UsageTable table, Instant now) {
+    public ObjectNode read(ClusterState state, UsageTable table, EvictionLog log, Sight sight, Instant now) {
         for (var agent : state.agents()) {
             if (agentId.map(agent.id().value()::equals).orElse(true)) {
                 addTasks(state, agent, table);
                 addExecutors(state, agent);
                 if (by.equals("agent")) {
-                    rows.computeIfAbsent(group(agent), Row::new).capacity =
-                            Optional.of(Quantities.of(agent.info().resources()));
+                    var row = rows.computeIfAbsent(group(agent), Row::new);
+                    row.capacity = Optional.of(Quantities.of(agent.info().resources()));
+                    row.reclaimed = Quantities.of(Lending.reclaimed(agent));
                 }
             }
         }
-        return query.page(rows.values(), Row::json).put("at", now.toString());
+        if (!by.equals("task") && taskId.isEmpty()) {
+            RecentEvictions.select(log, sight, filter, agentId).stream()
+                    .filter(eviction -> eviction.at().isAfter(now.minus(EVICTIONS_PERIOD)))
+                    .forEach(eviction -> addEviction(state, eviction));
+        }
+        var totals = new Row(new Group(RowName.NONE, "", "", "", ""));
+        rows.values().forEach(totals::add);
+        return query.page(rows.values(), Row::json).put("at", now.toString()).set("totals", totals.json());
+    }
+
+    /** A role or workload whose tasks were all evicted still gets a row. */
+    private void addEviction(ClusterState state, EvictionLog.Entry eviction) {
+        var group = by.equals("agent")
+                ? state.agent(eviction.agentId()).map(CurrentUsage::group)
+                : Optional.of(group(eviction.account()));
+        group.ifPresent(known -> rows.computeIfAbsent(known, Row::new).evictions++);
     }
 
     private void addTasks(ClusterState state, LiveAgent agent, UsageTable table) {
@@ -113,10 +160,14 @@ public final class CurrentUsage {
                                 task.key().frameworkId().value(),
                                 id)
                         : group(key, agent);
-                var row = allocate(group, task.info().resources());
+                var row = allocate(group, agent, task.info().resources());
+                boolean revocable = Lending.revocable(task.info());
                 row.tasks++;
+                row.revocableTasks += revocable ? 1 : 0;
                 table.find(task.key()).ifPresent(sample -> {
-                    row.used = row.used.plus(Quantities.of(sample.usage()));
+                    var used = Quantities.of(sample.usage());
+                    row.used = row.used.plus(used);
+                    row.usedByRevocable = row.usedByRevocable.plus(revocable ? used : Quantities.NONE);
                     row.measuredTasks++;
                 });
             }
@@ -130,21 +181,24 @@ public final class CurrentUsage {
         for (var executor : agent.executors().values()) {
             var key = UsageKey.of(state, executor);
             if (filter.matches(key)) {
-                allocate(group(key, agent), executor.info().resources());
+                allocate(group(key, agent), agent, executor.info().resources());
             }
         }
     }
 
-    private Row allocate(Group group, Resources resources) {
+    private Row allocate(Group group, LiveAgent agent, Resources resources) {
         var row = rows.computeIfAbsent(group, Row::new);
-        row.allocated = row.allocated.plus(Quantities.of(resources));
+        row.allocated = row.allocated.plus(Quantities.of(Lending.allocated(agent, resources)));
+        row.lent = row.lent.plus(Quantities.of(Lending.lent(agent, resources)));
         return row;
     }
 
     private Group group(UsageKey key, LiveAgent agent) {
-        return by.equals("agent")
-                ? group(agent)
-                : new Group(by.equals("role") ? RowName.ofRole(key) : RowName.ofWorkload(key), "", "", "", "");
+        return by.equals("agent") ? group(agent) : group(key);
+    }
+
+    private Group group(UsageKey key) {
+        return new Group(by.equals("role") ? RowName.ofRole(key) : RowName.ofWorkload(key), "", "", "", "");
     }
 
     private static Group group(LiveAgent agent) {

@@ -48,6 +48,7 @@ record HoursRow(RowName name, Usage usage, Optional<Prices> prices) {
                 .put("taskHours", UsageJson.rounded(usage.taskSeconds() / 3600))
                 .put("coverage", UsageJson.rounded(usage.coverage()));
         json.set("allocated", UsageJson.all(usage.allocated().toHours()));
+        json.set("revocable", UsageJson.all(usage.revocable().toHours()));
         json.set("measured", UsageJson.measurable(usage.measured().toHours()));
         prices.ifPresent(known -> json.put("cost", UsageJson.rounded(known.cost(usage.allocated()))));
         if (!usage.unmeasured()) {
@@ -59,11 +60,6 @@ record HoursRow(RowName name, Usage usage, Optional<Prices> prices) {
 
     /** Only measured time can be known to be idle. */
     private Quantities idle() {
-        return new Quantities(
-                        usage.measured().cpus() - usage.used().cpus(),
-                        usage.measured().mem() - usage.used().mem(),
-                        0,
-                        0)
-                .max(Quantities.NONE);
+        return new Quantities(usage.measured().cpus(), usage.measured().mem(), 0, 0).minusUpTo(usage.used());
     }
 }

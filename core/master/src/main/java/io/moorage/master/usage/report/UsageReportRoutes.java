@@ -5,6 +5,7 @@ import io.moorage.master.server.Answers;
 import io.moorage.master.server.Feature;
 import io.moorage.master.server.MasterContext;
 import io.moorage.master.server.Routes;
+import io.moorage.master.usage.EvictionLog;
 import io.moorage.master.usage.UsageTable;
 import io.moorage.master.usage.history.UsageStore;
 import io.moorage.protocol.api.TaskApi;
@@ -21,6 +22,7 @@ public final class UsageReportRoutes implements Feature {
 
     private final MasterContext master;
     private final UsageTable table;
+    private final EvictionLog evictions;
     private final UsageStore store;
     private final UsageReports reports;
     /** Its own threads, so that long reports delay no other request. */
@@ -30,9 +32,11 @@ public final class UsageReportRoutes implements Feature {
         UsageReports.Report run(UsageParameters parameters, Sight sight, Instant now);
     }
 
-    public UsageReportRoutes(MasterContext master, UsageTable table, UsageStore store, UsageReports reports) {
+    public UsageReportRoutes(
+            MasterContext master, UsageTable table, EvictionLog evictions, UsageStore store, UsageReports reports) {
         this.master = master;
         this.table = table;
+        this.evictions = evictions;
         this.store = store;
         this.reports = reports;
         workers = master.vertx().createSharedWorkerExecutor("usage-query", THREADS);
@@ -41,6 +45,8 @@ public final class UsageReportRoutes implements Feature {
     @Override
     public void mount(Routes routes) {
         routes.add(UsageApi.LIST_CURRENT_USAGE, this::top);
+        routes.add(UsageApi.LIST_EVICTIONS, this::evictions);
+        routes.add(UsageApi.GET_SAVINGS, this::savings);
         routes.add(UsageApi.GET_USAGE_SERIES, this::series);
         routes.add(UsageApi.GET_USAGE_REPORT, context -> report(context, reports::hours));
         routes.add(UsageApi.LIST_OVERSIZED_REQUESTS, context -> report(context, reports::oversized));
@@ -54,7 +60,19 @@ public final class UsageReportRoutes implements Feature {
         respond(
                 context,
                 Answers.JSON,
-                () -> current.read(published.seenBy(sight).state(), table, Instant.now()));
+                () -> current.read(published.seenBy(sight).state(), table, evictions, sight, Instant.now()));
+    }
+
+    private void evictions(RoutingContext context) {
+        var request = new RecentEvictions(parameters(context));
+        var sight = master.visible().sight(context);
+        respond(context, Answers.JSON, () -> request.read(evictions, sight));
+    }
+
+    private void savings(RoutingContext context) {
+        var parameters = parameters(context);
+        var sight = master.visible().sight(context);
+        respond(context, Answers.JSON, () -> reports.savings(parameters, sight, Instant.now()));
     }
 
     private void series(RoutingContext context) {

@@ -17,8 +17,10 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 
 /** Reports on a period: resource-hours and oversized requests. Thread-safe; its queries block. */
 public final class UsageReports {
@@ -73,6 +75,28 @@ public final class UsageReports {
                 .flatMap(row -> OversizedRow.of(row.getKey(), row.getValue(), request.prices()).stream())
                 .toList();
         return selection.report(query, rows, OversizedRow::json, OversizedRow.CSV);
+    }
+
+    /** Compares the pool with separate clusters; see {@link Savings}. */
+    public ObjectNode savings(UsageParameters parameters, Sight sight, Instant now) {
+        var request = request(parameters, sight, now);
+        if (!request.filter().fitsSummary()) {
+            throw new IllegalArgumentException("Savings compare roles, so they take no 'kind' or 'workload'.");
+        }
+        var query = Savings.LISTING.parse(parameters.unread());
+        var range = request.range();
+        var step = store.resolution(range.from(), range.now());
+        return store.query(range.from(), Math.min(range.to(), range.now()), range.now(), step, blocks -> {
+            var savings = new Savings(request.filter(), sight, request.prices());
+            blocks.stream()
+                    .collect(
+                            Collectors.groupingBy(block -> step.start(block.from()), TreeMap::new, Collectors.toList()))
+                    .values()
+                    .forEach(parts -> savings.add(store.sum(parts, BlockSection.SUMMARY::equals)));
+            return heading(request, blocks)
+                    .put("stepSeconds", step.millis() / 1000)
+                    .setAll(savings.json(query));
+        });
     }
 
     private Request request(UsageParameters parameters, Sight sight, Instant now) {

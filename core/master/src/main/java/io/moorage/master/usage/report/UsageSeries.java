@@ -26,7 +26,7 @@ public final class UsageSeries {
     private final Sight sight;
 
     /** The sums of one step, of which {@code seconds} were recorded. */
-    private record Point(long time, double seconds, Usage usage, Quantities capacity) {}
+    private record Point(long time, double seconds, Usage usage, AgentUsage agents) {}
 
     public UsageSeries(UsageParameters parameters, Sight sight, Instant now) {
         this.sight = sight;
@@ -93,10 +93,7 @@ public final class UsageSeries {
                     ? agents.usage()
                     : filter.select(sum.sums(), sight).values().stream().reduce(Usage.NONE, Usage::plus);
             points.add(new Point(
-                    time,
-                    sum.blocks().stream().mapToLong(Block::recordedMillis).sum() / 1000.0,
-                    usage,
-                    agents.capacity()));
+                    time, sum.blocks().stream().mapToLong(Block::recordedMillis).sum() / 1000.0, usage, agents));
         }
         return points;
     }
@@ -106,7 +103,12 @@ public final class UsageSeries {
         line(
                 json.putArray("allocated"),
                 points,
-                point -> resource.applyAsDouble(point.usage().allocated()));
+                point -> resource.applyAsDouble(point.usage().regular()));
+        lineUnlessZero(
+                json,
+                "revocable",
+                points,
+                point -> resource.applyAsDouble(point.usage().revocable()));
         if (measurable) {
             line(
                     json.putArray("used"),
@@ -116,9 +118,23 @@ public final class UsageSeries {
                             : resource.applyAsDouble(point.usage().used()));
         }
         if (sight.equals(Sight.ALL) && !filtered()) {
-            line(json.putArray("capacity"), points, point -> resource.applyAsDouble(point.capacity()));
+            line(
+                    json.putArray("capacity"),
+                    points,
+                    point -> resource.applyAsDouble(point.agents().capacity()));
+            lineUnlessZero(
+                    json,
+                    "reclaimed",
+                    points,
+                    point -> resource.applyAsDouble(point.agents().reclaimed()));
         }
         return json;
+    }
+
+    private static void lineUnlessZero(ObjectNode json, String name, List<Point> points, ToDoubleFunction<Point> area) {
+        if (points.stream().anyMatch(point -> area.applyAsDouble(point) > 0)) {
+            line(json.putArray(name), points, area);
+        }
     }
 
     private static void line(ArrayNode values, List<Point> points, ToDoubleFunction<Point> area) {
