@@ -61,7 +61,7 @@ public final class RegistrationCheck {
         return overbooked(register);
     }
 
-    /** By amounts alone: operations change what resources are for, and what is shared is held by many. */
+    /** By amounts alone: operations change what resources are for, and what is shared is held by many. Revocable tasks may exceed the agent. */
     private static Optional<String> overbooked(ToMaster.Register register) {
         var left = register.info().resources().flattened();
         for (var task : register.tasks()) {
@@ -94,7 +94,7 @@ public final class RegistrationCheck {
 
     /** Tasks keep a plugin's resource after the plugin is removed, fails or detects less, so those may exceed the total. */
     private static Resources builtIn(Resources held) {
-        return Resources.of(held.flattened().stream()
+        return Resources.of(held.nonRevocable().flattened().stream()
                 .filter(resource -> Resources.BUILT_IN.contains(resource.name()))
                 .toList());
     }

@@ -2,6 +2,7 @@ package io.moorage.simulation;
 
 import io.moorage.api.Resources;
 import io.moorage.engine.change.Claimant;
+import io.moorage.engine.change.ClaimantOffers;
 import io.moorage.engine.change.LiveChange.OffersMade;
 import io.moorage.engine.command.Command;
 import io.moorage.engine.effect.Ticket;
@@ -15,6 +16,7 @@ import java.time.Instant;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.IntStream;
 
 /** Asks now and then, just before a cycle, why each framework is not offered more, and holds the answer against what the cycle does. */
 final class ExplanationCheck {
@@ -78,14 +80,22 @@ final class ExplanationCheck {
         turn.changes().stream()
                 .filter(OffersMade.class::isInstance)
                 .flatMap(change -> ((OffersMade) change).columns().stream())
-                .forEach(column -> made.merge(
-                        column.claimant(),
-                        (int) column.agents().stream().distinct().count(),
-                        Integer::sum));
+                .forEach(column -> made.merge(column.claimant(), regularAgents(column), Integer::sum));
         expected.values().removeIf(count -> count == 0);
+        made.values().removeIf(count -> count == 0);
         if (!made.equals(expected)) {
             throw world.broken(
                     "I2: explain predicted the offers %s, but the offer cycle made %s.".formatted(expected, made));
         }
+    }
+
+    /** The question was about regular resources, so offers of only revocable ones are not predicted. */
+    private static int regularAgents(ClaimantOffers column) {
+        return (int) IntStream.range(0, column.size())
+                .filter(row ->
+                        !column.resources().get(row).nonRevocable().scalars().isEmpty())
+                .mapToObj(column.agents()::get)
+                .distinct()
+                .count();
     }
 }

@@ -16,6 +16,9 @@ import java.util.Optional;
 public final class EstimateReports {
     public static final Duration INTERVAL = Duration.ofSeconds(10);
 
+    /** A leader ignores estimates until all masters are upgraded, so an unchanged one is repeated this often. */
+    static final Duration REPEAT_INTERVAL = Duration.ofMinutes(5);
+
     /** A change is significant if it reaches both this part of the requests and {@link #CHANGE_MIN}. */
     private static final double SIGNIFICANT_RATIO = 0.02;
 
@@ -58,7 +61,8 @@ public final class EstimateReports {
             return reportInFull(estimate, now);
         }
         if (!significant(decrease, estimate)) {
-            return Optional.empty();
+            boolean repeat = Duration.between(lastFullReport, now).abs().compareTo(REPEAT_INTERVAL) >= 0;
+            return repeat ? reportInFull(reported.get(), now) : Optional.empty();
         }
         // Without the increase of the other resource, or two that alternate would be reported every time.
         reported = Optional.of(new ReclaimEstimate(estimate.requested(), known.minus(decrease), estimate.offReason()));

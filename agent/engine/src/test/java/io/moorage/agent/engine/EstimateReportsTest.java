@@ -92,4 +92,18 @@ class EstimateReportsTest {
         var estimate = new ReclaimEstimate(REQUESTED, Resources.of(cpus, mem, 0), Optional.empty());
         return reports.next(estimate, Instant.ofEpochSecond(second)).map(ReclaimEstimate::reclaimed);
     }
+
+    @Test
+    void shouldRepeatAnUnchangedEstimateRarely() {
+        // given
+        var repeating = new EstimateReports();
+        var off = ReclaimEstimate.off("reclaim is disabled");
+        repeating.next(off, Instant.EPOCH);
+        var later = Instant.EPOCH.plus(EstimateReports.REPEAT_INTERVAL);
+
+        // then
+        assertThat(repeating.next(off, later.minusSeconds(1))).isEmpty();
+        assertThat(repeating.next(off, later)).contains(off);
+        assertThat(repeating.next(off, later.plusSeconds(1))).isEmpty();
+    }
 }

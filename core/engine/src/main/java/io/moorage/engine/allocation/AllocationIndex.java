@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
+import java.util.function.BooleanSupplier;
 
 /**
  * What a cycle reads, kept up change by change so that a cycle begins with nothing to gather: what is free of each agent, who refuses
@@ -101,10 +102,14 @@ public final class AllocationIndex {
         revocable.shares().settle();
     }
 
-    /** Adds revocable resources to a plan, and returns the outstanding offers to rescind; of a settled index. */
-    public List<MadeOffer> addRevocable(ClusterState state, Plan plan) {
+    /**
+     * Adds revocable resources to a plan, and returns the outstanding offers to rescind; of a settled index.
+     *
+     * @param allowed asked only if there is something to add
+     */
+    public List<MadeOffer> addRevocable(ClusterState state, Plan plan, BooleanSupplier allowed) {
         var changed = agents.takeChanged();
-        return revocable.wanted().isEmpty() || changed.isEmpty()
+        return revocable.wanted().isEmpty() || changed.isEmpty() || !allowed.getAsBoolean()
                 ? List.of()
                 : new RevocableCycle(this, state, plan).run(changed);
     }

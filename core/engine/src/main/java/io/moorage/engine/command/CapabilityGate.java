@@ -82,6 +82,10 @@ public record CapabilityGate(
         return Optional.empty();
     }
 
+    public boolean allMastersHave(String capability) {
+        return masters.get().contains(capability);
+    }
+
     /** Why the agent cannot run the task, if it cannot. */
     public Optional<String> launchProblem(TaskInfo task, LaunchTerms terms, AgentInfo agent) {
         var needed = new HashSet<>(required.apply(task));

@@ -283,6 +283,7 @@ class RevocableOffersTest {
 
         // then
         assertThat(scene.live(agent.id()).estimate()).isEqualTo(ReclaimEstimate.UNREPORTED);
+        assertThat(revocable(batch("batch"))).isEqualTo(Resources.NONE);
     }
 
     @Test

@@ -81,7 +81,12 @@ public final class StateRules {
         var offered = sum(offersWhere(offer -> offer.agentId().equals(agent.id())));
         rule(agent.used().equals(used), "%s uses %s, its tasks %s.", agent.id(), agent.used(), used);
         rule(
-                agent.info().resources().contains(agent.used().plus(offered).exclusive()),
+                agent.info()
+                        .resources()
+                        .contains(agent.used()
+                                .plus(offered)
+                                .exclusive()
+                                .filter(kind -> !kind.revocable() || !agent.lendsIdleResources())),
                 "%s has %s, but %s is used and %s offered.",
                 agent.id(),
                 agent.info().resources(),

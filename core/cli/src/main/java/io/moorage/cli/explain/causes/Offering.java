@@ -59,6 +59,8 @@ public record Offering(MasterClient master) {
     public Optional<OfferExplanation> work(WaitingWork work, Optional<String> agent) {
         return work.frameworkId()
                 .map(id -> ApiRequest.of(ExplainApi.EXPLAIN_FRAMEWORK, id).query("role", work.role()))
+                .map(request ->
+                        work.json().path("revocable").asBoolean() ? request.query("revocable", "true") : request)
                 .flatMap(request -> explain(request, agent, work.wants()));
     }
 

@@ -14,7 +14,7 @@ public final class AgentEstimatedHandler implements Handler<Command.AgentEstimat
     public Result handle(View view, Command.AgentEstimated command, Instant now) {
         // An older standby could not decode the change, and would stop following the leader.
         var estimate = command.estimate();
-        boolean readable = view.capabilities().masters().get().contains(Capabilities.RECLAIM);
+        boolean readable = view.capabilities().allMastersHave(Capabilities.RECLAIM);
         return view.agent(command.agentId(), command.session())
                 .filter(agent -> readable && !agent.estimate().equals(estimate))
                 .map(agent -> new Result.Draft()
