@@ -25,6 +25,7 @@ import picocli.CommandLine.Spec;
             OffersCommand.class,
             PluginsCommand.class,
             RestartCommand.class,
+            SavingsCommand.class,
             ServicesCommand.class,
             SharingCommand.class,
             SimulateCommand.class,

@@ -28,9 +28,9 @@ import io.moorage.api.scheduler.Batch;
 import io.moorage.api.scheduler.Incarnation;
 import io.moorage.api.scheduler.SchedulerCall;
 import io.moorage.api.scheduler.SchedulerEvent;
+import io.moorage.benchmarks.replay.DiscardingCodec;
 import io.moorage.engine.EngineConfig;
 import io.moorage.engine.allocation.DrfAllocator;
-import io.moorage.engine.change.DurableChange;
 import io.moorage.engine.command.Command;
 import io.moorage.engine.effect.Effect;
 import io.moorage.engine.effect.Ticket;
@@ -39,7 +39,6 @@ import io.moorage.engine.explain.Question.Subject.OfFramework;
 import io.moorage.engine.offer.Allocators;
 import io.moorage.engine.registry.AppendResult;
 import io.moorage.engine.state.Decided;
-import io.moorage.engine.turn.ChangeCodec;
 import io.moorage.engine.turn.Leadership;
 import io.moorage.engine.turn.Released;
 import io.moorage.link.ToMaster;
@@ -87,25 +86,12 @@ final class OfferBench {
                 Decided.EMPTY,
                 new EngineConfig(Duration.ofSeconds(75), Duration.ofDays(10_000)),
                 allocators,
-                new OneByte(),
+                new DiscardingCodec(),
                 command -> inFlight = true,
                 () -> true,
                 this::released);
         leadership.begin(now);
         commit();
-    }
-
-    /** Nothing reads what this registry has. */
-    private static final class OneByte implements ChangeCodec {
-        @Override
-        public byte[] encode(List<DurableChange> changes) {
-            return new byte[1];
-        }
-
-        @Override
-        public List<DurableChange> decode(byte[] bytes) {
-            return List.of();
-        }
     }
 
     private void released(Released released) {

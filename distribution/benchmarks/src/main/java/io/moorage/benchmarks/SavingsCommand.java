@@ -1,0 +1,69 @@
+package io.moorage.benchmarks;
+
+import io.moorage.api.allocation.SnapshotAllocator;
+import io.moorage.benchmarks.report.Report;
+import io.moorage.benchmarks.savings.SavingsBenchmark;
+import io.moorage.benchmarks.savings.TraceFiles;
+import io.moorage.benchmarks.savings.WorkloadGenerator;
+import io.moorage.binpacking.BinPackingAllocator;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Optional;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+
+/** The options of {@code moor bench savings}. */
+@Command(
+        name = "savings",
+        description = "Replay services and batch tasks in simulated time, and find the fewest machines for separate"
+                + " clusters, one pool, and one pool with reclaim.",
+        footer = {
+            "",
+            "The traces are two CSV files, plain or gzipped, with these columns:",
+            "  services.csv.gz  cpus, mem (MiB), used_cpus_every_300s (separated by spaces)",
+            "  batch.csv        submit (seconds from the start), seconds, cpus, used_cpus"
+        })
+final class SavingsCommand extends BenchCommand {
+    @Option(names = "--traces", paramLabel = "DIR", description = "directory of traces (default: a generated workload)")
+    private Optional<Path> traces = Optional.empty();
+
+    @Option(
+            names = "--seed",
+            paramLabel = "N",
+            defaultValue = "1",
+            description = "seed of the generated workload (default: 1)")
+    private long seed;
+
+    @Option(
+            names = "--allocator",
+            paramLabel = "NAME",
+            description = "the master's allocator: bin-packing or drf (default: bin-packing)")
+    private String allocator = "bin-packing";
+
+    @Option(names = "--plot", paramLabel = "FILE", description = "write a plot as SVG")
+    private Optional<Path> plot = Optional.empty();
+
+    @Override
+    void measure(Report report) throws IOException {
+        Optional<SnapshotAllocator> plugin = switch (allocator) {
+            case "bin-packing" -> Optional.of(new BinPackingAllocator());
+            case "drf" -> Optional.empty();
+            default -> throw invalid("--allocator must be bin-packing or drf; got '%s'.".formatted(allocator));
+        };
+        if (plot.map(Path::toAbsolutePath)
+                .filter(file -> Files.isDirectory(file) || !Files.isDirectory(file.resolveSibling(".")))
+                .isPresent()) {
+            throw invalid("--plot must name a file in an existing directory; got '%s'.".formatted(plot.get()));
+        }
+        var workload = traces.map(TraceFiles::read)
+                .orElseGet(() -> new WorkloadGenerator(seed, Duration.ofDays(2)).generate(150, 3000));
+        report.put("workload", traces.map(Path::toString).orElse("generated with seed " + seed));
+        report.put("allocator", allocator);
+        var svg = new SavingsBenchmark(report, workload, plugin).measure();
+        if (plot.isPresent()) {
+            Files.writeString(plot.get(), svg);
+        }
+    }
+}

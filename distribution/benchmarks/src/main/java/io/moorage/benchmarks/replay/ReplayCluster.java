@@ -1,0 +1,146 @@
+package io.moorage.benchmarks.replay;
+
+import io.moorage.api.ClusterId;
+import io.moorage.api.Epoch;
+import io.moorage.api.Resources;
+import io.moorage.api.TaskInfo;
+import io.moorage.api.allocation.SnapshotAllocator;
+import io.moorage.api.scheduler.Incarnation;
+import io.moorage.api.scheduler.RequestId;
+import io.moorage.api.scheduler.Response;
+import io.moorage.api.scheduler.SchedulerFactory;
+import io.moorage.engine.EngineConfig;
+import io.moorage.engine.allocation.DrfAllocator;
+import io.moorage.engine.command.Command;
+import io.moorage.engine.effect.Effect;
+import io.moorage.engine.offer.Allocators;
+import io.moorage.engine.registry.AppendResult;
+import io.moorage.engine.state.Decided;
+import io.moorage.engine.turn.Leadership;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import java.util.function.Function;
+
+/**
+ * The production master engine with its default settings, connected to real schedulers and simulated agents. Commits are
+ * instant and no message is lost. Unlike the fault simulation, it has no pings, encoding or invariant checks.
+ */
+public final class ReplayCluster {
+    private static final Epoch EPOCH = new Epoch(new ClusterId("00000000-1111-2222-3333-444444444444"), 1);
+
+    private final ReplayClock clock = new ReplayClock();
+    private final Leadership leadership;
+    private final Map<Incarnation, ReplayScheduler> schedulers = new HashMap<>();
+    private final Map<RequestId, Consumer<Response>> requests = new HashMap<>();
+    private final List<ReplayAgent> agents = new ArrayList<>();
+    private long nextRequest;
+    private long commits;
+    private boolean appending;
+
+    /** @param allocator replaces the default allocator, as {@code --allocator} does */
+    public ReplayCluster(Optional<SnapshotAllocator> allocator) {
+        var outside = allocator.map(plugin -> new Allocators.Outside(
+                "replay",
+                snapshot -> {
+                    var values = snapshot.values();
+                    send(new Command.PlanMade(values.number(), new Command.PlanAnswer.Planned(plugin.plan(values))));
+                },
+                Duration.ofSeconds(1)));
+        leadership = new Leadership(
+                EPOCH,
+                Decided.EMPTY,
+                EngineConfig.DEFAULT,
+                new Allocators(new DrfAllocator(), outside),
+                new DiscardingCodec(),
+                command -> appending = true,
+                () -> true,
+                released -> released.turn().effects().forEach(this::perform));
+        leadership.begin(clock.now());
+        commit();
+    }
+
+    public ReplayClock clock() {
+        return clock;
+    }
+
+    /** Starts a scheduler with an empty state. */
+    public ReplayScheduler install(SchedulerFactory factory) {
+        var incarnation = new Incarnation(EPOCH, schedulers.size() + 1);
+        var scheduler = new ReplayScheduler(this, factory, incarnation);
+        schedulers.put(incarnation, scheduler);
+        return scheduler;
+    }
+
+    /** Registers an agent, which looks up what each launched task does in {@code programs}. */
+    public ReplayAgent addAgent(Resources resources, Function<TaskInfo, TaskProgram> programs) {
+        var agent = new ReplayAgent(this, agents.size(), resources, programs);
+        agents.add(agent);
+        return agent;
+    }
+
+    /** Passes time until the condition holds. Something must be scheduled that makes it hold. */
+    public void runUntil(BooleanSupplier done) {
+        while (!done.getAsBoolean()) {
+            long deadline = leadership
+                    .nextDeadline(clock.now())
+                    .map(ReplayClock::millisOf)
+                    .orElse(Long.MAX_VALUE);
+            clock.advance(Math.max(deadline, clock.millis() + 1));
+            leadership.passTime(clock.now());
+            commit();
+            if (leadership.makeOffers(clock.now())) {
+                commit();
+                // A cycle that only rescinds or filters can make another one due.
+                clock.send(() -> {});
+            }
+        }
+    }
+
+    void send(Command command) {
+        clock.send(() -> {
+            leadership.submit(command, clock.now());
+            commit();
+        });
+    }
+
+    RequestId awaitResponse(Consumer<Response> onResponse) {
+        var id = new RequestId(++nextRequest);
+        requests.put(id, onResponse);
+        return id;
+    }
+
+    private void commit() {
+        while (appending) {
+            appending = false;
+            leadership.appended(new AppendResult.Committed(++commits));
+        }
+    }
+
+    private void perform(Effect effect) {
+        switch (effect) {
+            case Effect.SendToAgent send ->
+                clock.send(() -> agents.get((int) send.session() - 1).receive(send.message()));
+            case Effect.SendToFramework send -> scheduler(send.incarnation()).deliver(send.event());
+            case Effect.SendOffers send ->
+                scheduler(send.incarnation()).deliver(send.offers().render());
+            case Effect.SetTimer timer -> scheduler(timer.incarnation()).setTimer(timer.name(), timer.at());
+            case Effect.CancelTimer timer -> scheduler(timer.incarnation()).cancelTimer(timer.name());
+            case Effect.SendResponse send -> {
+                var waiting = Objects.requireNonNull(requests.remove(send.requestId()));
+                clock.send(() -> waiting.accept(send.response()));
+            }
+            default -> {}
+        }
+    }
+
+    private ReplayScheduler scheduler(Incarnation incarnation) {
+        return Objects.requireNonNull(schedulers.get(incarnation));
+    }
+}

@@ -1,0 +1,74 @@
+package io.moorage.benchmarks.replay;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.moorage.api.Blob;
+import io.moorage.api.PluginId;
+import io.moorage.api.scheduler.Delivery;
+import io.moorage.api.scheduler.Incarnation;
+import io.moorage.api.scheduler.Request;
+import io.moorage.api.scheduler.Response;
+import io.moorage.api.scheduler.Scheduler;
+import io.moorage.api.scheduler.SchedulerEvent;
+import io.moorage.api.scheduler.SchedulerFactory;
+import io.moorage.api.scheduler.Start;
+import io.moorage.cli.client.Json;
+import io.moorage.engine.command.Command;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Random;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+
+/** The host of one real scheduler plugin in a replay. */
+public final class ReplayScheduler {
+    private final ReplayCluster cluster;
+    private final ReplayClock clock;
+    private final PluginId id;
+    private final Incarnation incarnation;
+    private final Scheduler scheduler;
+    private final Random entropy;
+    private final Map<String, Instant> timers = new HashMap<>();
+
+    ReplayScheduler(ReplayCluster cluster, SchedulerFactory factory, Incarnation incarnation) {
+        this.cluster = cluster;
+        this.incarnation = incarnation;
+        clock = cluster.clock();
+        entropy = new Random(incarnation.startNumber());
+        var framework = factory.describe().framework();
+        id = new PluginId(framework.name());
+        scheduler = factory.create(new Start(incarnation, new TreeMap<>(), clock.now(), entropy.nextLong(), Map.of()));
+        cluster.send(new Command.SubscribePlugin(id, incarnation, framework));
+    }
+
+    /** Sends JSON to the scheduler's HTTP API. */
+    public void post(String path, ObjectNode body, Consumer<Response> onResponse) {
+        var request = new Request(
+                "POST", path, Map.of(), Map.of("content-type", "application/json"), Blob.utf8(Json.compact(body)));
+        deliver(new SchedulerEvent.Requested(cluster.awaitResponse(onResponse), request));
+    }
+
+    void deliver(SchedulerEvent event) {
+        clock.send(() -> {
+            var batch = scheduler.on(new Delivery(clock.now(), entropy.nextLong(), event));
+            if (!batch.calls().isEmpty()) {
+                cluster.send(new Command.PluginBatch(id, incarnation, batch));
+            }
+        });
+    }
+
+    void setTimer(String name, Instant at) {
+        timers.put(name, at);
+        if (at.isBefore(Instant.MAX)) {
+            clock.at(ReplayClock.millisOf(at), () -> {
+                if (timers.remove(name, at)) {
+                    deliver(new SchedulerEvent.TimerFired(name));
+                }
+            });
+        }
+    }
+
+    void cancelTimer(String name) {
+        timers.remove(name);
+    }
+}

@@ -1,0 +1,94 @@
+package io.moorage.benchmarks.savings;
+
+import io.moorage.api.allocation.SnapshotAllocator;
+import io.moorage.benchmarks.report.Report;
+import io.moorage.cli.client.FailedException;
+import java.util.Optional;
+import java.util.function.IntFunction;
+
+/** The search for the fewest machines in separate clusters, in one pool, and in one pool with reclaim. */
+public final class SavingsBenchmark {
+    static final int MACHINES_MAX = 2_000;
+
+    private final Report report;
+    private final Workload workload;
+    private final Optional<SnapshotAllocator> allocator;
+
+    public SavingsBenchmark(Report report, Workload workload, Optional<SnapshotAllocator> allocator) {
+        this.report = report;
+        this.workload = workload;
+        this.allocator = allocator;
+    }
+
+    /** Fills the report, and returns a plot as SVG. */
+    public String measure() {
+        var services = fewest("services", workload.onlyServices(), false, workload.serviceMachinesMin());
+        var batch = fewest("batch", workload.onlyBatch(), false, MachineGuess.batch(workload, MACHINES_MAX));
+        int separate = services.machines() + batch.machines();
+        var pool = fewest("one pool", workload, false, separate);
+        int guess = Math.max(services.machines(), batch.machines() + MachineGuess.servicesWithReclaim(workload));
+        var reclaim = fewest("one pool with reclaim", workload, true, guess);
+
+        report.put("services", workload.services().size());
+        report.put("batchTasks", workload.tasks().size());
+        report.put("serviceMachines", services.machines());
+        report.put("batchMachines", batch.machines());
+        arrangement("separate", "Separate clusters", separate, batch);
+        arrangement("pool", "One pool", pool.machines(), pool);
+        arrangement("reclaim", "With reclaim", reclaim.machines(), reclaim);
+        double cpuHours = workload.tasks().stream()
+                .mapToDouble(task -> task.cpus() * task.seconds() / 3600)
+                .sum();
+        report.single("reclaimSlowedSeconds", "With reclaim: wait due to lack of CPU", reclaim.slowedSeconds(), "s");
+        report.single("evictions", "With reclaim: evictions", reclaim.evictions(), "tasks");
+        report.single("lostCpuHours", "With reclaim: lost work", reclaim.lostCpuHours(), "CPU hours");
+        report.put("batchCpuHours", cpuHours);
+        report.single("serviceShortSeconds", "With reclaim: services lacked CPU", reclaim.serviceShortSeconds(), "s");
+        report.single("savedPercent", "Machines saved", 100.0 * (separate - reclaim.machines()) / separate, "%");
+        return SavingsPlot.of(separate, pool.machines(), reclaim);
+    }
+
+    private void arrangement(String field, String title, int machines, Outcome outcome) {
+        report.single(field + "Machines", title, machines, "machines");
+        report.single(field + "WaitSeconds", title + ": mean batch wait", outcome.waitSeconds(), "s");
+    }
+
+    private Outcome fewest(String title, Workload part, boolean reclaim, int guess) {
+        return fewest(guess, machines -> replay(title, part, reclaim, machines))
+                .orElseThrow(() -> FailedException.refused(
+                        "Cannot find the fewest machines for %s.".formatted(title),
+                        "The limit of %d machines is not enough.".formatted(MACHINES_MAX),
+                        "Use a part of the traces."));
+    }
+
+    /**
+     * Returns the result for a number of machines that is enough while one fewer is not. The search leaves the guess in
+     * doubling steps, and then bisects.
+     */
+    static <T> Optional<T> fewest(int guess, IntFunction<Optional<T>> attempt) {
+        var best = Optional.<T>empty();
+        int tooFew = 0;
+        int enough = MACHINES_MAX + 1;
+        int machines = Math.clamp(guess, 1, MACHINES_MAX);
+        for (int step = 1; enough - tooFew > 1; step *= 2) {
+            var result = attempt.apply(machines);
+            if (result.isPresent()) {
+                best = result;
+                enough = machines;
+            } else {
+                tooFew = machines;
+            }
+            int middle = (tooFew + enough) / 2;
+            machines = result.isPresent() ? Math.max(middle, machines - step) : Math.min(middle, machines + step);
+        }
+        return best;
+    }
+
+    private Optional<Outcome> replay(String title, Workload part, boolean reclaim, int machines) {
+        var outcome = new WorkloadReplay(part, machines, allocator, reclaim).run();
+        var result =
+                outcome.map(met -> part.tasks().isEmpty() ? "enough" : "mean wait %.0f s".formatted(met.waitSeconds()));
+        report.say("%s on %d machines: %s".formatted(title, machines, result.orElse("too few")));
+        return outcome;
+    }
+}

@@ -1,0 +1,39 @@
+package io.moorage.benchmarks.savings;
+
+import io.moorage.benchmarks.savings.Workload.BatchTask;
+import io.moorage.benchmarks.savings.Workload.Service;
+import java.nio.file.Files;
+import java.nio.file.Path;
+
+/** The reader of a directory of traces. */
+public final class TraceFiles {
+    private static final String USE = "used_cpus_every_300s";
+    private static final double CPUS_MIN = 0.01;
+    private static final int SECONDS_MAX = 366 * 24 * 3600;
+
+    private TraceFiles() {}
+
+    public static Workload read(Path directory) {
+        var services = TraceTable.read(find(directory, "services.csv.gz", "services.csv"), "cpus", "mem", USE).stream()
+                .map(row -> new Service(
+                        row.number("cpus", CPUS_MIN, Workload.MACHINE_CPUS),
+                        row.number("mem", 0, Workload.MACHINE_MEM_MIB),
+                        row.numbers(USE, 0, Workload.MACHINE_CPUS)))
+                .toList();
+        var tasks =
+                TraceTable.read(find(directory, "batch.csv", "batch.csv.gz"), "submit", "seconds", "cpus", "used_cpus")
+                        .stream()
+                        .map(row -> new BatchTask(
+                                row.number("submit", 0, SECONDS_MAX),
+                                row.number("seconds", 0, SECONDS_MAX),
+                                row.number("cpus", CPUS_MIN, Workload.MACHINE_CPUS),
+                                row.number("used_cpus", 0, Workload.MACHINE_CPUS)))
+                        .toList();
+        return new Workload(services, tasks);
+    }
+
+    private static Path find(Path directory, String name, String alternative) {
+        boolean useAlternative = !Files.exists(directory.resolve(name)) && Files.exists(directory.resolve(alternative));
+        return directory.resolve(useAlternative ? alternative : name);
+    }
+}

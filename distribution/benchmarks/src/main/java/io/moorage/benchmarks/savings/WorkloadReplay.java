@@ -1,0 +1,245 @@
+package io.moorage.benchmarks.savings;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.moorage.api.Resources;
+import io.moorage.api.Value;
+import io.moorage.api.allocation.SnapshotAllocator;
+import io.moorage.api.scheduler.Response;
+import io.moorage.batch.BatchSchedulerFactory;
+import io.moorage.batch.model.JobLimits;
+import io.moorage.benchmarks.replay.ReplayClock;
+import io.moorage.benchmarks.replay.ReplayCluster;
+import io.moorage.benchmarks.replay.ReplayScheduler;
+import io.moorage.benchmarks.replay.TaskProgram;
+import io.moorage.benchmarks.savings.Workload.BatchTask;
+import io.moorage.benchmarks.savings.Workload.Service;
+import io.moorage.cli.client.FailedException;
+import io.moorage.cli.client.Json;
+import io.moorage.plugin.reclaim.PeakEstimator;
+import io.moorage.plugin.reclaim.PressureController;
+import io.moorage.service.ServiceSchedulerFactory;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Supplier;
+
+/** One replay of a workload on a fixed number of machines, through the bundled service and batch frameworks. */
+final class WorkloadReplay {
+    static final int WAIT_SECONDS_MAX = 300;
+
+    /** The time in which services are deployed before the trace starts. */
+    private static final long START_MILLIS = Workload.STEP.toMillis();
+    /** Batch stores a limited number of jobs, so the rest of a long queue waits at the client. */
+    private static final int SUBMITTED_MAX = JobLimits.JOBS_MAX / 2;
+
+    private final Workload workload;
+    private final int machines;
+    private final boolean reclaim;
+    private final ReplayCluster cluster;
+    private final ReplayClock clock;
+    private final ReplayScheduler services;
+    private final ReplayScheduler batch;
+    private final Map<String, Supplier<TaskProgram>> programs = new HashMap<>();
+    private final Set<BatchRun> unfinished = new LinkedHashSet<>();
+    private final ArrayDeque<ObjectNode> unsubmitted = new ArrayDeque<>();
+    private final List<Outcome.Cpus> timeline = new ArrayList<>();
+    private int servicesRunning;
+    private int submitted;
+    private int finished;
+    private int evictions;
+    private double waitSeconds;
+    private double slowedSeconds;
+    private double lostCpuSeconds;
+    private double serviceShortSeconds;
+    private double requestedCpuSeconds;
+    private double serviceCpuSeconds;
+    private double batchCpuSeconds;
+    private boolean missed;
+
+    /** @param reclaim whether agents reclaim resources and batch tasks are revocable */
+    WorkloadReplay(Workload workload, int machines, Optional<SnapshotAllocator> allocator, boolean reclaim) {
+        this.workload = workload;
+        this.machines = machines;
+        this.reclaim = reclaim;
+        cluster = new ReplayCluster(allocator);
+        clock = cluster.clock();
+        services = cluster.install(new ServiceSchedulerFactory());
+        batch = cluster.install(new BatchSchedulerFactory());
+    }
+
+    /** Returns empty as soon as a service does not run or the waiting target cannot be met. */
+    Optional<Outcome> run() {
+        var machine = Resources.of(Workload.MACHINE_CPUS, Workload.MACHINE_MEM_MIB, 1 << 20)
+                .with(Resources.PORTS, Value.Ranges.of(31_000, 32_000));
+        for (int i = 0; i < machines; i++) {
+            var agent = cluster.addAgent(
+                    machine,
+                    task -> Objects.requireNonNull(programs.get(task.name()), task.name())
+                            .get());
+            if (reclaim) {
+                // Not earlier, or the estimator would see the first step before it happens.
+                clock.at(START_MILLIS + 1, () -> agent.reclaim(new PeakEstimator(), new PressureController()));
+            }
+        }
+        clock.at(1000, () -> workload.services().forEach(this::deploy));
+        workload.tasks().forEach(task -> clock.at(START_MILLIS + Math.round(task.submit() * 1000), () -> arrive(task)));
+        // A millisecond later, the agents have accounted for the whole step.
+        clock.every(Workload.STEP, () -> clock.at(clock.millis() + 1, this::endStep));
+        cluster.runUntil(() -> missed
+                || (clock.millis() > START_MILLIS + 1
+                        && finished == workload.tasks().size()));
+        int tasks = Math.max(1, finished);
+        return missed || waitSeconds / tasks > WAIT_SECONDS_MAX
+                ? Optional.empty()
+                : Optional.of(new Outcome(
+                        machines,
+                        waitSeconds / tasks,
+                        slowedSeconds / tasks,
+                        evictions,
+                        lostCpuSeconds / 3600,
+                        serviceShortSeconds,
+                        List.copyOf(timeline)));
+    }
+
+    private void deploy(Service service) {
+        var app = definition(service.cpus(), service.memMib(), () -> new ServiceRun(service))
+                .put("cmd", "replay");
+        app.putArray("portDefinitions");
+        services.post("/v2/apps", app, WorkloadReplay::requireSuccess);
+    }
+
+    private void arrive(BatchTask task) {
+        var run = new BatchRun(task);
+        unfinished.add(run);
+        var job = definition(task.cpus(), Workload.TASK_MEM_MIB, () -> run)
+                .put("command", "replay")
+                .put("array", 1)
+                .put("forgetAfterSeconds", 1);
+        unsubmitted.add(reclaim ? job.put("revocable", true) : job);
+        submit();
+    }
+
+    /** IDs rise, because batch starts jobs of one priority in the order of their IDs. */
+    private ObjectNode definition(double cpus, double memMib, Supplier<TaskProgram> program) {
+        var id = String.format(Locale.ROOT, "w%07d", programs.size());
+        programs.put(id, program);
+        return Json.object().put("id", id).put("cpus", cpus).put("mem", memMib);
+    }
+
+    private void submit() {
+        for (; !unsubmitted.isEmpty() && submitted - finished < SUBMITTED_MAX; submitted++) {
+            batch.post("/moorage/v1/batch", unsubmitted.remove(), WorkloadReplay::requireSuccess);
+        }
+    }
+
+    private static void requireSuccess(Response response) {
+        if (response.status() >= 300) {
+            throw FailedException.refused(
+                    "Cannot replay the workload.",
+                    "A scheduler rejected a definition: " + response.body().toUtf8(),
+                    "Change the traces.");
+        }
+    }
+
+    private void endStep() {
+        double step = Workload.STEP.toSeconds();
+        if (clock.millis() > START_MILLIS + 1) {
+            timeline.add(
+                    new Outcome.Cpus(requestedCpuSeconds / step, serviceCpuSeconds / step, batchCpuSeconds / step));
+        }
+        requestedCpuSeconds = 0;
+        serviceCpuSeconds = 0;
+        batchCpuSeconds = 0;
+        double waited =
+                waitSeconds + unfinished.stream().mapToDouble(BatchRun::waited).sum();
+        missed = servicesRunning < workload.services().size()
+                || waited > (double) WAIT_SECONDS_MAX * workload.tasks().size();
+    }
+
+    private final class ServiceRun implements TaskProgram {
+        private final Service service;
+        private double cpus;
+
+        ServiceRun(Service service) {
+            this.service = service;
+            servicesRunning++;
+        }
+
+        @Override
+        public double seconds() {
+            return Double.POSITIVE_INFINITY;
+        }
+
+        @Override
+        public double cpus() {
+            cpus = service.usedCpusAt(Math.max(0, clock.millis() - START_MILLIS));
+            return cpus;
+        }
+
+        @Override
+        public void ran(double elapsed, double progress) {
+            serviceShortSeconds += progress < elapsed ? elapsed : 0;
+            serviceCpuSeconds += progress * cpus;
+            requestedCpuSeconds += elapsed * service.cpus();
+        }
+
+        @Override
+        public void exited(boolean completed) {
+            servicesRunning--;
+        }
+    }
+
+    private final class BatchRun implements TaskProgram {
+        private final BatchTask task;
+        private final long submitMillis = clock.millis();
+        private double done;
+
+        BatchRun(BatchTask task) {
+            this.task = task;
+        }
+
+        /** Returns the wait so far, which includes slow running and lost work, and can only grow. */
+        double waited() {
+            return (clock.millis() - submitMillis) / 1000.0 - done;
+        }
+
+        @Override
+        public double seconds() {
+            return task.seconds();
+        }
+
+        @Override
+        public double cpus() {
+            return task.usedCpus();
+        }
+
+        @Override
+        public void ran(double elapsed, double progress) {
+            done += progress;
+            slowedSeconds += elapsed - progress;
+            batchCpuSeconds += progress * task.usedCpus();
+            requestedCpuSeconds += elapsed * task.cpus();
+        }
+
+        @Override
+        public void exited(boolean completed) {
+            if (completed) {
+                waitSeconds += waited();
+                unfinished.remove(this);
+                finished++;
+                submit();
+            } else {
+                evictions++;
+                lostCpuSeconds += done * task.cpus();
+                done = 0;
+            }
+        }
+    }
+}
