@@ -16,6 +16,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /** A client of the native API that compares each request and response with the master's OpenAPI document. */
 final class OpenApiClient implements AutoCloseable {
@@ -91,11 +92,17 @@ final class OpenApiClient implements AutoCloseable {
         return document.get("paths")
                 .propertyStream()
                 .filter(entry -> entry.getValue().has(key))
-                .filter(entry -> path.matches(entry.getKey().replaceAll("\\{\\w+}", "[^/]+")))
+                .filter(entry -> path.matches(pattern(entry.getKey(), entry.getValue(), key)))
                 .min(Map.Entry.comparingByKey(Comparator.comparingLong(
                         template -> template.chars().filter(c -> c == '{').count())))
                 .map(entry -> entry.getValue().get(key))
                 .orElseThrow(() -> new AssertionError("'%s %s' is not documented.".formatted(method, path)));
+    }
+
+    private static String pattern(String template, JsonNode item, String method) {
+        boolean multiSegment = Stream.of(item, item.path(method))
+                .anyMatch(owner -> owner.path("parameters").findValue("x-multi-segment") != null);
+        return (multiSegment ? template.replaceFirst("\\{\\w+}$", ".+") : template).replaceAll("\\{\\w+}", "[^/]+");
     }
 
     private void validate(String subject, JsonNode documented, String body) throws IOException {

@@ -26,7 +26,7 @@ import org.snakeyaml.engine.v2.api.LoadSettings;
  */
 public final class OpenApiDocument {
     private static final ObjectMapper MAPPER = new ObjectMapper();
-    private static final Pattern PATH_PARAMETER = Pattern.compile("\\{(\\w+)}");
+    private static final Pattern PATH_PARAMETER = Pattern.compile("\\{(\\w+)(\\*?)}");
     private static final Parameter PARTIAL =
             Parameter.flag("partial", "Responds even while the tasks of some agents are unknown after a failover.");
 
@@ -85,11 +85,13 @@ public final class OpenApiDocument {
             json.putArray("security");
         }
         var parameters = json.putArray("parameters");
-        PATH_PARAMETER
-                .matcher(path)
-                .results()
-                .map(match -> Parameter.text(match.group(1), "").in("path").required())
-                .forEach(parameter -> parameters.add(parameter.definition()));
+        PATH_PARAMETER.matcher(operation.path()).results().forEach(match -> {
+            var parameter =
+                    Parameter.text(match.group(1), "").in("path").required().definition();
+            // OpenAPI cannot express a value that contains slashes.
+            parameters.add(
+                    match.group(2).isEmpty() ? parameter : parameter.deepCopy().put("x-multi-segment", true));
+        });
         operation.parameters().forEach(parameter -> parameters.add(parameter.definition()));
         if (operation.consistency() == Consistency.TASKS) {
             parameters.add(PARTIAL.definition());

@@ -25,7 +25,7 @@ paths:
   /explain/work/{pluginId}/{workloadId}:
     parameters:
       - {name: pluginId, in: path, required: true, schema: {type: string}}
-      - {name: workloadId, in: path, required: true, schema: {type: string}}
+      - {name: workloadId, in: path, required: true, x-multi-segment: true, schema: {type: string}}
     get:
       operationId: explainWork
       summary: Explain why a scheduler has not launched a workload

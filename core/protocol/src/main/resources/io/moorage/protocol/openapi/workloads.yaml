@@ -31,7 +31,7 @@ paths:
   /workloads/{kind}/{workloadId}:
     parameters:
       - {name: kind, in: path, required: true, schema: {type: string}}
-      - {name: workloadId, in: path, required: true, schema: {type: string}}
+      - {name: workloadId, in: path, required: true, x-multi-segment: true, schema: {type: string}}
     get:
       operationId: getWorkload
       summary: Get a workload
