@@ -147,8 +147,9 @@ public final class Moor {
     private static int wrongUsage(CommandLine.ParameterException wrong, Surroundings surroundings, String... args) {
         var spec = wrong.getCommandLine().getCommandSpec();
         boolean known = spec.parent() != null;
-        String message =
-                (spec.userObject() instanceof FlagSources sources ? sources.origin(wrong) : "") + wrong.getMessage();
+        // picocli repeats the word "option" in its message about an invalid KEY=VALUE.
+        String message = (spec.userObject() instanceof FlagSources sources ? sources.origin(wrong) : "")
+                + String.valueOf(wrong.getMessage()).replace("option option ", "option ");
         var failed = FailedException.usage(
                 known
                         ? "Invalid arguments for '%s'.".formatted(spec.qualifiedName())

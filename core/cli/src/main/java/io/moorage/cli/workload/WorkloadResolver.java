@@ -79,7 +79,7 @@ public final class WorkloadResolver {
                 reports.stream().filter(report -> report.kind().equals(prefix)).findFirst();
         var own = bundled(prefix).filter(kind -> named.filter(useReport).isEmpty());
         return own.flatMap(kind -> {
-                    var id = text.substring(prefix.length() + 1);
+                    var id = kind.withoutPrefix(text);
                     return exact(kind.search(id), id).stream().findFirst();
                 })
                 .or(() -> named.map(Pod::orReport))

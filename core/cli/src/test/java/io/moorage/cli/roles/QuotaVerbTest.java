@@ -90,6 +90,8 @@ class QuotaVerbTest {
         // when, then
         assertThat(terminal.run("quota", "set", "eng").exitCode()).isEqualTo(2);
         assertThat(terminal.run("quota", "set", "eng").errors()).contains("--guarantee, --limit or both");
+        assertThat(terminal.run("quota", "set", "eng", "--limit", "cpus:2").errors())
+                .contains("Value for option '--limit'");
         assertThat(terminal.run("quota", "remove").errors()).contains("A role is required.");
         assertThat(terminal.run("weight", "set", "eng").errors()).contains("A role and a weight are required.");
     }

@@ -79,8 +79,8 @@ public final class BatchVerb extends AskingVerb {
 
     @Override
     protected ExitCode run() {
-        id = id.map(text -> text.replaceFirst("^batch:(?=.)", ""));
         var jobs = new BatchJobs(master());
+        id = id.map(jobs::withoutPrefix);
         switch (action) {
             case list ->
                 Listing.print(

@@ -70,9 +70,9 @@ public final class JobsVerb extends AskingVerb {
 
     @Override
     protected ExitCode run() {
-        name = name.replaceFirst("^cron:(?=.)", "");
         checkUsage();
         var jobs = new CronJobs(master());
+        name = jobs.withoutPrefix(name);
         if (name.isEmpty()) {
             Listing.print(
                     this,

@@ -14,6 +14,12 @@ import java.util.function.Consumer;
 public interface BundledKind {
     String name();
 
+    /** Returns the ID in {@code KIND:ID}, or the whole text if it lacks this kind's prefix. */
+    default String withoutPrefix(String text) {
+        var prefix = name() + ":";
+        return text.startsWith(prefix) && !text.equals(prefix) ? text.substring(prefix.length()) : text;
+    }
+
     /** Returns the kind's section of {@code moor ps}. It has no rows if {@code failed} returns. */
     Listing list(Instant now, Consumer<FailedException> failed);
 
