@@ -228,7 +228,7 @@ final class MasterFeatures implements LoopOutlet {
                 new MaintenanceRoutes(),
                 new ReservationRoutes(),
                 new VolumeRoutes(context, volumes),
-                new SecretRoutes(secrets),
+                new SecretRoutes(context, secrets),
                 new TokenRoutes(new TokenIssuer(resources.tokens(), Clock.systemUTC())),
                 new AccessRoute(loop, authority, context.gate()),
                 new MembershipRoutes(membership, loop, secrets.exchange()),

@@ -68,12 +68,15 @@ class SecretsTest {
                 expect(400, red, "PUT", "/a", body);
             }
 
+            expect(400, red, "PUT", "/b", "{\"value\":5}");
+            expect(400, red, "PUT", "/", BODY);
+
             assertThat(red.json(ROOT).encode()).contains("db/pw").doesNotContain("theirs", "hunter2");
             expect(200, ops, "DELETE", "/db/pw?role=red", "");
             expect(404, red, "DELETE", "/db/pw", "");
             assertThat(data.resolve("audit.log"))
                     .content()
-                    .contains("\"role\":\"red\"")
+                    .contains("\"asked\":{\"name\":\"b\",\"role\":\"red\"},\"status\":400")
                     .doesNotContain("hunter2");
         }
     }

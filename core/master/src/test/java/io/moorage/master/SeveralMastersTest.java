@@ -244,6 +244,11 @@ class SeveralMastersTest {
                     "and the state is not known",
                     () -> last.get("/moorage/v1/state").statusCode() == 503);
             assertThat(last.get("/state").statusCode()).isEqualTo(503);
+            var invalid = HttpRequest.newBuilder(last.uri("/moorage/v1/quota/web"))
+                    .PUT(HttpRequest.BodyPublishers.ofString("{}"));
+            assertThat(last.send(invalid).statusCode()).isEqualTo(400);
+            var valid = invalid.PUT(HttpRequest.BodyPublishers.ofString("{\"limits\":{\"cpus\":1}}"));
+            assertThat(last.send(valid).statusCode()).isEqualTo(503);
             assertThat(last.get("/health").statusCode()).isEqualTo(200);
         }
     }

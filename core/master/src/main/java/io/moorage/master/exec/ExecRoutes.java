@@ -21,24 +21,17 @@ import io.moorage.master.server.Feature;
 import io.moorage.master.server.JsonBody;
 import io.moorage.master.server.MasterContext;
 import io.moorage.master.server.Routes;
+import io.moorage.protocol.Empty;
 import io.moorage.protocol.api.AgentLinkApi;
 import io.moorage.protocol.api.TaskApi;
 import io.moorage.protocol.json.RecordReader;
-import io.vertx.core.json.JsonObject;
 import io.vertx.ext.web.RoutingContext;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
-import java.util.function.Function;
 
 /** The routes of exec sessions. A POST is authorized and audited, and yields the ticket for a WebSocket. */
 public final class ExecRoutes implements Feature {
-    private static final int BODY_BYTES_MAX = TaskApi.OPEN_EXEC.request().bytesMax();
-    private static final Set<String> FIELDS = RecordReader.fieldNames(TaskApi.ExecRequest.class);
-    private static final Set<String> AGENT_FIELDS =
-            Set.of("call", "containerId", "frameworkId", "taskId", "role", "user", "command");
 
     private final MasterContext master;
     private final AgentLinks agents;
@@ -54,15 +47,8 @@ public final class ExecRoutes implements Feature {
     public void mount(Routes routes) {
         routes.add(
                 TaskApi.OPEN_EXEC,
-                context -> JsonBody.read(master.vertx(), context, BODY_BYTES_MAX, FIELDS, body -> open(context, body)));
-        routes.add(
-                AgentLinkApi.AUTHORIZE_CONTAINER_CALL,
-                context -> JsonBody.read(
-                        master.vertx(),
-                        context,
-                        BODY_BYTES_MAX,
-                        AGENT_FIELDS,
-                        body -> authorizeForAgent(context, body)));
+                context -> JsonBody.read(context, TaskApi.OPEN_EXEC.request(), body -> open(context, body)));
+        routes.handle(AgentLinkApi.AUTHORIZE_CONTAINER_CALL, call -> authorizeForAgent(call.context(), call.body()));
         routes.add(TaskApi.ATTACH_EXEC, context -> {
             if (!relays.redeem(context.request())) {
                 Answers.refuse(context, 403, "The exec ticket is unknown, expired or already used.");
@@ -70,13 +56,12 @@ public final class ExecRoutes implements Feature {
         });
     }
 
-    private void open(RoutingContext context, JsonObject body) {
-        var audited = body.copy();
-        if (audited.remove("env") != null && body.getValue("env") instanceof JsonObject variables) {
-            audited.put("env", List.copyOf(variables.fieldNames())); // The values may be secrets.
+    private void open(RoutingContext context, ObjectNode json) {
+        var audited = json.deepCopy();
+        if (audited.remove("env") instanceof ObjectNode variables) {
+            variables.fieldNames().forEachRemaining(audited.putArray("env")::add); // The values may be secrets.
         }
         AuditLog.asked(context, audited);
-        var json = JsonBody.tree(body);
         if (json.get("tty") instanceof ObjectNode tty) {
             tty.retain("rows", "columns"); // Clients may send more, such as a size in pixels.
         }
@@ -140,18 +125,15 @@ public final class ExecRoutes implements Feature {
     }
 
     /** An agent asks with the credentials of a client of its own API. */
-    private void authorizeForAgent(RoutingContext context, JsonObject body) {
-        Function<String, Optional<String>> field = name -> Optional.ofNullable(body.getString(name));
+    private void authorizeForAgent(RoutingContext context, AgentLinkApi.ContainerCall call) {
         if (!master.loop().published().leads()) {
             Answers.later(context, "This master is not the leader.");
         } else if (authorize(
                 context,
-                new TaskKey(
-                        new FrameworkId(field.apply("frameworkId").orElse("")),
-                        new TaskId(field.apply("taskId").orElse(""))),
-                field.apply("role").map(Role::new),
-                field.apply("user").orElse(""))) {
-            Answers.json(context, 200, new JsonObject());
+                new TaskKey(new FrameworkId(call.frameworkId()), new TaskId(call.taskId())),
+                call.role().map(Role::new),
+                call.user().orElse(""))) {
+            Answers.json(context, 200, new Empty());
         }
     }
 

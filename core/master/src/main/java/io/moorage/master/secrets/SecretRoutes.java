@@ -1,38 +1,47 @@
 package io.moorage.master.secrets;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.moorage.api.Blob;
 import io.moorage.api.Role;
 import io.moorage.api.secret.SecretStore;
 import io.moorage.engine.change.SecretId;
 import io.moorage.engine.change.StoredSecret;
 import io.moorage.engine.command.Command;
+import io.moorage.master.identity.Caller;
 import io.moorage.master.server.AuditLog;
 import io.moorage.master.server.Call;
 import io.moorage.master.server.Feature;
+import io.moorage.master.server.JsonBody;
+import io.moorage.master.server.MasterContext;
 import io.moorage.master.server.Routes;
 import io.moorage.protocol.api.SecretApi;
+import io.moorage.protocol.json.RecordReader;
 import io.vertx.core.json.JsonObject;
+import io.vertx.ext.web.RoutingContext;
 import java.time.Instant;
 import java.util.Base64;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /** The routes that set, list and remove secrets. None returns a value. */
-public record SecretRoutes(Secrets secrets) implements Feature {
+public record SecretRoutes(MasterContext master, Secrets secrets) implements Feature {
     @Override
     public void mount(Routes routes) {
         routes.handle(SecretApi.LIST_SECRETS, call -> call.respond(list(call)));
-        routes.handle(SecretApi.SET_SECRET, this::set);
-        routes.command(SecretApi.REMOVE_SECRET, (call, ticket) -> new Command.RemoveSecret(ticket, id(call)));
+        routes.add(
+                SecretApi.SET_SECRET,
+                context -> JsonBody.read(context, SecretApi.SET_SECRET.request(), json -> set(context, json)));
+        routes.command(SecretApi.REMOVE_SECRET, (call, ticket) -> new Command.RemoveSecret(ticket, id(call.context())));
         secrets.exchange().mount(routes);
     }
 
     private SecretApi.SecretList list(Call<?, ?> call) {
         var only = call.context().queryParam("role");
-        var sight = call.master().authority().sight(call.caller());
+        var sight = master.authority().sight(call.caller());
         Predicate<Role> shown = role -> sight.role(role) && (only.isEmpty() || only.contains(role.value()));
         var keyIds = secrets.cipher().keys().ids();
         var stored = call.published().state().decided().secrets().values().stream()
@@ -63,21 +72,27 @@ public record SecretRoutes(Secrets secrets) implements Feature {
         return new SecretApi.SecretList(stored.toList(), waiting.toList());
     }
 
-    private void set(Call<SecretApi.SecretValue, ?> call) {
-        var secret = secrets.cipher().encrypt(id(call), value(call.body()), Instant.now());
-        var eventLoop = call.master().vertx().getOrCreateContext();
+    private void set(RoutingContext context, JsonNode json) {
+        // The ID comes first, so that the audit log also has that of an invalid request.
+        var id = id(context);
+        var value = value(RecordReader.REQUEST.read(json, SecretApi.SecretValue.class));
+        var secret = secrets.cipher().encrypt(id, value, Instant.now());
+        var eventLoop = master.vertx().getOrCreateContext();
         secrets.exchange()
                 .shareCurrent()
-                .onComplete(shared -> eventLoop.runOnContext(
-                        nothing -> call.submit(ticket -> new Command.SetSecret(ticket, secret, Optional.empty()))));
+                .onComplete(shared -> eventLoop.runOnContext(nothing -> master.tickets()
+                        .submit(context, ticket -> new Command.SetSecret(ticket, secret, Optional.empty()))));
     }
 
     /** Reads the role and name, and records them for the audit log. A token with one role implies that role. */
-    private static SecretId id(Call<?, ?> call) {
-        var own = call.caller().roles();
-        var role = call.query("role").map(Role::new).orElse(own.size() == 1 ? own.getFirst() : Role.DEFAULT);
-        var id = new SecretId(role, call.parameter("name"));
-        AuditLog.asked(call.context(), JsonObject.of("name", id.name(), "role", role.value()));
+    private static SecretId id(RoutingContext context) {
+        var own = Caller.of(context).roles();
+        var role = context.queryParam("role").stream()
+                .findFirst()
+                .map(Role::new)
+                .orElse(own.size() == 1 ? own.getFirst() : Role.DEFAULT);
+        var id = new SecretId(role, Objects.requireNonNullElse(context.pathParam("*"), ""));
+        AuditLog.asked(context, JsonObject.of("name", id.name(), "role", role.value()));
         return id;
     }
 

@@ -1,5 +1,6 @@
 package io.moorage.master.server;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.moorage.endpoints.logging.LogRedaction;
 import io.moorage.master.identity.Caller;
 import io.vertx.core.Future;
@@ -60,6 +61,10 @@ public final class AuditLog implements AutoCloseable {
         context.put(ASKED, body);
     }
 
+    public static void asked(RoutingContext context, JsonNode body) {
+        context.put(ASKED, body);
+    }
+
     /** Remembers why it is refused. */
     public static void message(RoutingContext context, String sentence) {
         context.put(MESSAGE, sentence);
@@ -109,7 +114,9 @@ public final class AuditLog implements AutoCloseable {
         principal.ifPresent(known -> line.put("from", address));
         line.put("method", context.request().method().name())
                 .put("path", LogRedaction.apply(String.valueOf(context.request().path())));
-        if (context.get(ASKED) instanceof JsonObject asked && !asked.isEmpty()) {
+        Object asked = context.get(ASKED);
+        if ((asked instanceof JsonObject object && !object.isEmpty())
+                || (asked instanceof JsonNode tree && !tree.isEmpty())) {
             line.put("asked", asked);
         }
         line.put("status", status);

@@ -1,62 +1,64 @@
 package io.moorage.master.server;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.DeserializationFeature;
+import com.fasterxml.jackson.databind.ObjectReader;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.moorage.endpoints.BoundedBody;
-import io.vertx.core.Vertx;
+import io.moorage.protocol.Confidential;
+import io.moorage.protocol.Operation;
+import io.moorage.protocol.json.RecordReader;
 import io.vertx.core.buffer.Buffer;
-import io.vertx.core.json.DecodeException;
-import io.vertx.core.json.JsonObject;
 import io.vertx.core.json.jackson.DatabindCodec;
 import io.vertx.ext.web.RoutingContext;
+import java.io.IOException;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Consumer;
 
-/** The small JSON objects that operators send. Anything else is answered with what is wrong; no body is an empty object. */
+/** Reads the small JSON objects that operators send, and responds with 400 to anything else. No body is an empty object. */
 public final class JsonBody {
-    private static final int BYTES_MAX = 16 * 1024;
+    private static final ObjectReader PARSER =
+            DatabindCodec.mapper().reader().with(DeserializationFeature.FAIL_ON_TRAILING_TOKENS);
+    private static final String NO_OBJECT = "The request body must be a JSON object.";
 
     private JsonBody() {}
 
-    /** Rejects a field that is not {@code known}, because it may be misspelled. */
-    public static void read(Vertx vertx, RoutingContext context, Set<String> known, Consumer<JsonObject> reader) {
-        read(vertx, context, BYTES_MAX, known, reader);
-    }
-
-    /** One that may be larger. */
-    public static void read(
-            Vertx vertx, RoutingContext context, int bytesMax, Set<String> known, Consumer<JsonObject> reader) {
-        BoundedBody.read(vertx, context.request(), bytesMax, bytes -> {
+    /** Rejects a field that the request record lacks, because it may be misspelled. */
+    public static void read(RoutingContext context, Operation.Request<?> request, Consumer<ObjectNode> reader) {
+        BoundedBody.read(context.vertx(), context.request(), request.bytesMax(), bytes -> {
             try {
-                var body = parsed(bytes);
-                var other = body.fieldNames().stream()
-                        .filter(name -> !known.contains(name))
-                        .findFirst();
-                if (other.isPresent()) {
-                    Answers.refuse(
-                            context,
-                            400,
-                            "Unknown field '%s' in the request body. Valid fields: %s."
-                                    .formatted(other.get(), String.join(", ", new TreeSet<>(known))));
-                } else {
+                var body = parse(bytes);
+                rejectUnknown(body, RecordReader.fieldNames(request.type()));
+                if (!Confidential.class.isAssignableFrom(request.type())) {
                     AuditLog.asked(context, body);
-                    reader.accept(body);
                 }
-            } catch (DecodeException | ClassCastException e) {
-                Answers.refuse(context, 400, "The request body must be a JSON object.");
-            } catch (IllegalArgumentException refused) {
-                Answers.refuse(context, 400, String.valueOf(refused.getMessage()));
+                reader.accept(body);
+            } catch (IllegalArgumentException invalid) {
+                Answers.refuse(context, 400, String.valueOf(invalid.getMessage()));
             } catch (RuntimeException e) {
                 context.fail(e);
             }
         });
     }
 
-    public static JsonNode tree(JsonObject body) {
-        return DatabindCodec.mapper().valueToTree(body);
+    private static ObjectNode parse(Buffer bytes) {
+        try {
+            if ((bytes.length() == 0 ? PARSER.createObjectNode() : PARSER.readTree(bytes.getBytes()))
+                    instanceof ObjectNode body) {
+                return body;
+            }
+        } catch (IOException e) {
+            throw new IllegalArgumentException(NO_OBJECT, e);
+        }
+        throw new IllegalArgumentException(NO_OBJECT);
     }
 
-    private static JsonObject parsed(Buffer bytes) {
-        return bytes.length() == 0 ? new JsonObject() : new JsonObject(bytes);
+    private static void rejectUnknown(ObjectNode body, Set<String> known) {
+        for (var field : body.properties()) {
+            if (!known.contains(field.getKey())) {
+                throw new IllegalArgumentException("Unknown field '%s' in the request body. Valid fields: %s."
+                        .formatted(field.getKey(), String.join(", ", new TreeSet<>(known))));
+            }
+        }
     }
 }

@@ -1,6 +1,5 @@
 package io.moorage.master.server;
 
-import io.moorage.api.Epoch;
 import io.moorage.engine.command.Command;
 import io.moorage.engine.effect.RefusalCode;
 import io.moorage.engine.effect.Ticket;
@@ -107,24 +106,22 @@ public final class PendingTickets {
     }
 
     /** The same, answered in another way. */
-    public void submit(RoutingContext context, Function<Ticket, Command> command, Reply reply) {
-        loop.published()
-                .epoch()
-                .ifPresentOrElse(
-                        epoch -> submit(context, epoch, command, reply),
-                        () -> reply.later(context, "This master is not the leader."));
-    }
-
-    private void submit(RoutingContext context, Epoch epoch, Function<Ticket, Command> maker, Reply reply) {
+    public void submit(RoutingContext context, Function<Ticket, Command> maker, Reply reply) {
         var ticket = new Ticket(numbers.incrementAndGet());
+        // Before the leader check, so that a client does not retry an invalid request.
         var command = maker.apply(ticket);
+        var epoch = loop.published().epoch();
+        if (epoch.isEmpty()) {
+            reply.later(context, "This master is not the leader.");
+            return;
+        }
         var forbidden = authority.refusal(Caller.of(context), command);
         if (forbidden.isPresent()) {
             reply.forbidden(context, forbidden.get());
             return;
         }
         pending.put(ticket, new Pending(context, vertx.getOrCreateContext(), reply));
-        if (!loop.offer(epoch, command)) {
+        if (!loop.offer(epoch.get(), command)) {
             take(ticket, request -> reply.later(request, "The master is overloaded."));
             return;
         }

@@ -9,6 +9,7 @@ import io.vertx.ext.web.Router;
 import io.vertx.ext.web.RoutingContext;
 import java.io.IOException;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -55,15 +56,14 @@ public final class RouterBuilder {
         routes.claimedPaths.ifPresent(paths -> router.route()
                 .handler(context ->
                         paths.find(context).ifPresentOrElse(route -> pipeline.serve(context, route), context::next)));
-        routes.routes.stream()
+        var byPattern = routes.routes.stream()
                 .sorted(Comparator.comparingInt(
                         route -> generality(route.operation().path())))
                 .collect(Collectors.groupingBy(
-                        route -> pattern(route.operation()), LinkedHashMap::new, Collectors.toList()))
-                .values()
-                .forEach(this::addPath);
+                        route -> pattern(route.operation()), LinkedHashMap::new, Collectors.toList()));
+        byPattern.forEach((pattern, ofPath) -> addPath(ofPath, byPattern.getOrDefault(pattern + "/*", List.of())));
         routes.inclusions.forEach(this::include);
-        UNKNOWN_PATHS.forEach(route -> addPath(List.of(route)));
+        UNKNOWN_PATHS.forEach(route -> addPath(List.of(route), List.of()));
         router.errorHandler(400, context -> fail(context, 400, "The request is malformed."));
         router.errorHandler(404, this::notFound);
         router.errorHandler(405, context -> fail(context, 405, "Method not allowed for this path."));
@@ -79,26 +79,20 @@ public final class RouterBuilder {
         return operation.path().replaceAll("\\{\\w+\\*}", "*").replaceAll("\\{(\\w+)}", ":$1");
     }
 
-    /** One Vert.x route serves all methods of a path, so that a wrong method is authenticated and forwarded too. */
-    private void addPath(List<Route> ofPath) {
-        var byMethod = ofPath.stream()
-                .collect(Collectors.toMap(route -> route.operation().method(), route -> route));
+    /**
+     * One Vert.x route serves all methods of a path, so that a wrong method is authenticated and forwarded too.
+     *
+     * @param below the routes of {@code PATH/{rest*}}, which also match the path itself, with an empty rest
+     */
+    private void addPath(List<Route> ofPath, List<Route> below) {
+        var byMethod = new HashMap<String, Route>();
+        ofPath.forEach(route -> byMethod.put(route.operation().method(), route));
         var first = ofPath.getFirst().operation();
         var access = first.permission().scheme() == Permission.Scheme.NATIVE ? Permission.READ : first.permission();
         var otherMethods =
                 byMethod.getOrDefault(Operation.ANY_METHOD, rejecting(405, first.path(), access, first.standby()));
-        // PUT /secrets/ is a request for /secrets/{name*} with an empty name, although /secrets matches first.
-        var methodsBelow = operations().stream()
-                .filter(operation -> operation.path().startsWith(first.path())
-                        && pattern(operation).equals(pattern(first) + "/*"))
-                .map(Operation::method)
-                .filter(method -> !byMethod.containsKey(method))
-                .toList();
+        below.forEach(route -> byMethod.putIfAbsent(route.operation().method(), route));
         router.route(pattern(first)).handler(context -> {
-            if (methodsBelow.contains(context.request().method().name())) {
-                context.next();
-                return;
-            }
             if (context.get(SELECTED) != null) {
                 context.fail(404);
                 return;

@@ -2,14 +2,12 @@ package io.moorage.master.server;
 
 import io.moorage.engine.command.Command;
 import io.moorage.engine.effect.Ticket;
-import io.moorage.protocol.Confidential;
 import io.moorage.protocol.Empty;
 import io.moorage.protocol.Operation;
 import io.moorage.protocol.Permission;
 import io.moorage.protocol.json.RecordReader;
 import io.moorage.protocol.json.RecordWriter;
 import io.vertx.core.Handler;
-import io.vertx.core.json.JsonObject;
 import io.vertx.ext.web.Router;
 import io.vertx.ext.web.RoutingContext;
 import java.util.ArrayList;
@@ -79,13 +77,7 @@ public final class Routes {
                 run.accept(request.type().cast(new Empty()));
                 return;
             }
-            JsonBody.read(
-                    master.vertx(), context, request.bytesMax(), RecordReader.fieldNames(request.type()), json -> {
-                        if (Confidential.class.isAssignableFrom(request.type())) {
-                            AuditLog.asked(context, new JsonObject());
-                        }
-                        run.accept(RecordReader.REQUEST.read(JsonBody.tree(json), request.type()));
-                    });
+            JsonBody.read(context, request, json -> run.accept(RecordReader.REQUEST.read(json, request.type())));
         });
     }
 

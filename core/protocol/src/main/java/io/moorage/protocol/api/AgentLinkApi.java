@@ -7,7 +7,6 @@ import static io.moorage.protocol.Permission.READ;
 import static io.moorage.protocol.Permission.WRITE;
 import static io.moorage.protocol.StandbyMode.REDIRECT;
 
-import io.moorage.protocol.Content;
 import io.moorage.protocol.Empty;
 import io.moorage.protocol.Operation;
 import io.moorage.protocol.Parameter;
@@ -48,10 +47,10 @@ public final class AgentLinkApi {
             .needs(LEADER)
             .returns(Access.class);
 
-    public static final Operation<Void, Void> AUTHORIZE_CONTAINER_CALL = Operation.post(
+    public static final Operation<ContainerCall, Empty> AUTHORIZE_CONTAINER_CALL = Operation.post(
                     "/access/container", WRITE, "Authorize a call to an agent's container API")
-            .accepts(schema("ContainerCall"))
-            .returns(Content.of(Empty.class));
+            .accepts(ContainerCall.class, TaskApi.OPEN_EXEC.request().bytesMax())
+            .returns(Empty.class);
 
     public record Leader(String clusterId, long term, String leader) {}
 
@@ -71,6 +70,15 @@ public final class AgentLinkApi {
 
             @Field("The IDs of the frameworks whose files are readable; absent if all are.")
             Optional<List<String>> sandboxes) {}
+
+    public record ContainerCall(
+            String frameworkId,
+            String taskId,
+            Optional<String> role,
+            Optional<String> user,
+            Optional<String> call,
+            Optional<String> containerId,
+            Optional<List<String>> command) {}
 
     private AgentLinkApi() {}
 }
