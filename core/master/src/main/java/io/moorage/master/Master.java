@@ -151,7 +151,7 @@ public final class Master implements AutoCloseable {
 
     /** The masters of this cluster. */
     public Peers peers() {
-        return features.context().peers();
+        return features.context.peers();
     }
 
     /** Everything that the HTTP server serves, except the paths of plugins. */
@@ -173,7 +173,7 @@ public final class Master implements AutoCloseable {
     public void weighFirst(Map<Role, Double> weights) {
         if (!weights.isEmpty()) {
             var unused = ready().thenRun(() -> {
-                var loop = features.context().loop();
+                var loop = features.context.loop();
                 var published = loop.published();
                 boolean decided = published.state().decided().roles().values().stream()
                         .anyMatch(role -> role.weight() != DecidedRole.WEIGHT);

@@ -5,14 +5,10 @@ import io.moorage.endpoints.ProcessLog;
 import io.moorage.endpoints.SteadyClock;
 import io.moorage.engine.allocation.DrfAllocator;
 import io.moorage.engine.command.CapabilityGate;
-import io.moorage.engine.effect.Effect;
-import io.moorage.engine.explain.Explanation;
 import io.moorage.engine.offer.Allocators;
 import io.moorage.engine.state.Decided;
 import io.moorage.engine.turn.DecidedImage;
-import io.moorage.engine.turn.Released;
 import io.moorage.master.agents.AgentFeature;
-import io.moorage.master.agents.ReachabilityLog;
 import io.moorage.master.backup.BackupRoutes;
 import io.moorage.master.console.ConsoleRoutes;
 import io.moorage.master.discovery.DiscoveryRoute;
@@ -30,7 +26,6 @@ import io.moorage.master.lists.Lists;
 import io.moorage.master.lists.WorkloadIndex;
 import io.moorage.master.loop.CborChangeCodec;
 import io.moorage.master.loop.KnownTurns;
-import io.moorage.master.loop.LoopOutlet;
 import io.moorage.master.loop.MasterLoop;
 import io.moorage.master.loop.StandbyWarmUp;
 import io.moorage.master.maintenance.MaintenanceRoutes;
@@ -78,43 +73,40 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
-/** Creates the loop and the features of a master in the order of their dependencies, and passes them the loop's output. */
-final class MasterFeatures implements LoopOutlet {
-    private static final Logger LOG = LoggerFactory.getLogger(Master.class);
+/** Creates the loop and the features of a master in the order of their dependencies. */
+final class MasterFeatures {
     private static final long TOKEN_CHECK_MILLIS = 1_000;
 
     /** Late enough not to slow down the start. */
     private static final long WARM_UP_MILLIS = 5_000;
 
+    final MasterResources resources;
+    final DecidedImage image;
+    final MasterContext context;
+    final Optional<AllocatorHost> allocator;
+    final FrameworkStreams streams;
+    final OperatorStreams operators;
+    final StateReplication replication;
+    final AgentFeature agents;
+    final PluginFeature plugins;
+    final UsageHistory usage;
+
     private final MasterConfig config;
-    private final MasterResources resources;
-    private final Consumer<String> onFailure;
+    private final EffectRouter effects;
     private final CompletableFuture<Void> ready = new CompletableFuture<>();
-    private final DecidedImage image;
     private final Membership membership;
-    private final MasterContext context;
-    private final Optional<AllocatorHost> allocator;
-    private final FrameworkStreams streams;
-    private final OperatorStreams operators;
     private final Chronicle chronicle;
-    private final StateReplication replication;
     private final Secrets secrets;
-    private final AgentFeature agents;
-    private final PluginFeature plugins;
-    private final UsageHistory usage;
     private final UsageReports usageReports;
     private final Readiness readiness;
     private volatile int port;
-    private volatile Instant elected = Instant.EPOCH;
 
     /** Starts no thread. {@code onFailure} receives the reason when the loop cannot go on. */
     MasterFeatures(MasterConfig config, MasterResources resources, Consumer<String> onFailure) {
         this.config = config;
         this.resources = resources;
-        this.onFailure = onFailure;
+        effects = new EffectRouter(this, onFailure);
         var vertx = resources.vertx();
         var data = resources.data();
         var limits = config.limits();
@@ -131,7 +123,7 @@ final class MasterFeatures implements LoopOutlet {
                 CapabilityGate.among(membership::commonCapabilities),
                 this::allocators,
                 new SteadyClock(clock),
-                this);
+                effects);
         allocator = resources.allocator().map(zip -> new AllocatorHost(zip, data.unpacked(), loop));
         streams = new FrameworkStreams(loop);
         operators = new OperatorStreams(loop);
@@ -281,10 +273,6 @@ final class MasterFeatures implements LoopOutlet {
         replication.grid().close();
     }
 
-    MasterContext context() {
-        return context;
-    }
-
     UsageReports usageReports() {
         return usageReports;
     }
@@ -297,83 +285,11 @@ final class MasterFeatures implements LoopOutlet {
         return port;
     }
 
-    @Override
-    public void began(Epoch epoch) {
-        elected = Instant.now();
-        replication.began(epoch, resources.registry().status().appliedIndex());
-        agents.links().began(epoch);
-        plugins.host().began(epoch, image.decided());
-    }
-
-    @Override
-    public void perform(Effect effect) {
-        switch (effect) {
-            case Effect.SendToAgent e -> agents.links().send(e.session(), e.message());
-            case Effect.BindAgentLink e -> agents.links().bind(e.session(), e.agentId());
-            case Effect.CloseAgentLink e -> agents.links().close(e.session(), e.sentence());
-            case Effect.SendToFramework e -> {
-                plugins.host().tell(e.frameworkId(), e.incarnation(), e.event());
-                streams.tell(e.frameworkId(), e.incarnation(), e::event);
-            }
-            case Effect.SendOffers e -> {
-                plugins.host().tell(e.frameworkId(), e.incarnation(), e.offers());
-                streams.tell(e.frameworkId(), e.incarnation(), e.offers()::render);
-            }
-            case Effect.SetTimer e -> plugins.host().setTimer(e.pluginId(), e.incarnation(), e.name(), e.at());
-            case Effect.CancelTimer e -> plugins.host().cancelTimer(e.pluginId(), e.incarnation(), e.name());
-            case Effect.PluginIo e -> plugins.host().perform(e.pluginId(), e.incarnation(), e.call());
-            case Effect.SendResponse e -> plugins.responses().answered(e.requestId(), e.response());
-            case Effect.Confirm e -> context.tickets().confirmed(e.ticket());
-            case Effect.Refuse e -> context.tickets().refused(e.ticket(), e.code(), e.sentence());
-            case Effect.Explain e -> explain(e);
-            case Effect.Note e -> LOG.info("{}", e.sentence());
-            case Effect.PlanJudged e -> allocator.ifPresent(host -> host.judged(e));
-            case Effect.OperationJudged e -> {} // the chronicle counts it
-        }
-    }
-
-    /** The first response counts: the allocator's, or one without its reasons if it takes too long. */
-    private void explain(Effect.Explain answer) {
-        Consumer<Explanation> respond = explanation -> new ExplainRoutes(context).respond(answer.ticket(), explanation);
-        if (allocator.isEmpty() || answer.left().isEmpty()) {
-            respond.accept(answer.explanation());
-            return;
-        }
-        context.vertx()
-                .setTimer(AllocatorHost.REASONS_TIMEOUT.toMillis(), timer -> respond.accept(answer.explanation()));
-        allocator.get().explain(answer.explanation(), answer.left().get(), respond);
-    }
-
-    @Override
-    public void released(Epoch epoch, Released released) {
-        ReachabilityLog.log(released.turn());
-        replication.released(epoch, released);
-        plugins.host().released(context.loop().published());
-        usage.recorder().released(released.turn());
-        checkReady();
-    }
-
-    @Override
-    public void ended(Epoch epoch, String reason) {
-        agents.links().ended();
-        plugins.host().ended();
-        streams.ended();
-        operators.ended();
-        plugins.responses().ended();
-        context.tickets().ended();
-        usage.recorder().ended();
-    }
-
-    @Override
-    public void failed(String sentence, Throwable cause) {
-        onFailure.accept(sentence);
-    }
-
     private Allocators allocators(Epoch epoch) {
         return new Allocators(new DrfAllocator(), allocator.map(host -> host.in(epoch)));
     }
 
-    private void checkReady() {
+    void checkReady() {
         if (!ready.isDone()
                 && context.loop().published().leads()
                 && readiness.missing().isEmpty()) {
@@ -414,7 +330,7 @@ final class MasterFeatures implements LoopOutlet {
                 InetAddress.getByName(host),
                 this::port,
                 Instant.now(),
-                () -> elected,
+                effects::elected,
                 flags,
                 context.loop().statistics(),
                 context.loop()::depth,
