@@ -71,7 +71,7 @@ public final class Catalog {
         }
     }
 
-    static <T> T read(JsonNode json, Class<T> type) throws IOException {
+    public static <T> T read(JsonNode json, Class<T> type) throws IOException {
         if (!json.isObject()) {
             throw new IOException("The response is not a JSON object.");
         }

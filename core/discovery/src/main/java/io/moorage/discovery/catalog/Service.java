@@ -1,5 +1,6 @@
 package io.moorage.discovery.catalog;
 
+import io.moorage.protocol.api.DiscoveryApi.DiscoveredTask;
 import java.util.List;
 
 /**
@@ -7,7 +8,7 @@ import java.util.List;
  *
  * @param tasks the instances as DNS publishes them
  */
-public record Service(String id, List<Port> ports, List<TaskAddress> tasks) {
+public record Service(String id, List<Port> ports, List<DiscoveredTask> tasks) {
     /**
      * A TCP port as the proxy serves it.
      *

@@ -1,8 +1,10 @@
 package io.moorage.discovery.dns;
 
-import io.moorage.discovery.catalog.ClusterAddresses;
 import io.moorage.discovery.catalog.Service;
-import io.moorage.discovery.catalog.TaskAddress;
+import io.moorage.protocol.api.DiscoveryApi.DiscoveredPort;
+import io.moorage.protocol.api.DiscoveryApi.DiscoveredTask;
+import io.moorage.protocol.api.DiscoveryApi.Discovery;
+import io.moorage.protocol.api.DiscoveryApi.HostAndPort;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
@@ -33,7 +35,7 @@ final class Zone {
     record Target(String name, int port) {}
 
     /** Builds the zone. The resolver returns the IP addresses of a master's host. */
-    Zone(ClusterAddresses cluster, List<Service> services, Function<String, List<String>> resolver) {
+    Zone(Discovery cluster, List<Service> services, Function<String, List<String>> resolver) {
         names.add("");
         addMaster("leader", cluster.leader(), resolver, "leader");
         resolver.apply(cluster.leader().host()).forEach(ip -> add(addresses, "marathon", ip));
@@ -70,8 +72,7 @@ final class Zone {
         return names.contains(name);
     }
 
-    private void addMaster(
-            String group, ClusterAddresses.Master master, Function<String, List<String>> resolver, String name) {
+    private void addMaster(String group, HostAndPort master, Function<String, List<String>> resolver, String name) {
         for (var ip : resolver.apply(master.host())) {
             add(addresses, group, ip);
             add(addresses, name, ip);
@@ -79,7 +80,7 @@ final class Zone {
         PROTOCOLS.forEach(protocol -> add(targets, "_" + group + "._" + protocol, new Target(name, master.port())));
     }
 
-    private void addTask(TaskAddress task) {
+    private void addTask(DiscoveredTask task) {
         var framework = labels(task.framework());
         var label = label(task.name());
         if (framework.isEmpty() || label.isEmpty()) {
@@ -91,7 +92,7 @@ final class Zone {
                 + "." + framework;
         var agentIp = agentIps.get(task.agentId());
         var hostPorts = task.hostPorts().stream()
-                .map(port -> new TaskAddress.Port("", "tcp,udp", port))
+                .map(port -> new DiscoveredPort("", "tcp,udp", port.intValue()))
                 .toList();
         for (var name : new LinkedHashSet<>(List.of(label, labels(task.name())))) {
             addAddress(name + "." + framework, canonical, task.ip());
@@ -111,7 +112,7 @@ final class Zone {
         add(addresses, canonical, ip);
     }
 
-    private void addPorts(String task, String domain, String canonical, List<TaskAddress.Port> ports) {
+    private void addPorts(String task, String domain, String canonical, List<DiscoveredPort> ports) {
         for (var port : ports) {
             var target = new Target(canonical, port.number());
             for (var protocol : port.protocol().split(",", -1)) {

@@ -1,13 +1,16 @@
 package io.moorage.discovery.dns;
 
 import io.moorage.discovery.catalog.Catalog;
-import io.moorage.discovery.catalog.ClusterAddresses;
 import io.moorage.discovery.catalog.MasterApi;
+import io.moorage.protocol.api.DiscoveryApi;
+import io.moorage.protocol.api.DiscoveryApi.DiscoveredAgent;
+import io.moorage.protocol.api.DiscoveryApi.Discovery;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -20,7 +23,7 @@ final class ZoneSource {
 
     private final MasterApi masters;
     private final Catalog catalog;
-    private Optional<ClusterAddresses> cluster = Optional.empty();
+    private Optional<Discovery> cluster = Optional.empty();
     private int polls;
     private boolean outdated;
     private volatile Optional<Zone> zone = Optional.empty();
@@ -37,8 +40,9 @@ final class ZoneSource {
     void poll() throws IOException {
         outdated |= catalog.poll("");
         if (polls++ % POLLS_PER_CLUSTER_FETCH == 0 || cluster.isEmpty()) {
-            var fetched = ClusterAddresses.fetch(masters);
-            var next = Optional.of(cluster.map(fetched::completedFrom).orElse(fetched));
+            var fetched = Catalog.read(masters.send("GET", DiscoveryApi.GET_DISCOVERY.url()), Discovery.class);
+            var next = Optional.of(
+                    cluster.map(earlier -> complete(fetched, earlier)).orElse(fetched));
             outdated |= !next.equals(cluster);
             cluster = next;
         }
@@ -46,6 +50,22 @@ final class ZoneSource {
             zone = cluster.map(addresses -> new Zone(addresses, catalog.services(), ZoneSource::resolve));
             outdated = false;
         }
+    }
+
+    /** Adds the earlier entries of agents that may still reregister. */
+    private static Discovery complete(Discovery fetched, Discovery earlier) {
+        if (fetched.complete()) {
+            return fetched;
+        }
+        var back = fetched.agents().stream().map(DiscoveredAgent::id).collect(Collectors.toSet());
+        var agents = earlier.agents().stream().filter(agent -> !back.contains(agent.id()));
+        var tasks = earlier.tasks().stream().filter(task -> !back.contains(task.agentId()));
+        return new Discovery(
+                fetched.leader(),
+                fetched.masters(),
+                false,
+                Stream.concat(fetched.agents().stream(), agents).toList(),
+                Stream.concat(fetched.tasks().stream(), tasks).toList());
     }
 
     private static List<String> resolve(String host) {

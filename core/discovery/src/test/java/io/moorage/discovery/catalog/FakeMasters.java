@@ -2,6 +2,10 @@ package io.moorage.discovery.catalog;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
+import io.moorage.protocol.api.DiscoveryApi.DiscoveredAgent;
+import io.moorage.protocol.api.DiscoveryApi.DiscoveredTask;
+import io.moorage.protocol.api.DiscoveryApi.Discovery;
+import io.moorage.protocol.api.DiscoveryApi.HostAndPort;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
@@ -11,7 +15,7 @@ public final class FakeMasters implements MasterApi {
     private static final JsonMapper JSON = new JsonMapper();
 
     private List<Service> services = List.of();
-    private List<TaskAddress> tasks = List.of();
+    private List<DiscoveredTask> tasks = List.of();
     private int revision;
     private boolean down;
     private String lastRequest = "";
@@ -21,7 +25,7 @@ public final class FakeMasters implements MasterApi {
         revision++;
     }
 
-    public synchronized void run(TaskAddress... ofOtherFrameworks) {
+    public synchronized void run(DiscoveredTask... ofOtherFrameworks) {
         tasks = List.of(ofOtherFrameworks);
     }
 
@@ -39,7 +43,7 @@ public final class FakeMasters implements MasterApi {
             throw new IOException("No master responds.");
         }
         lastRequest = method + " " + path;
-        var master = new ClusterAddresses.Master("127.0.0.1", 5050);
+        var master = new HostAndPort("127.0.0.1", 5050);
         return JSON.valueToTree(
                 path.startsWith(Catalog.PATH)
                         ? Map.of(
@@ -53,11 +57,11 @@ public final class FakeMasters implements MasterApi {
                                 services,
                                 "ids",
                                 services.stream().map(Service::id).toList())
-                        : new ClusterAddresses(
+                        : new Discovery(
                                 master,
                                 List.of(master),
                                 true,
-                                List.of(new ClusterAddresses.Agent("c-A1", "192.0.2.1", 5051)),
+                                List.of(new DiscoveredAgent("c-A1", "192.0.2.1", 5051)),
                                 tasks));
     }
 }

@@ -5,7 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.moorage.discovery.catalog.FakeMasters;
 import io.moorage.discovery.catalog.Service;
-import io.moorage.discovery.catalog.TaskAddress;
+import io.moorage.protocol.api.DiscoveryApi.DiscoveredPort;
+import io.moorage.protocol.api.DiscoveryApi.DiscoveredTask;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -141,14 +142,14 @@ class DnsTest {
         return Message.newQuery(org.xbill.DNS.Record.newRecord(Name.fromConstantString(name), type, DClass.IN));
     }
 
-    private static TaskAddress task(String name, String framework, String ip) {
-        return new TaskAddress(
+    private static DiscoveredTask task(String name, String framework, String ip) {
+        return new DiscoveredTask(
                 name + ip,
                 name,
-                framework,
                 "c-A1",
                 ip,
-                List.of(31_000),
-                List.of(new TaskAddress.Port("http", "tcp", 80)));
+                List.of(31_000L),
+                List.of(new DiscoveredPort("http", "tcp", 80)),
+                framework);
     }
 }

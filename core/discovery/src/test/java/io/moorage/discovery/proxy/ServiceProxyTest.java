@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.moorage.discovery.catalog.FakeMasters;
 import io.moorage.discovery.catalog.Service;
+import io.moorage.testing.Ports;
 import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
 import io.vertx.core.http.HttpServerResponse;
@@ -38,7 +39,7 @@ class ServiceProxyTest {
     void start() throws IOException {
         proxy = ServiceProxy.start(
                 new ProxyConfig("127.0.0.1", 0, port -> true, Set.of("public"), Duration.ofSeconds(20)), masters);
-        servicePort = freePort();
+        servicePort = Ports.free();
     }
 
     @AfterEach
@@ -60,7 +61,7 @@ class ServiceProxyTest {
 
     @Test
     void shouldSendABodyToAnotherInstanceIfOneRefusesTheConnection() throws IOException {
-        var dead = new Service.Backend("dead", "127.0.0.1", freePort());
+        var dead = new Service.Backend("dead", "127.0.0.1", Ports.free());
         serve(true, dead, one);
 
         for (int port : List.of(proxy.httpPort(), servicePort)) {
@@ -180,12 +181,6 @@ class ServiceProxyTest {
     private static String read(Socket socket) throws IOException {
         try (socket) {
             return new String(socket.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-        }
-    }
-
-    private static int freePort() throws IOException {
-        try (var socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            return socket.getLocalPort();
         }
     }
 }
