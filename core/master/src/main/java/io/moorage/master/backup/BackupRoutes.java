@@ -21,6 +21,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Instant;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /** The routes that download a backup, and that review and confirm a restore. */
@@ -46,10 +47,7 @@ public final class BackupRoutes implements Feature {
                 call -> download(call.context(), call.published().state()));
         routes.handle(
                 BackupApi.GET_RESTORE_STATUS,
-                call -> Answers.json(
-                        call.context(),
-                        200,
-                        RestoreReport.summary(call.published().state())));
+                call -> call.respond(RestoreReport.status(call.published().state())));
         routes.handle(
                 BackupApi.GET_RESTORE_REPORT,
                 call -> report(call.context(), call.published().state()));
@@ -87,7 +85,7 @@ public final class BackupRoutes implements Feature {
 
     private void report(RoutingContext context, ClusterState state) {
         if (!state.decided().held()) {
-            Answers.json(context, 200, RestoreReport.summary(state));
+            Answers.json(context, 200, new BackupApi.RestoreReport(RestoreReport.status(state), Optional.empty()));
             return;
         }
         workloads

@@ -12,7 +12,14 @@ import io.moorage.master.lists.WorkloadIndex;
 import io.moorage.master.lists.WorkloadRow;
 import io.moorage.master.volumes.RestoredVolumes;
 import io.moorage.master.volumes.VolumeSurvey;
-import io.vertx.core.json.JsonObject;
+import io.moorage.protocol.api.BackupApi;
+import io.moorage.protocol.api.BackupApi.AgentDifference;
+import io.moorage.protocol.api.BackupApi.MissingFramework;
+import io.moorage.protocol.api.BackupApi.RepeatedWork;
+import io.moorage.protocol.api.BackupApi.RestoreDetails;
+import io.moorage.protocol.api.BackupApi.RestoreStatus;
+import io.moorage.protocol.api.BackupApi.RestoredAgent;
+import io.moorage.protocol.api.BackupApi.RestoredTask;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
@@ -31,69 +38,55 @@ public final class RestoreReport {
     }
 
     /** Returns the part that every client may read. */
-    public static JsonObject summary(ClusterState state) {
-        var json = new JsonObject().put("held", state.decided().held());
-        state.live()
-                .epoch()
-                .flatMap(epoch -> ClusterLineage.restoredAt(epoch.clusterId()))
-                .ifPresent(at -> json.put("restoredAt", at.toString()));
-        state.decided()
-                .hold()
-                .ifPresent(hold -> json.put(
-                                "backupTakenAt", hold.start().backupTakenAt().toString())
-                        .put("editsAllowed", hold.editsAllowedAt().isPresent()));
-        return json;
+    public static RestoreStatus status(ClusterState state) {
+        var hold = state.decided().hold();
+        return new RestoreStatus(
+                state.decided().held(),
+                state.live().epoch().flatMap(epoch -> ClusterLineage.restoredAt(epoch.clusterId())),
+                hold.map(held -> held.start().backupTakenAt()),
+                hold.map(held -> held.editsAllowedAt().isPresent()));
     }
 
     /** Returns the whole report, for administrators. */
-    public static JsonObject of(VolumeSurvey volumes, WorkloadIndex.Result workloads) {
+    public static BackupApi.RestoreReport of(VolumeSurvey volumes, WorkloadIndex.Result workloads) {
         var state = volumes.state();
-        var hold = state.decided().hold();
-        if (hold.isEmpty()) {
-            return summary(state);
-        }
-        var json = new RestoreReport(state).details(hold.get());
-        RestoredVolumes.addTo(json, volumes, workloads.rows());
-        return json.put("repeatedWork", repeatedWork(workloads.rows()))
-                .put(
-                        "unavailable",
-                        Stream.concat(
-                                        workloads.unavailable().stream(),
-                                        volumes.unavailable().stream().map(PluginId::value))
-                                .distinct()
-                                .toList());
+        var details = state.decided().hold().map(hold -> new RestoreReport(state).details(hold, volumes, workloads));
+        return new BackupApi.RestoreReport(status(state), details);
     }
 
     /** Services keep running and cron skips its past slots. A batch job repeats whatever it started after the backup. */
-    private static List<JsonObject> repeatedWork(List<WorkloadRow> workloads) {
+    private static List<RepeatedWork> repeatedWork(List<WorkloadRow> workloads) {
         return workloads.stream()
                 .filter(row -> row.kind().equals("batch") && !FINISHED.contains(row.status()))
-                .map(row -> JsonObject.of(
-                        "kind", row.kind(),
-                        "id", row.id(),
-                        "role", row.role().value(),
-                        "description",
-                                "%d of %d tasks are known to have succeeded; any others that started after the backup run again"
-                                        .formatted(row.ready(), row.desired())))
+                .map(row -> new RepeatedWork(
+                        row.kind(),
+                        row.id(),
+                        row.role().value(),
+                        "%d of %d tasks are known to have succeeded; any others that started after the backup run again"
+                                .formatted(row.ready(), row.desired())))
                 .toList();
     }
 
-    private JsonObject details(RestoreHold hold) {
+    private RestoreDetails details(RestoreHold hold, VolumeSurvey survey, WorkloadIndex.Result workloads) {
         var backedUp = new HashSet<>(hold.start().tasks());
-        return summary(state)
-                .put("code", RestoreHold.confirmationCode(state))
-                .put(
-                        "connectedAgents",
-                        state.agents().stream().filter(LiveAgent::connected).count())
-                .put("missingAgents", missingAgents())
-                .put(
-                        "differences",
-                        hold.differences().stream()
-                                .map(found -> agent(found.agentId()).put("description", found.description()))
-                                .toList())
-                .put("newerTasks", tasks(task -> !backedUp.contains(RestoreHold.hash(task))))
-                .put("pendingKills", tasks(this::willBeKilled))
-                .put("missingFrameworks", missingFrameworks());
+        var volumes = RestoredVolumes.of(survey, workloads.rows());
+        var unavailable = Stream.concat(
+                workloads.unavailable().stream(), survey.unavailable().stream().map(PluginId::value));
+        return new RestoreDetails(
+                RestoreHold.confirmationCode(state),
+                state.agents().stream().filter(LiveAgent::connected).count(),
+                missingAgents(),
+                hold.differences().stream()
+                        .map(found -> new AgentDifference(agent(found.agentId()), found.description()))
+                        .toList(),
+                tasks(task -> !backedUp.contains(RestoreHold.hash(task))),
+                tasks(this::willBeKilled),
+                missingFrameworks(),
+                volumes.reattached(),
+                volumes.unowned(),
+                volumes.destroyed(),
+                repeatedWork(workloads.rows()),
+                unavailable.distinct().toList());
     }
 
     private boolean willBeKilled(TaskKey task) {
@@ -104,7 +97,7 @@ public final class RestoreReport {
                         .isEmpty();
     }
 
-    private List<JsonObject> missingAgents() {
+    private List<RestoredAgent> missingAgents() {
         return state.decided().agents().values().stream()
                 .filter(agent -> !agent.gone()
                         && state.agent(agent.id()).filter(LiveAgent::connected).isEmpty())
@@ -113,33 +106,31 @@ public final class RestoreReport {
                 .toList();
     }
 
-    private List<JsonObject> missingFrameworks() {
+    private List<MissingFramework> missingFrameworks() {
         return state.decided().frameworks().values().stream()
                 .filter(framework -> framework.tornDownAt().isEmpty()
                         && framework.failoverDeadline().isPresent())
-                .map(framework -> new JsonObject()
-                        .put("frameworkId", framework.id().value())
-                        .put("name", framework.info().name()))
+                .map(framework -> new MissingFramework(
+                        framework.id().value(), framework.info().name()))
                 .toList();
     }
 
-    private List<JsonObject> tasks(Predicate<TaskKey> filter) {
+    private List<RestoredTask> tasks(Predicate<TaskKey> filter) {
         return state.agents().stream()
                 .flatMap(agent -> agent.tasks().values().stream())
                 .filter(task -> !task.latest().terminal() && filter.test(task.key()))
                 .sorted(Comparator.comparing(task -> task.key().taskId().value()))
-                .map(task -> agent(task.agentId())
-                        .put("frameworkId", task.key().frameworkId().value())
-                        .put("taskId", task.key().taskId().value())
-                        .put("name", task.info().name()))
+                .map(task -> new RestoredTask(
+                        agent(task.agentId()),
+                        task.key().frameworkId().value(),
+                        task.key().taskId().value(),
+                        task.info().name()))
                 .toList();
     }
 
-    private JsonObject agent(AgentId id) {
-        return new JsonObject()
-                .put("agentId", id.value())
-                .put(
-                        "hostname",
-                        state.decided().agent(id).map(AdmittedAgent::hostname).orElse(""));
+    private RestoredAgent agent(AgentId id) {
+        return new RestoredAgent(
+                id.value(),
+                state.decided().agent(id).map(AdmittedAgent::hostname).orElse(""));
     }
 }

@@ -1,9 +1,5 @@
 package io.moorage.master.explain;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.moorage.workload.json.JsonText;
-import java.util.Locale;
-
 /**
  * One reason for the state of a workload.
  *
@@ -25,12 +21,5 @@ public record Cause(Type type, String message, String fix) {
     /** Returns the message and the fix. */
     public String text() {
         return fix.isEmpty() ? message : message + " " + fix;
-    }
-
-    public ObjectNode toJson() {
-        return JsonText.object()
-                .put("type", type.name().toLowerCase(Locale.ROOT))
-                .put("message", message)
-                .put("fix", fix);
     }
 }

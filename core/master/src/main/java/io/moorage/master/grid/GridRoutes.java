@@ -6,7 +6,6 @@ import io.moorage.master.server.Routes;
 import io.moorage.protocol.api.PeerApi;
 import io.moorage.protocol.api.StatusApi;
 import io.vertx.core.Future;
-import io.vertx.core.json.JsonObject;
 
 /** Serves the status of the grid, and its tunnels between masters. */
 public record GridRoutes(MasterGrid grid, GridTunnels tunnels) implements Feature {
@@ -21,23 +20,24 @@ public record GridRoutes(MasterGrid grid, GridTunnels tunnels) implements Featur
                         .onFailure(error -> Answers.later(context, "The grid is not responding.")));
     }
 
-    private static JsonObject json(GridStatus status) {
-        var json = new JsonObject()
-                .put("phase", status.phase().name())
-                .put("reason", status.reason())
-                .put("port", status.port())
-                .put("members", status.members())
-                .put("lagTurns", status.lagTurns())
-                .put("lagMillis", status.lagMillis())
-                .put("failures", status.failures());
-        status.writer()
-                .ifPresent(writer -> json.put("term", writer.term())
-                        .put("entries", writer.entries())
-                        .put("bytes", writer.bytes())
-                        .put("appended", writer.appended())
-                        .put("pages", writer.pages())
-                        .put("pagesSequence", writer.manifestSequence())
-                        .put("gaps", writer.gaps()));
-        return json;
+    private static StatusApi.Grid json(GridStatus status) {
+        var written = status.writer()
+                .map(writer -> new StatusApi.GridWriter(
+                        writer.term(),
+                        writer.entries(),
+                        writer.bytes(),
+                        writer.appended(),
+                        writer.pages(),
+                        writer.manifestSequence(),
+                        writer.gaps()));
+        return new StatusApi.Grid(
+                status.phase().name(),
+                status.reason(),
+                status.port(),
+                status.members(),
+                status.lagTurns(),
+                status.lagMillis(),
+                status.failures(),
+                written);
     }
 }

@@ -3,9 +3,12 @@ package io.moorage.master.lists;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.moorage.master.explain.Cause;
 import io.moorage.master.explain.WorkloadCauses;
-import io.moorage.workload.json.JsonText;
+import io.moorage.protocol.api.ExplainApi.WorkloadCause;
+import io.moorage.protocol.api.ExplainApi.WorkloadExplanation;
+import io.moorage.protocol.json.RecordWriter;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 
@@ -33,13 +36,11 @@ final class RowExplainer {
     }
 
     ObjectNode toJson(WorkloadRow row) {
-        var json = JsonText.object()
-                .put("kind", row.kind())
-                .put("id", row.id())
-                .put("role", row.role().value())
-                .put("status", row.status());
-        json.putArray("causes").addAll(of(row).stream().map(Cause::toJson).toList());
-        return json;
+        var all = of(row).stream()
+                .map(cause ->
+                        new WorkloadCause(cause.type().name().toLowerCase(Locale.ROOT), cause.message(), cause.fix()));
+        return RecordWriter.write(
+                new WorkloadExplanation(row.kind(), row.id(), row.role().value(), row.status(), all.toList()));
     }
 
     private List<Cause> of(WorkloadRow row) {

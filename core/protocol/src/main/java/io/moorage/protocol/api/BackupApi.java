@@ -4,7 +4,6 @@ import static io.moorage.protocol.Consistency.DECISIONS;
 import static io.moorage.protocol.Consistency.LEADER;
 import static io.moorage.protocol.Consistency.TASKS;
 import static io.moorage.protocol.Content.media;
-import static io.moorage.protocol.Content.schema;
 import static io.moorage.protocol.Permission.MANAGE_BACKUPS;
 import static io.moorage.protocol.Permission.READ;
 import static io.moorage.protocol.Permission.WRITE;
@@ -12,6 +11,10 @@ import static io.moorage.protocol.Permission.WRITE;
 import io.moorage.protocol.Empty;
 import io.moorage.protocol.Operation;
 import io.moorage.protocol.Parameter;
+import io.moorage.protocol.json.Field;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
 
 /** Backup and restore. A backup is a POST, so that it is audited and is authenticated even where reads are not. */
 public final class BackupApi {
@@ -20,15 +23,15 @@ public final class BackupApi {
             .needs(TASKS)
             .returns(media("application/octet-stream"));
 
-    public static final Operation<Empty, Void> GET_RESTORE_STATUS = Operation.get(
+    public static final Operation<Empty, RestoreStatus> GET_RESTORE_STATUS = Operation.get(
                     "/restore", READ, "Check whether a restore is waiting for confirmation")
             .needs(DECISIONS)
-            .returns(schema("RestoreStatus"));
+            .returns(RestoreStatus.class);
 
-    public static final Operation<Empty, Void> GET_RESTORE_REPORT = Operation.post(
+    public static final Operation<Empty, RestoreReport> GET_RESTORE_REPORT = Operation.post(
                     "/restore/report", MANAGE_BACKUPS, "Compare a restored cluster with its backup")
             .needs(DECISIONS)
-            .returns(schema("RestoreReport"));
+            .returns(RestoreReport.class);
 
     public static final Operation<Empty, Empty> ALLOW_RESTORE_EDITS = Operation.post(
                     "/restore/allow-edits", WRITE, "Allow changes to definitions before the confirmation")
@@ -39,6 +42,47 @@ public final class BackupApi {
             .needs(LEADER)
             .with(Parameter.text("code", "The code of the reviewed report."))
             .commits();
+
+    public record RestoreStatus(
+            boolean held,
+            Optional<Instant> restoredAt,
+            Optional<Instant> backupTakenAt,
+            Optional<Boolean> editsAllowed) {}
+
+    /** Has details only while the cluster is on hold. */
+    public record RestoreReport(
+            @Field(inline = true) RestoreStatus status,
+            @Field(inline = true) Optional<RestoreDetails> details) {}
+
+    public record RestoreDetails(
+            String code,
+            long connectedAgents,
+            List<RestoredAgent> missingAgents,
+            List<AgentDifference> differences,
+            List<RestoredTask> newerTasks,
+            List<RestoredTask> pendingKills,
+            List<MissingFramework> missingFrameworks,
+            List<RestoredVolume> reattachedVolumes,
+            List<RestoredVolume> unownedVolumes,
+            List<RestoredVolume> destroyedVolumes,
+            List<RepeatedWork> repeatedWork,
+
+            @Field("The kinds and plugins that did not respond, whose work and volumes the report may lack.")
+            List<String> unavailable) {}
+
+    public record RestoredAgent(String agentId, String hostname) {}
+
+    public record AgentDifference(@Field(inline = true) RestoredAgent agent, String description) {}
+
+    public record RestoredTask(
+            @Field(inline = true) RestoredAgent agent, String frameworkId, String taskId, String name) {}
+
+    public record RestoredVolume(
+            String agentId, String hostname, String volumeId, String role, String workload, String description) {}
+
+    public record MissingFramework(String frameworkId, String name) {}
+
+    public record RepeatedWork(String kind, String id, String role, String description) {}
 
     private BackupApi() {}
 }

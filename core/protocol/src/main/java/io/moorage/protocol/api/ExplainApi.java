@@ -34,10 +34,10 @@ public final class ExplainApi {
             .with(AGENT, CPUS, MEM, DISK, GPUS, REVOCABLE)
             .returns(OfferExplanation.class);
 
-    public static final Operation<Empty, Void> EXPLAIN_WORKLOAD = Operation.get(
+    public static final Operation<Empty, WorkloadExplanation> EXPLAIN_WORKLOAD = Operation.get(
                     "/explain/workloads/{kind}/{workloadId*}", READ, "Explain the state of a workload of any kind")
             .needs(DECISIONS)
-            .returns(schema("WorkloadExplanation"));
+            .returns(WorkloadExplanation.class);
 
     public record OfferExplanation(
             Instant at,
@@ -79,6 +79,22 @@ public final class ExplainApi {
     public record Starvation(String role, Instant since, int preempted, Instant at, String sentence) {}
 
     public record OfferDecision(Instant at, String kind, int count, String sentence) {}
+
+    public record WorkloadExplanation(
+            String kind,
+            String id,
+            String role,
+            @Field("The status in the list of workloads.") String status,
+
+            @Field("The most important cause comes first, and is the workload's message in the lists.")
+            List<WorkloadCause> causes) {}
+
+    public record WorkloadCause(
+            @Field(oneOf = {"quota", "agent", "offers", "status"})
+            String type,
+
+            String message,
+            @Field("Empty if there is no advice.") String fix) {}
 
     private ExplainApi() {}
 }

@@ -24,7 +24,7 @@ public @interface Field {
     /** Completes "'NAME' must be ..." in the error for a wrong value, if the type alone does not explain it. */
     String expected() default "";
 
-    /** Whether the fields of this nested record appear in the enclosing object. */
+    /** Whether the fields of this nested record appear in the enclosing object. An empty {@code Optional} has none. */
     boolean inline() default false;
 
     /** Whether an empty {@code Optional} is written as null instead of being left out. */

@@ -74,7 +74,11 @@ public enum RecordReader {
 
     private Object field(JsonNode object, Property property) {
         if (property.inline()) {
-            return record(object, Property.raw(property.type()));
+            var type = Property.raw(property.type());
+            if (!property.optional()) {
+                return record(object, type);
+            }
+            return names(type).anyMatch(object::has) ? Optional.of(record(object, type)) : Optional.empty();
         }
         var json = object.path(property.name());
         boolean absent = json.isMissingNode() || (json.isNull() && (this == RESPONSE || property.acceptsNull()));

@@ -39,7 +39,8 @@ public final class RecordSchemas {
         var properties = own.putObject("properties");
         for (var property : Property.of(type)) {
             if (property.inline()) {
-                schema.withArray("/allOf").add(add(Property.raw(property.type())));
+                var nested = Property.raw(property.type());
+                schema.withArray("/allOf").add(property.optional() ? allOptional(nested) : add(nested));
                 continue;
             }
             var value = schema(property.type(), property.details());
@@ -58,6 +59,12 @@ public final class RecordSchemas {
         } else {
             schema.setAll(own);
         }
+    }
+
+    private ObjectNode allOptional(Class<?> type) {
+        var schema = JsonNodeFactory.instance.objectNode();
+        define(type, schema);
+        return schema.without("required");
     }
 
     private static ObjectNode orNull(ObjectNode schema) {

@@ -35,24 +35,6 @@ paths:
           content: {application/json: {schema: {$ref: '#/components/schemas/WaitingWork'}}}
 components:
   schemas:
-    WorkloadExplanation:
-      type: object
-      required: [kind, id, role, status, causes]
-      properties:
-        kind: {type: string}
-        id: {type: string}
-        role: {type: string}
-        status: {type: string, description: The status in the list of workloads.}
-        causes:
-          description: The most important cause comes first, and is the workload's message in the lists.
-          type: array
-          items:
-            type: object
-            required: [type, message, fix]
-            properties:
-              type: {type: string, enum: [quota, agent, offers, status]}
-              message: {type: string}
-              fix: {type: string, description: Empty if there is no advice.}
     Advice:
       description: A suggested fix. The optional fields depend on the action.
       type: object

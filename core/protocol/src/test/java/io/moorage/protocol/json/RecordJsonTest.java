@@ -35,6 +35,8 @@ class RecordJsonTest {
 
     public record Parent(@Field(nullable = true) Optional<Name> child) {}
 
+    public record Extended(int count, @Field(inline = true) Optional<Name> name) {}
+
     private static JsonNode json(String text) throws JsonProcessingException {
         return MAPPER.readTree(text.replace('\'', '"'));
     }
@@ -58,6 +60,22 @@ class RecordJsonTest {
         assertThat(RecordWriter.write(new Parent(Optional.empty()))).isEqualTo(json("{'child': null}"));
         assertThat(RecordWriter.write(new Parent(Optional.of(new Name("a")))))
                 .isEqualTo(json("{'child': {'id': 'a'}}"));
+    }
+
+    @Test
+    void shouldOmitTheFieldsOfAnEmptyInlineRecord() throws Exception {
+        var forms = Map.of(
+                new Extended(1, Optional.empty()),
+                json("{'count': 1}"),
+                new Extended(1, Optional.of(new Name("a"))),
+                json("{'count': 1, 'id': 'a'}"));
+        forms.forEach((value, json) -> {
+            assertThat(RecordWriter.write(value).toString()).isEqualTo(json.toString());
+            assertThat(RecordReader.RESPONSE.read(json, Extended.class)).isEqualTo(value);
+        });
+        var schemas = MAPPER.createObjectNode();
+        new RecordSchemas(schemas).add(Extended.class);
+        assertThat(schemas.findValues("required")).containsExactly(json("['count']"));
     }
 
     @Test

@@ -3,9 +3,9 @@ package io.moorage.master.plugins.http;
 import io.moorage.master.changes.RecentChanges;
 import io.moorage.master.plugins.HostLinks;
 import io.moorage.master.plugins.PluginHost;
+import io.moorage.master.plugins.allocator.AllocatorStatus;
 import io.moorage.master.plugins.replication.PluginReplication;
 import io.moorage.master.plugins.runtime.PluginHostConfig;
-import io.moorage.master.server.Answers;
 import io.moorage.master.server.Feature;
 import io.moorage.master.server.MasterContext;
 import io.moorage.master.server.Routes;
@@ -13,10 +13,10 @@ import io.moorage.master.server.WebSockets;
 import io.moorage.protocol.api.AgentLinkApi;
 import io.moorage.protocol.api.StatusApi;
 import io.moorage.protocol.api.WorkloadApi;
-import io.vertx.core.json.JsonObject;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.util.Optional;
+import java.util.TreeMap;
 
 /** Hosts the master's plugins, and serves their paths and their management. */
 public final class PluginFeature implements Feature {
@@ -67,27 +67,26 @@ public final class PluginFeature implements Feature {
                 AgentLinkApi.CONNECT_SCHEDULER_HOST,
                 context -> WebSockets.accept(context, "scheduler host", links.open(), links::accept));
         routes.handle(WorkloadApi.LIST_WORKLOAD_KINDS, new WorkloadKindsRoute(host, master.authority())::handle);
-        routes.handle(StatusApi.GET_ALLOCATOR, call -> Answers.json(call.context(), 200, allocator()));
+        var bundled = new StatusApi.Allocator("drf", "RUNNING", Optional.empty());
+        routes.handle(
+                StatusApi.GET_ALLOCATOR,
+                call -> call.respond(
+                        host.allocator().map(PluginFeature::describe).orElse(bundled)));
         new PluginRoutes(host).mount(routes);
         replication.ifPresent(zips -> zips.start(routes));
     }
 
-    private JsonObject allocator() {
-        return host.allocator()
-                .map(chosen -> {
-                    var dropped = new JsonObject();
-                    chosen.dropped().forEach((fault, rows) -> dropped.put(fault.name(), rows));
-                    return new JsonObject()
-                            .put("name", chosen.name())
-                            .put("version", chosen.version())
-                            .put("state", chosen.state().name())
-                            .put("reason", chosen.reason())
-                            .put("plans", chosen.plans())
-                            .put("offers", chosen.offers())
-                            .put("cut", chosen.cut())
-                            .put("dropped", dropped)
-                            .put("failures", chosen.failures());
-                })
-                .orElseGet(() -> JsonObject.of("name", "drf", "state", "RUNNING"));
+    private static StatusApi.Allocator describe(AllocatorStatus chosen) {
+        var dropped = new TreeMap<String, Long>();
+        chosen.dropped().forEach((fault, rows) -> dropped.put(fault.name(), rows));
+        var plugin = new StatusApi.AllocatorPlugin(
+                chosen.version(),
+                chosen.reason(),
+                chosen.plans(),
+                chosen.offers(),
+                chosen.cut(),
+                dropped,
+                chosen.failures());
+        return new StatusApi.Allocator(chosen.name(), chosen.state().name(), Optional.of(plugin));
     }
 }
