@@ -38,11 +38,7 @@ public final class SteadyClock implements InstantSource {
         this(wall, System::nanoTime, SteadyClock::hostSuspendedNanos);
     }
 
-    public SteadyClock(InstantSource wall, LongSupplier monotonicNanos) {
-        this(wall, monotonicNanos, () -> 0);
-    }
-
-    SteadyClock(InstantSource wall, LongSupplier monotonicNanos, LongSupplier suspendedNanos) {
+    public SteadyClock(InstantSource wall, LongSupplier monotonicNanos, LongSupplier suspendedNanos) {
         this.suspendedNanos = suspendedNanos;
         lastSuspendedNanos = suspendedNanos.getAsLong();
         this.wall = wall;

@@ -75,11 +75,6 @@ final class StalledRegistry implements Registry {
     }
 
     @Override
-    public Optional<String> leader() {
-        return Optional.of("alone");
-    }
-
-    @Override
     public synchronized RegistryStatus status() {
         return new RegistryStatus(epoch.term(), true, index, 0, Map.of());
     }

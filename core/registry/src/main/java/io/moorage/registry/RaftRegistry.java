@@ -109,11 +109,6 @@ public final class RaftRegistry implements Registry {
         this.diskUsage = new DiskUsage(config.dir());
     }
 
-    /** The cluster that this registry belongs to; known once it was started. */
-    public ClusterId clusterId() {
-        return running().clusterId();
-    }
-
     /**
      * {@inheritDoc}
      *
@@ -309,13 +304,6 @@ public final class RaftRegistry implements Registry {
                 && now.voice().announced()
                 && now.leadsIn(now.voice().leadingTerm())
                 && lease.holds(now.division());
-    }
-
-    @Override
-    public Optional<String> leader() {
-        return Optional.ofNullable(running)
-                .map(now -> now.division().getInfo().getLeaderId())
-                .map(Object::toString);
     }
 
     @Override

@@ -86,9 +86,10 @@ class RaftRegistryGroupTest {
         for (var life : group) {
             Await.until("ten commands are applied", () -> life.image.size() == 10);
             assertThat(life.image.history()).isEqualTo(leader.image.history());
-            assertThat(life.registry.clusterId()).isEqualTo(clusterId);
+            assertThat(life.registry.group().orElseThrow().view().clusterId()).isEqualTo(clusterId);
             assertThat(life.registry.status().leads()).isEqualTo(life == leader);
-            assertThat(life.registry.leader()).isEqualTo(leader.registry.leader());
+            assertThat(life.registry.group().orElseThrow().view().leader())
+                    .isEqualTo(leader.registry.group().orElseThrow().view().leader());
         }
     }
 
@@ -148,7 +149,8 @@ class RaftRegistryGroupTest {
         // given: a second leader, so that the segment of the first is closed and purged
         var group = beginAll();
         var old = leader(group);
-        var name = old.registry.leader().orElseThrow();
+        var name =
+                old.registry.group().orElseThrow().view().leader().orElseThrow().name();
         old.appendNumbers(0, 2 * SNAPSHOT_ENTRIES);
         old.close();
         var next = leader(without(group, old));
@@ -223,7 +225,7 @@ class RaftRegistryGroupTest {
         var first = OneLife.begin(single);
         lives.add(first);
         leader(lives).appendNumbers(0, 30);
-        var id = first.registry.clusterId();
+        var id = first.registry.group().orElseThrow().view().clusterId();
         try (var taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             assertThatThrownBy(() -> first.registry.moveTo(new Member("m1", "127.0.0.1", taken.getLocalPort())))
                     .hasMessageContaining("already in use");
@@ -245,7 +247,7 @@ class RaftRegistryGroupTest {
 
         // then
         Await.until("all commands are applied", () -> back.image.size() == 31);
-        assertThat(back.registry.clusterId()).isEqualTo(id);
+        assertThat(back.registry.group().orElseThrow().view().clusterId()).isEqualTo(id);
         assertThat(back.registry.group().orElseThrow().view().members()).hasSameElementsAs(members);
         assertThat(first.listener.failure()).isEmpty();
     }

@@ -258,11 +258,6 @@ public final class SimRegistry implements Registry {
     }
 
     @Override
-    public Optional<String> leader() {
-        return leading.map(epoch -> "alone");
-    }
-
-    @Override
     public RegistryStatus status() {
         return new RegistryStatus(disk.term, leading.isPresent(), appliedIndex, 0, Map.of());
     }

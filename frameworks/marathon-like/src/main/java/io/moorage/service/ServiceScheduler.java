@@ -180,7 +180,7 @@ final class ServiceScheduler extends BundledScheduler {
         var turn = new Turn(now, 0);
         return KindRoutes.kindOf(request).isPresent()
                 ? KindRoutes.addsNothing(kind(request), turn, request)
-                : new ReducingRequests(engine, turn).includes(request);
+                : new ReducingRequests(engine).includes(request);
     }
 
     @Override

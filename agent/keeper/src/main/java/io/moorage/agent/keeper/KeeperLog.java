@@ -149,10 +149,6 @@ final class KeeperLog implements RecordLog, Closeable {
         return text.getBytes(StandardCharsets.ISO_8859_1);
     }
 
-    long size() {
-        return size;
-    }
-
     @Override
     public void close() throws IOException {
         channel.close();

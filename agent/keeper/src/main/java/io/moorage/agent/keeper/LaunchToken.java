@@ -1,7 +1,5 @@
 package io.moorage.agent.keeper;
 
-import java.security.SecureRandom;
-import java.util.HexFormat;
 import java.util.regex.Pattern;
 
 /**
@@ -16,12 +14,6 @@ public record LaunchToken(String hex) {
         if (!SHAPE.matcher(hex).matches()) {
             throw new IllegalArgumentException("Launch token must be 32 lowercase hex digits.");
         }
-    }
-
-    public static LaunchToken random(SecureRandom random) {
-        byte[] bits = new byte[16];
-        random.nextBytes(bits);
-        return new LaunchToken(HexFormat.of().formatHex(bits));
     }
 
     /** The entry of the environment, as it stands in {@code /proc/PID/environ}. */

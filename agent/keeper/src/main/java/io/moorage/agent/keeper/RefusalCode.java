@@ -1,37 +1,23 @@
 package io.moorage.agent.keeper;
 
-/** Why the keeper refused, and who must act. The number is what the protocol carries: never reuse one. */
+/** Why the keeper refused. The number is what the protocol carries: never reuse one. */
 public enum RefusalCode {
-    BAD_REQUEST(1, Party.CALLER),
-    VERSION(2, Party.OPERATOR),
-    UNKNOWN_TASK(3, Party.CALLER),
-    TASK_ENDED(4, Party.CALLER),
-    TASK_ALIVE(5, Party.CALLER),
-    SPAWN_FAILED(6, Party.CALLER),
-    SIGNAL_FAILED(7, Party.OPERATOR),
-    TOO_MANY(8, Party.CAPACITY),
-    LOG_UNWRITABLE(9, Party.OPERATOR),
-    INTERNAL(10, Party.INTERNAL),
-    SPAWN_UNDER_WAY(11, Party.CAPACITY);
-
-    /** Who must act on a refusal. */
-    public enum Party {
-        CALLER,
-        OPERATOR,
-        CAPACITY,
-        INTERNAL
-    }
+    BAD_REQUEST(1),
+    VERSION(2),
+    UNKNOWN_TASK(3),
+    TASK_ENDED(4),
+    TASK_ALIVE(5),
+    SPAWN_FAILED(6),
+    SIGNAL_FAILED(7),
+    TOO_MANY(8),
+    LOG_UNWRITABLE(9),
+    INTERNAL(10),
+    SPAWN_UNDER_WAY(11);
 
     private final int number;
-    private final Party party;
 
-    RefusalCode(int number, Party party) {
+    RefusalCode(int number) {
         this.number = number;
-        this.party = party;
-    }
-
-    public Party party() {
-        return party;
     }
 
     int number() {

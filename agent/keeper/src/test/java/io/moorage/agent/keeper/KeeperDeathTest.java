@@ -10,7 +10,6 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -78,7 +77,7 @@ class KeeperDeathTest {
             Fifo output = keeper.fifo("output");
             var request = new StartRequest(
                     RunningKeeper.id("task"),
-                    LaunchToken.random(new SecureRandom()),
+                    RunningKeeper.randomToken(),
                     List.of("/bin/sh", "-c", "echo once; exec sleep 1000"),
                     Map.of("PATH", "/usr/bin:/bin"),
                     dir,

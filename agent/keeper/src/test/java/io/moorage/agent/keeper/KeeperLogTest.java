@@ -133,7 +133,7 @@ class KeeperLogTest {
 
             // then
             assertThat(appended).isGreaterThan(10);
-            assertThat(log.size()).isLessThan(1000).isEqualTo(Files.size(file));
+            assertThat(Files.size(file)).isLessThan(1000);
         }
         var again = new TaskTable();
         KeeperLog.read(file, BOOT, again::apply);
@@ -156,7 +156,7 @@ class KeeperLogTest {
             log.append(live.get(0));
 
             // then
-            assertThat(log.size()).isGreaterThan(1000);
+            assertThat(Files.size(file)).isGreaterThan(1000);
             assertThat(log.full()).isFalse();
         }
     }

@@ -72,7 +72,7 @@ final class RunningKeeper implements AutoCloseable {
     }
 
     static StartRequest request(Path dir, String id, String... argv) {
-        return request(dir, id, LaunchToken.random(RANDOM), Map.of("PATH", "/usr/bin:/bin"), argv);
+        return request(dir, id, randomToken(), Map.of("PATH", "/usr/bin:/bin"), argv);
     }
 
     static StartRequest request(Path dir, String id, LaunchToken token, Map<String, String> env, String... argv) {
@@ -139,5 +139,9 @@ final class RunningKeeper implements AutoCloseable {
         done(client.shutdown(true));
         process.onExit().get(DEADLINE.toSeconds(), TimeUnit.SECONDS);
         client.close();
+    }
+
+    static LaunchToken randomToken() {
+        return new LaunchToken("%016x%016x".formatted(RANDOM.nextLong(), RANDOM.nextLong()));
     }
 }

@@ -47,10 +47,6 @@ public sealed interface DurableChange extends Change {
             nonce = nonce == null ? Optional.empty() : nonce;
             resources = resources == null ? Resources.NONE : resources;
         }
-
-        public AgentAdmitted(AgentId agentId, int slot, String hostname, Instant at) {
-            this(agentId, slot, hostname, at, Resources.NONE, Optional.empty());
-        }
     }
 
     @TypeName("AgentReadmitted")

@@ -163,11 +163,7 @@ public sealed interface Command {
     record ForgetPlugin(PluginId pluginId) implements Command {}
 
     /** An operator wants a plugin in a process of its own, or in the master's; it comes before the subscription of what runs there. */
-    record PlacePlugin(PluginId pluginId, boolean outOfProcess, Map<String, String> settings) implements Command {
-        public PlacePlugin(PluginId pluginId, boolean outOfProcess) {
-            this(pluginId, outOfProcess, Map.of());
-        }
-    }
+    record PlacePlugin(PluginId pluginId, boolean outOfProcess, Map<String, String> settings) implements Command {}
 
     /** An operator ends a framework and its tasks. */
     record TearDownFramework(Ticket ticket, FrameworkId frameworkId) implements Command {}

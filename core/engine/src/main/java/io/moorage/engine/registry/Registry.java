@@ -2,7 +2,6 @@ package io.moorage.engine.registry;
 
 import io.moorage.api.Epoch;
 import java.io.IOException;
-import java.util.Optional;
 
 /**
  * The ordered, durable log of what was decided. It moves bytes: the engine encodes and decodes commands.
@@ -47,12 +46,6 @@ public interface Registry extends AutoCloseable {
      * for a group of one that leads. May be called from any thread; never blocks.
      */
     boolean holdsLease();
-
-    /**
-     * The member that leads, by its name, as far as this one knows; that may be this one, also before it was told so. Empty while nobody does. May be
-     * called from any thread; never blocks.
-     */
-    Optional<String> leader();
 
     /**
      * Whether this member has, since it started, applied all that a leader reported as committed. Always true for a

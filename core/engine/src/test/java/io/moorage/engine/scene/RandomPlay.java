@@ -257,7 +257,7 @@ public final class RandomPlay {
         switch (random.nextInt(8)) {
             case 0 -> scene.submit(new Command.RemovePlugin(plugin, random.nextBoolean()));
             case 1, 2 -> scene.submit(new Command.ForgetPlugin(plugin));
-            case 3 -> scene.submit(new Command.PlacePlugin(plugin, random.nextBoolean()));
+            case 3 -> scene.submit(new Command.PlacePlugin(plugin, random.nextBoolean(), Map.of()));
             default -> scene.submit(new Command.InstallPlugin(plugin, "1", "sha" + random.nextInt(2)));
         }
     }

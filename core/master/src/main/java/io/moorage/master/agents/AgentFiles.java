@@ -33,16 +33,9 @@ public final class AgentFiles {
     /** Why there is no answer; the message is a sentence. */
     public static final class AgentFilesException extends RuntimeException {
         private static final long serialVersionUID = 1L;
-        private final boolean busy;
 
-        AgentFilesException(String sentence, boolean busy) {
+        AgentFilesException(String sentence) {
             super(sentence, null, false, false);
-            this.busy = busy;
-        }
-
-        /** Whether the master has too many questions open; otherwise the agent is away or does not answer. */
-        public boolean busy() {
-            return busy;
         }
     }
 
@@ -74,11 +67,11 @@ public final class AgentFiles {
         var session = sessions.apply(agentId);
         if (session.isEmpty()) {
             return Future.failedFuture(new AgentFilesException(
-                    "Cannot read files on agent '%s': the agent is not connected.".formatted(agentId.value()), false));
+                    "Cannot read files on agent '%s': the agent is not connected.".formatted(agentId.value())));
         }
         if (pending.size() >= PENDING_MAX) {
             return Future.failedFuture(
-                    new AgentFilesException("Too many concurrent file reads (limit %d).".formatted(PENDING_MAX), true));
+                    new AgentFilesException("Too many concurrent file reads (limit %d).".formatted(PENDING_MAX)));
         }
         long id = numbers.incrementAndGet();
         var entry = new Pending(session.get().number(), Promise.promise());
@@ -108,7 +101,7 @@ public final class AgentFiles {
     private void fail(long id, String sentence) {
         var entry = pending.remove(id);
         if (entry != null) {
-            entry.answer().tryFail(new AgentFilesException(sentence, false));
+            entry.answer().tryFail(new AgentFilesException(sentence));
         }
     }
 }

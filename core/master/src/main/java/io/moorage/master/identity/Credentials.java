@@ -103,9 +103,6 @@ public final class Credentials {
         return equal && known != null;
     }
 
-    boolean isEmpty() {
-        return hashes.isEmpty();
-    }
 
     private static byte[] hash(String secret) {
         try {

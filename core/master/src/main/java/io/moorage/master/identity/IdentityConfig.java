@@ -46,9 +46,4 @@ public record IdentityConfig(
     public boolean asksSomebody() {
         return readonly || readwrite || frameworks;
     }
-
-    /** Whether nobody gets in who does not say who they are: what listening beyond loopback takes. */
-    public boolean asksEverybody() {
-        return readonly && readwrite && frameworks;
-    }
 }

@@ -40,8 +40,4 @@ final class OpenAnswers {
         var connection = context.request().connection();
         context.vertx().runOnContext(nothing -> connection.close());
     }
-
-    int size() {
-        return byToken.size();
-    }
 }

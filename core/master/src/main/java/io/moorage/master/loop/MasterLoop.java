@@ -172,12 +172,7 @@ public final class MasterLoop implements AutoCloseable {
         mailbox.insist(Lane.of(command), new LoopMessage.Submit(epoch, command));
     }
 
-    /** As {@link #offer}, waits for room: for threads that may be held up. */
-    public void put(Epoch epoch, Command command) throws InterruptedException {
-        put(epoch, command, () -> {});
-    }
-
-    /** The same; {@code handled} is called on the loop's thread once the command is decided, or was void, and must not block. */
+    /** As {@link #offer}, but waits for room. {@code handled} is called on the loop's thread once the command is decided, or was void, and must not block. */
     public void put(Epoch epoch, Command command, Runnable handled) throws InterruptedException {
         mailbox.put(Lane.of(command), new LoopMessage.Submit(epoch, command, handled));
     }

@@ -122,9 +122,4 @@ public final class FrameworkStreams {
     public void ended() {
         streams.values().forEach(RecordStream::close);
     }
-
-    /** How many are open. */
-    public int size() {
-        return streams.size();
-    }
 }

@@ -377,8 +377,4 @@ final class PluginRunner {
         work.quit();
         thread.interrupt();
     }
-
-    boolean ended() {
-        return thread.getState() == Thread.State.TERMINATED;
-    }
 }

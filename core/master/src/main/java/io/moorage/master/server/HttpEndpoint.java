@@ -34,11 +34,6 @@ public final class HttpEndpoint {
         this.port = port;
     }
 
-    /** As {@link #open(Vertx, HttpConfig, Router, Optional)}, in clear text. */
-    public static HttpEndpoint open(Vertx vertx, HttpConfig config, Router router) throws IOException {
-        return open(vertx, config, router, Optional.empty());
-    }
-
     /**
      * Listens; port 0 means any free one. The sentence of what it throws says which address is taken.
      *

@@ -16,6 +16,7 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -39,7 +40,7 @@ class WebPageTest {
             router.get("/").handler(page::index);
             router.get(WebPage.FILES_PATH + ":name").handler(page::file);
         }
-        endpoint = HttpEndpoint.open(vertx, HttpConfig.on("127.0.0.1", 0), router);
+        endpoint = HttpEndpoint.open(vertx, HttpConfig.on("127.0.0.1", 0), router, Optional.empty());
     }
 
     @AfterEach

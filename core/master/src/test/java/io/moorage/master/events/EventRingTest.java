@@ -1,5 +1,7 @@
 package io.moorage.master.events;
 
+import java.util.Optional;
+import io.moorage.api.Resources;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.moorage.api.AgentId;
@@ -19,7 +21,7 @@ class EventRingTest {
         var start = ring.newest();
         var agent = new AgentId("a");
         var estimate = new LiveChange.ReclaimEstimated(agent, ReclaimEstimate.UNREPORTED);
-        var admitted = new DurableChange.AgentAdmitted(agent, 0, "host", Instant.EPOCH);
+        var admitted = new DurableChange.AgentAdmitted(agent, 0, "host", Instant.EPOCH, Resources.NONE, Optional.empty());
 
         ring.released(new Turn(1, List.of(admitted, estimate), List.of(), ClusterState.EMPTY));
         ring.released(new Turn(2, List.of(estimate), List.of(), ClusterState.EMPTY));

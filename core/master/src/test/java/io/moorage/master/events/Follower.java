@@ -19,6 +19,7 @@ import io.vertx.core.json.JsonObject;
 import io.vertx.ext.web.Router;
 import java.io.IOException;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CountDownLatch;
@@ -90,8 +91,8 @@ final class Follower {
             stall.countDown();
             Answers.json(context.response(), 200, new JsonObject());
         });
-        int port =
-                HttpEndpoint.open(vertx, HttpConfig.on("127.0.0.1", 0), router).port();
+        int port = HttpEndpoint.open(vertx, HttpConfig.on("127.0.0.1", 0), router, Optional.empty())
+                .port();
         System.out.println(port);
     }
 

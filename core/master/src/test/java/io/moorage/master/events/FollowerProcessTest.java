@@ -102,7 +102,7 @@ class FollowerProcessTest {
         router.get("/moorage/v1/state")
                 .handler(context -> new StateRoute(() -> newest, Set.of()).respond(context, newest, Sight.ALL));
         try {
-            leaderPort = HttpEndpoint.open(vertx, HttpConfig.on("127.0.0.1", 0), router)
+            leaderPort = HttpEndpoint.open(vertx, HttpConfig.on("127.0.0.1", 0), router, Optional.empty())
                     .port();
         } catch (IOException e) {
             throw new AssertionError(e);

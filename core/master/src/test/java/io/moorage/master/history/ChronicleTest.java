@@ -58,7 +58,7 @@ class ChronicleTest {
     void begin() {
         turn(new LiveChange.EpochStarted(EPOCH, Map.of()));
         subscribe(FRAMEWORK);
-        turn(new DurableChange.AgentAdmitted(AGENT, 0, "host", NOW), connected());
+        turn(new DurableChange.AgentAdmitted(AGENT, 0, "host", NOW, Resources.NONE, Optional.empty()), connected());
         heard.clear();
     }
 

@@ -42,7 +42,7 @@ class TaskSnapshotTest {
     void shouldReuseARowUntilItsTaskChangesOrIsToBeKilled() {
         var framework = TurnScheduler.describe("f", List.of()).framework();
         var launched = rowAfter(
-                new DurableChange.AgentAdmitted(AGENT, 0, "host", Instant.EPOCH),
+                new DurableChange.AgentAdmitted(AGENT, 0, "host", Instant.EPOCH, Resources.NONE, Optional.empty()),
                 new LiveChange.AgentConnected(
                         AGENT, 0, new AgentInfo("host", "127.0.0.1", 1, SIZE, new TreeMap<>(), "1"), 1, 1, List.of()),
                 new DurableChange.FrameworkSubscribed(TASK.frameworkId(), framework, Optional.empty()),

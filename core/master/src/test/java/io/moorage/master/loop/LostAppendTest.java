@@ -63,7 +63,7 @@ class LostAppendTest {
                 EngineConfig.DEFAULT,
                 CapabilityGate.among(Set::of),
                 epoch -> new Allocators(new DrfAllocator(), Optional.empty()),
-                new SteadyClock(time, () -> time.millis() * 1_000_000),
+                new SteadyClock(time, () -> time.millis() * 1_000_000, () -> 0),
                 new Outlet())) {
             loop.registryListener().leading(FIRST);
             loop.insist(FIRST, new Command.SetWeights(new Ticket(1), Map.of(new Role("a"), 2.0)));
@@ -84,11 +84,6 @@ class LostAppendTest {
         @Override
         public boolean holdsLease() {
             return true;
-        }
-
-        @Override
-        public Optional<String> leader() {
-            return Optional.empty();
         }
 
         @Override

@@ -45,8 +45,8 @@ class HttpEndpointTest {
         int processors = Runtime.getRuntime().availableProcessors();
         var router = Router.router(vertx);
         router.get("/").handler(context -> context.end(Thread.currentThread().getName()));
-        int port =
-                HttpEndpoint.open(vertx, HttpConfig.on("127.0.0.1", 0), router).port();
+        int port = HttpEndpoint.open(vertx, HttpConfig.on("127.0.0.1", 0), router, Optional.empty())
+                .port();
 
         // when
         var threads = new HashSet<String>();

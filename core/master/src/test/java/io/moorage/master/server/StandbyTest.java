@@ -40,7 +40,8 @@ class StandbyTest {
                 context.response().end("itself");
             }
         });
-        port = HttpEndpoint.open(vertx, HttpConfig.on("127.0.0.1", 0), router).port();
+        port = HttpEndpoint.open(vertx, HttpConfig.on("127.0.0.1", 0), router, Optional.empty())
+                .port();
     }
 
     @AfterEach

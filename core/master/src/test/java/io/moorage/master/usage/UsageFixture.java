@@ -47,7 +47,7 @@ public final class UsageFixture {
                 new LiveChange.EpochStarted(epoch, Map.of()),
                 new DurableChange.FrameworkSubscribed(FRAMEWORK, info, Optional.of(new PluginId("batch"))),
                 new LiveChange.FrameworkConnected(FRAMEWORK, info, new Incarnation(epoch, 1)),
-                new DurableChange.AgentAdmitted(AGENT, 0, "host", Instant.EPOCH));
+                new DurableChange.AgentAdmitted(AGENT, 0, "host", Instant.EPOCH, Resources.NONE, Optional.empty()));
         connect(List.of());
     }
 

@@ -65,10 +65,6 @@ public final class BatchState {
         return Optional.ofNullable(jobs.get(id));
     }
 
-    public Optional<Job> job(Requester caller, String id) {
-        return job(id).filter(job -> caller.owns(job.definition().role()));
-    }
-
     public Optional<Workflow> workflow(String id) {
         return Optional.ofNullable(workflows.get(id));
     }

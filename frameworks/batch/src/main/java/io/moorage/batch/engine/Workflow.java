@@ -1,6 +1,5 @@
 package io.moorage.batch.engine;
 
-import io.moorage.api.Role;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -46,10 +45,6 @@ public final class Workflow {
     /** Returns each step after its dependencies. */
     public List<Job> steps() {
         return List.copyOf(steps.values());
-    }
-
-    public Role role() {
-        return steps.firstEntry().getValue().definition().role();
     }
 
     public boolean removing() {

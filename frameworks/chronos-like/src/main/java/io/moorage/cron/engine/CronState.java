@@ -20,7 +20,6 @@ import io.moorage.workload.task.InstanceTracker;
 import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.Deque;
@@ -136,10 +135,6 @@ public final class CronState {
 
     public Optional<Instance> instance(TaskId id) {
         return instances.find(id);
-    }
-
-    public Collection<Instance> instances() {
-        return instances.all();
     }
 
     /** In order of launch. */

@@ -38,11 +38,6 @@ public final class ServiceEngine {
     private final Shutdowns shutdowns;
     private final DeploymentRunner runner;
 
-    /** @param framework as it subscribes */
-    public ServiceEngine(ServiceState state, FrameworkInfo framework) {
-        this(state, framework, Optional.empty());
-    }
-
     /** Creates the engine of a master that may have a fault domain. */
     public ServiceEngine(ServiceState state, FrameworkInfo framework, Optional<String> localRegion) {
         this.state = state;

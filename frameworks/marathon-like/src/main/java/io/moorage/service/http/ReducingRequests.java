@@ -7,13 +7,12 @@ import io.moorage.service.engine.ServiceEngine;
 import io.moorage.service.model.AppDefinition;
 import io.moorage.service.model.AppId;
 import io.moorage.service.model.AppReader;
-import io.moorage.workload.Turn;
 import io.moorage.workload.http.Call;
 import io.moorage.workload.json.Parsed;
 import java.util.Optional;
 
 /** Recognizes the requests that are served although the master's state is full: they scale down, roll back or store nothing. */
-public record ReducingRequests(ServiceEngine engine, Turn turn) {
+public record ReducingRequests(ServiceEngine engine) {
     public boolean includes(Request request) {
         var call = Call.of(request).from(1);
         return switch (call.resource()) {

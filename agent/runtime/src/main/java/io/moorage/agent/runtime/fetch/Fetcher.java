@@ -29,18 +29,10 @@ public final class Fetcher {
     }
 
     /**
-     * Fetches them one after the other.
-     *
-     * @throws IOException with a sentence that says which cannot be had and why
-     */
-    public void fetch(Path sandbox, List<FetchUri> uris) throws IOException, InterruptedException {
-        fetch(sandbox, uris, Optional.empty());
-    }
-
-    /**
-     * The same for a task that runs as another user than its agent: what that user may not read is not fetched, and what is there is its own.
+     * Fetches them one after the other. For a task that runs as another user than its agent, what that user may not read is not fetched, and what is there is its own.
      *
      * @param user whose the sandbox is; absent for the agent's own
+     * @throws IOException with a sentence that says which cannot be had and why
      */
     public void fetch(Path sandbox, List<FetchUri> uris, Optional<HostUser> user)
             throws IOException, InterruptedException {

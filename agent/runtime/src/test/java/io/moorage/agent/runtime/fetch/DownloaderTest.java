@@ -17,6 +17,7 @@ import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -120,7 +121,7 @@ class DownloaderTest {
     }
 
     private void fetch(String url, Map<String, String> environment) throws Exception {
-        new Fetcher(Duration.ofSeconds(10), environment).fetch(sandbox, List.of(FetchUri.of(url)));
+        new Fetcher(Duration.ofSeconds(10), environment).fetch(sandbox, List.of(FetchUri.of(url)), Optional.empty());
     }
 
     private void respond(String... responses) {

@@ -76,7 +76,7 @@ class FetcherTest {
     }
 
     private void fetch(FetchUri... uris) throws IOException, InterruptedException {
-        fetcher.fetch(sandbox, List.of(uris));
+        fetcher.fetch(sandbox, List.of(uris), Optional.empty());
     }
 
     /** Packs a file of that name below a folder. */

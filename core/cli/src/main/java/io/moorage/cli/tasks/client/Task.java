@@ -31,10 +31,6 @@ public record Task(JsonNode json) {
         return "running".equals(state());
     }
 
-    public String version() {
-        return json.path("version").asText();
-    }
-
     public Optional<Boolean> healthy() {
         return Json.elements(json.path("healthCheckResults")).stream()
                 .map(result -> result.path("alive").asBoolean())

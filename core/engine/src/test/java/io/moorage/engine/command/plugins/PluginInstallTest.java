@@ -17,6 +17,7 @@ import io.moorage.engine.state.PluginState;
 import io.moorage.engine.state.WantedPlugin;
 import io.moorage.engine.state.WantedPlugin.Standing;
 import io.moorage.link.ToAgent;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 class PluginInstallTest {
@@ -130,7 +131,7 @@ class PluginInstallTest {
         install("a");
 
         // when
-        scene.submit(new PlacePlugin(WEB, true));
+        scene.submit(new PlacePlugin(WEB, true, Map.of()));
         scene.takeOver();
 
         // then

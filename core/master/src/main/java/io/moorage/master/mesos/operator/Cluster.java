@@ -327,10 +327,6 @@ final class Cluster {
         return Stream.concat(frameworks(false), frameworks(true)).toList();
     }
 
-    List<LiveTask> tasks() {
-        return agents.stream().flatMap(agent -> agent.tasks().stream()).toList();
-    }
-
     List<RoleStanding> roles() {
         var holdings = Holdings.of(state);
         var members = new TreeMap<Role, List<FrameworkId>>(Role.BY_TREE);

@@ -36,13 +36,12 @@ final class OperatorAnswers {
             "GET_QUOTA");
 
     private final ThisMaster master;
-    private final Chronicle chronicle;
     private final Published published;
     private final Cluster cluster;
 
     private OperatorAnswers(ThisMaster master, Chronicle chronicle, Published published) {
         this.master = master;
-        this.chronicle = chronicle;
+
         this.published = published;
         this.cluster = new Cluster(published, chronicle);
     }

@@ -51,9 +51,6 @@ public record PluginHostConfig(
 
     static final int PATH_PREFIXES_MAX = 32;
 
-    /** A framework's own description: it becomes part of a command of the registry. */
-    static final int FRAMEWORK_TEXT_MAX = 64 * 1024;
-
     public PluginHostConfig {
         bundledDirs = List.copyOf(bundledDirs);
         settings = Map.copyOf(settings);

@@ -49,10 +49,6 @@ public interface PluginSource {
         return Optional.empty();
     }
 
-    default boolean outOfProcess() {
-        return !place().equals(MASTER);
-    }
-
     /** Nobody opens it any more. From any thread; must not block. */
     default void close() {}
 

@@ -14,7 +14,7 @@ class IncarnationClockTest {
     private static final Duration BACK = Duration.ofDays(-1);
 
     private Instant wall = START;
-    private final IncarnationClock clock = new IncarnationClock(new SteadyClock(() -> wall, () -> 0));
+    private final IncarnationClock clock = new IncarnationClock(new SteadyClock(() -> wall, () -> 0, () -> 0));
 
     @Test
     void shouldHideAStepFromOneSchedulerAndReportItToTheNext() {
