@@ -7,6 +7,7 @@ import io.moorage.api.reclaim.ResourceEstimator;
 import io.moorage.api.resource.ResourceType;
 import io.moorage.api.scheduler.SchedulerFactory;
 import io.moorage.api.secret.SecretStore;
+import io.moorage.codec.DiskFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.Set;
@@ -42,7 +43,7 @@ public enum ExtensionKind {
         try (var pf4j = new SoloPf4j(ZipUnpacking.unpack(zip.file(), scratch))) {
             return inspection.of(pf4j.index());
         } finally {
-            ZipUnpacking.delete(scratch);
+            DiskFiles.deleteTree(scratch);
         }
     }
 

@@ -1,14 +1,11 @@
 package io.moorage.hosting;
 
 import io.moorage.api.PluginId;
+import io.moorage.codec.Sha256;
 import java.io.IOException;
 import java.io.StringReader;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
-import java.util.HexFormat;
 import java.util.Properties;
 import java.util.zip.ZipException;
 import java.util.zip.ZipFile;
@@ -39,7 +36,7 @@ public record PluginZip(Path file, PluginId id, String version, String requires,
                     new PluginId(id),
                     version,
                     properties.getProperty("plugin.requires", "*").strip(),
-                    sha256(file),
+                    Sha256.of(file),
                     "allocator".equals(properties.getProperty("plugin.kind", "").strip()));
         } catch (IllegalArgumentException e) {
             throw new PluginRefusedException("The zip's plugin.id is invalid: %s".formatted(e.getMessage()), e);
@@ -68,19 +65,6 @@ public record PluginZip(Path file, PluginId id, String version, String requires,
         } catch (IllegalArgumentException e) {
             throw new PluginRefusedException(
                     "The zip's plugin.properties cannot be read: %s.".formatted(e.getMessage()), e);
-        }
-    }
-
-    static String sha256(Path file) throws IOException {
-        try (var in = Files.newInputStream(file)) {
-            var digest = MessageDigest.getInstance("SHA-256");
-            var buffer = new byte[64 * 1024];
-            for (int read = in.read(buffer); read >= 0; read = in.read(buffer)) {
-                digest.update(buffer, 0, read);
-            }
-            return HexFormat.of().formatHex(digest.digest());
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("This Java runtime does not support SHA-256.", e);
         }
     }
 }

@@ -1,5 +1,6 @@
 package io.moorage.hosting;
 
+import io.moorage.codec.DiskFiles;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.HashMap;
@@ -34,7 +35,7 @@ public final class UnpackedZips {
         }
         users.remove(path);
         if (!keep && !closing) {
-            ZipUnpacking.delete(path);
+            DiskFiles.deleteTree(path);
         }
     }
 

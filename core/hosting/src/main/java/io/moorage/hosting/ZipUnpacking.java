@@ -1,12 +1,13 @@
 package io.moorage.hosting;
 
+import io.moorage.codec.DiskFiles;
+import io.moorage.codec.Sha256;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
-import java.util.Comparator;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
 
@@ -31,7 +32,7 @@ public final class ZipUnpacking {
     static Path unpack(Path zip, Path parent, long bytesMax) throws IOException, PluginRefusedException {
         checkSize(zip);
         Files.createDirectories(parent);
-        var target = parent.resolve(PluginZip.sha256(zip));
+        var target = parent.resolve(Sha256.of(zip));
         if (Files.isDirectory(target)) {
             return target;
         }
@@ -41,7 +42,7 @@ public final class ZipUnpacking {
             moveUnlessThere(temporary, target);
             return target;
         } finally {
-            delete(temporary);
+            DiskFiles.deleteTree(temporary);
         }
     }
 
@@ -121,16 +122,5 @@ public final class ZipUnpacking {
             }
         }
         throw new PluginRefusedException("Zip entry '%s' points outside the target directory.".formatted(name));
-    }
-
-    public static void delete(Path folder) throws IOException {
-        if (!Files.exists(folder)) {
-            return;
-        }
-        try (var paths = Files.walk(folder)) {
-            for (var path : paths.sorted(Comparator.reverseOrder()).toList()) {
-                Files.delete(path);
-            }
-        }
     }
 }

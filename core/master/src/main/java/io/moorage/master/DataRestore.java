@@ -2,6 +2,7 @@ package io.moorage.master;
 
 import io.moorage.api.ClusterId;
 import io.moorage.api.ClusterLineage;
+import io.moorage.codec.DiskFiles;
 import io.moorage.engine.turn.DecidedImage;
 import io.moorage.master.backup.BackupFile;
 import io.moorage.master.backup.BackupManifest;
@@ -13,7 +14,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
-import java.util.Comparator;
 import java.util.List;
 
 /** Creates the data directory of a single master from a backup. */
@@ -46,13 +46,9 @@ public final class DataRestore {
                 Files.move(part, directory.resolve(staging.relativize(part)));
             }
         } finally {
-            try (var paths = Files.walk(staging)) {
-                for (var path : paths.sorted(Comparator.reverseOrder()).toList()) {
-                    Files.delete(path);
-                }
-            }
+            DiskFiles.deleteTree(staging);
         }
-        BackupFile.sync(directory);
+        DiskFiles.sync(directory);
         return new Restored(manifest, id);
     }
 

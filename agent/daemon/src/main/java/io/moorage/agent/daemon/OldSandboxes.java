@@ -72,11 +72,8 @@ final class OldSandboxes implements AutoCloseable {
         this.image = image;
         this.clock = clock;
         last = new Look(retention.allowed(0), clock.instant()); // nobody has looked at the disk yet
-        thread = new ScheduledThreadPoolExecutor(1, task -> {
-            var made = new Thread(task, "old-sandboxes");
-            made.setDaemon(true);
-            return made;
-        });
+        thread = new ScheduledThreadPoolExecutor(
+                1, Thread.ofPlatform().daemon().name("old-sandboxes").factory());
         thread.setExecuteExistingDelayedTasksAfterShutdownPolicy(false);
     }
 

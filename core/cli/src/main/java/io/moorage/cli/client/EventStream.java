@@ -32,9 +32,7 @@ public final class EventStream implements AutoCloseable {
 
     EventStream(HttpURLConnection connection) {
         this.connection = connection;
-        Thread reader = new Thread(this::read, "moor-events");
-        reader.setDaemon(true);
-        reader.start();
+        Thread.ofPlatform().daemon().name("moor-events").start(this::read);
     }
 
     /** The next event; empty when none came in time, or none will come any more. */
@@ -55,9 +53,7 @@ public final class EventStream implements AutoCloseable {
     public void close() {
         ended = true;
         // Disconnecting waits for the reader, and the reader for the master's next line, which may take half a minute.
-        Thread farewell = new Thread(connection::disconnect, "moor-events-farewell");
-        farewell.setDaemon(true);
-        farewell.start();
+        Thread.ofPlatform().daemon().name("moor-events-farewell").start(connection::disconnect);
     }
 
     private void read() {

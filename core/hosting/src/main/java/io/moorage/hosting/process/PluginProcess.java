@@ -127,9 +127,7 @@ public final class PluginProcess implements AutoCloseable {
     /** Serves until it is closed, which gives nothing, or refused for good, which gives the sentence. */
     public Optional<String> run() throws InterruptedException {
         Thread.currentThread().setContextClassLoader(factory.getClass().getClassLoader());
-        var watch = new Thread(this::watch, "host-watch");
-        watch.setDaemon(true);
-        watch.start();
+        Thread.ofPlatform().daemon().name("host-watch").start(this::watch);
         var hello = new FromHost.Hello(
                 HostProtocol.VERSION,
                 SpiVersions.OLDEST,

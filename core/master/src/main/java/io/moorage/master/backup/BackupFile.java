@@ -1,5 +1,7 @@
 package io.moorage.master.backup;
 
+import io.moorage.codec.DiskFiles;
+import io.moorage.codec.Sha256;
 import io.moorage.engine.registry.Registry;
 import io.moorage.engine.state.ClusterState;
 import io.moorage.engine.turn.BackupCommands;
@@ -9,15 +11,12 @@ import io.moorage.master.loop.CborChangeCodec;
 import java.io.BufferedInputStream;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
-import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.security.DigestOutputStream;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.time.Instant;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipInputStream;
@@ -49,7 +48,7 @@ public final class BackupFile {
                 List.copyOf(Capabilities.MASTER),
                 plugins.zips().stream().map(zip -> zip.id().value()).toList(),
                 plugins.missing());
-        var digest = sha256();
+        var digest = Sha256.newDigest();
         try (var zip = new ZipOutputStream(
                 new DigestOutputStream(new BufferedOutputStream(Files.newOutputStream(file)), digest))) {
             zip.putNextEntry(new ZipEntry(MANIFEST));
@@ -67,10 +66,8 @@ public final class BackupFile {
     }
 
     private static void copy(PluginZip plugin, ZipOutputStream zip) throws IOException {
-        var digest = sha256();
         zip.putNextEntry(new ZipEntry("plugins/" + plugin.file().getFileName()));
-        Files.copy(plugin.file(), new DigestOutputStream(zip, digest));
-        if (!HexFormat.of().formatHex(digest.digest()).equals(plugin.sha256())) {
+        if (!Sha256.copy(plugin.file(), zip).equals(plugin.sha256())) {
             throw new IOException("Plugin '%s' changed during the backup."
                     .formatted(plugin.id().value()));
         }
@@ -78,7 +75,7 @@ public final class BackupFile {
 
     /** Checks every byte of the file and returns its manifest. */
     public static BackupManifest verify(Path file) throws IOException {
-        var digest = sha256();
+        var digest = Sha256.newDigest();
         try (var in = Files.newInputStream(file)) {
             for (long left = Files.size(file) - CHECKSUM_BYTES; left > 0; left -= BUFFER_BYTES) {
                 digest.update(in.readNBytes((int) Math.min(left, BUFFER_BYTES)));
@@ -107,20 +104,13 @@ public final class BackupFile {
                 } else if (name.matches("plugins/[^/]*[.]zip")) {
                     var target = pluginDirectory.resolve(name.substring(name.indexOf('/') + 1));
                     Files.copy(zip, target);
-                    sync(target);
+                    DiskFiles.sync(target);
                 } else if (!name.equals(MANIFEST)) {
                     throw damaged("it has the unknown entry '%s'".formatted(name));
                 }
             }
         }
-        sync(pluginDirectory);
-    }
-
-    /** Forces a file or directory to disk. */
-    public static void sync(Path path) throws IOException {
-        try (var channel = FileChannel.open(path)) {
-            channel.force(true);
-        }
+        DiskFiles.sync(pluginDirectory);
     }
 
     private static ZipInputStream open(Path file) throws IOException {
@@ -137,13 +127,5 @@ public final class BackupFile {
 
     private static IOException damaged(String cause) {
         return new IOException("The file is damaged or is not a Moorage backup: %s.".formatted(cause));
-    }
-
-    private static MessageDigest sha256() {
-        try {
-            return MessageDigest.getInstance("SHA-256");
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException(e);
-        }
     }
 }

@@ -1,5 +1,6 @@
 package io.moorage.master.identity;
 
+import io.moorage.codec.Sha256;
 import io.moorage.codec.text.InvalidTextException;
 import io.moorage.codec.text.SourceMap;
 import io.moorage.codec.text.UserJson;
@@ -9,7 +10,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.HashMap;
 import java.util.Map;
 
@@ -103,13 +103,8 @@ public final class Credentials {
         return equal && known != null;
     }
 
-
     private static byte[] hash(String secret) {
-        try {
-            return MessageDigest.getInstance("SHA-256").digest(secret.getBytes(StandardCharsets.UTF_8));
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("This Java runtime does not support SHA-256.", e);
-        }
+        return Sha256.newDigest().digest(secret.getBytes(StandardCharsets.UTF_8));
     }
 
     @Override

@@ -62,9 +62,7 @@ final class ChildProcess {
     synchronized void start() {
         if (!started && !closed) {
             started = true;
-            var thread = new Thread(this::run, "plugin-process-" + name);
-            thread.setDaemon(true);
-            thread.start();
+            Thread.ofPlatform().daemon().name("plugin-process-" + name).start(this::run);
         }
     }
 

@@ -96,11 +96,8 @@ public final class PluginHost implements AutoCloseable {
         var zips = new PluginZips(this, config);
         wanted = new WantedPlugins(this, zips);
         actions = new PluginActions(this, zips, wanted);
-        timers = new ScheduledThreadPoolExecutor(1, task -> {
-            var thread = new Thread(task, "plugin-timers");
-            thread.setDaemon(true);
-            return thread;
-        });
+        timers = new ScheduledThreadPoolExecutor(
+                1, Thread.ofPlatform().daemon().name("plugin-timers").factory());
         timers.setRemoveOnCancelPolicy(true);
         timers.scheduleWithFixedDelay(
                 () -> byId.values().forEach(HostedPlugin::watch), WATCH_MILLIS, WATCH_MILLIS, TimeUnit.MILLISECONDS);

@@ -45,11 +45,8 @@ final class WantedPlugins implements AutoCloseable {
     WantedPlugins(PluginHost host, PluginZips zips) {
         this.host = host;
         this.zips = zips;
-        thread = new ScheduledThreadPoolExecutor(1, task -> {
-            var made = new Thread(task, "plugin-folder");
-            made.setDaemon(true);
-            return made;
-        });
+        thread = new ScheduledThreadPoolExecutor(
+                1, Thread.ofPlatform().daemon().name("plugin-folder").factory());
         thread.setExecuteExistingDelayedTasksAfterShutdownPolicy(false);
     }
 

@@ -1,10 +1,9 @@
 package io.moorage.master.events;
 
-import java.util.Optional;
-import io.moorage.api.Resources;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.moorage.api.AgentId;
+import io.moorage.api.Resources;
 import io.moorage.engine.change.DurableChange;
 import io.moorage.engine.change.LiveChange;
 import io.moorage.engine.state.ClusterState;
@@ -12,6 +11,7 @@ import io.moorage.engine.turn.Turn;
 import io.moorage.link.ReclaimEstimate;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class EventRingTest {
@@ -21,7 +21,8 @@ class EventRingTest {
         var start = ring.newest();
         var agent = new AgentId("a");
         var estimate = new LiveChange.ReclaimEstimated(agent, ReclaimEstimate.UNREPORTED);
-        var admitted = new DurableChange.AgentAdmitted(agent, 0, "host", Instant.EPOCH, Resources.NONE, Optional.empty());
+        var admitted =
+                new DurableChange.AgentAdmitted(agent, 0, "host", Instant.EPOCH, Resources.NONE, Optional.empty());
 
         ring.released(new Turn(1, List.of(admitted, estimate), List.of(), ClusterState.EMPTY));
         ring.released(new Turn(2, List.of(estimate), List.of(), ClusterState.EMPTY));

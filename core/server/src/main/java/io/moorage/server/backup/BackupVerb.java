@@ -6,6 +6,7 @@ import io.moorage.cli.client.Json;
 import io.moorage.cli.client.Surroundings;
 import io.moorage.cli.command.AskingVerb;
 import io.moorage.cli.text.Words;
+import io.moorage.codec.DiskFiles;
 import io.moorage.master.backup.BackupFile;
 import io.moorage.master.backup.BackupManifest;
 import io.moorage.protocol.api.BackupApi;
@@ -75,9 +76,9 @@ public final class BackupVerb extends AskingVerb {
                 in.transferTo(out);
             }
             var manifest = BackupFile.verify(partial);
-            BackupFile.sync(partial);
+            DiskFiles.sync(partial);
             Files.move(partial, target, StandardCopyOption.ATOMIC_MOVE);
-            BackupFile.sync(directory);
+            DiskFiles.sync(directory);
             return manifest;
         } finally {
             Files.deleteIfExists(partial);

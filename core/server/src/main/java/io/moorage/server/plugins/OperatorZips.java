@@ -6,9 +6,11 @@ import io.moorage.cli.client.FailedException;
 import io.moorage.cli.client.LocalMasters;
 import io.moorage.cli.client.MasterAddress;
 import io.moorage.cli.client.Surroundings;
+import io.moorage.codec.DiskFiles;
+import io.moorage.codec.Sha256;
 import io.moorage.hosting.PluginFolder;
 import java.io.IOException;
-import java.nio.ByteBuffer;
+import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
@@ -16,9 +18,6 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
-import java.util.HexFormat;
 import java.util.Optional;
 
 /** The folder of an operator's zips that a master of this host looks at: {@code DATA/plugins}. */
@@ -116,9 +115,7 @@ public record OperatorZips(Path folder) {
                 }
                 var target = Files.exists(plain) ? withSum(plain, sha256) : plain;
                 Files.move(temporary, target, StandardCopyOption.ATOMIC_MOVE);
-                try (var directory = FileChannel.open(folder)) {
-                    directory.force(true);
-                }
+                DiskFiles.sync(folder);
                 return new Copied(target, sha256, true);
             } finally {
                 Files.deleteIfExists(temporary);
@@ -157,22 +154,10 @@ public record OperatorZips(Path folder) {
     }
 
     private static String copy(Path from, Path to) throws IOException {
-        try (var in = FileChannel.open(from);
-                var out = FileChannel.open(to, StandardOpenOption.WRITE)) {
-            var digest = MessageDigest.getInstance("SHA-256");
-            var buffer = ByteBuffer.allocate(64 * 1024);
-            while (in.read(buffer) >= 0) {
-                digest.update(buffer.flip());
-                buffer.rewind();
-                while (buffer.hasRemaining()) {
-                    out.write(buffer);
-                }
-                buffer.clear();
-            }
+        try (var out = FileChannel.open(to, StandardOpenOption.WRITE)) {
+            var sha256 = Sha256.copy(from, Channels.newOutputStream(out));
             out.force(true);
-            return HexFormat.of().formatHex(digest.digest());
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("Every Java platform has SHA-256.", e);
+            return sha256;
         }
     }
 }

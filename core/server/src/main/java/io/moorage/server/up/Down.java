@@ -2,6 +2,7 @@ package io.moorage.server.up;
 
 import io.moorage.agent.runtime.isolation.CgroupIsolator;
 import io.moorage.cli.client.FailedException;
+import io.moorage.codec.DiskFiles;
 import io.moorage.server.agent.AgentPart;
 import io.moorage.server.agent.DockerPart;
 import io.moorage.server.agent.LeftTasks;
@@ -11,13 +12,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executors;
-import java.util.stream.Stream;
 
 /** Ends what {@code up} started on a data directory, and nothing else. */
 public final class Down {
@@ -99,10 +98,8 @@ public final class Down {
                     "The directory contains no master or agent data, so it was not created by 'moor up'.",
                     "Pass the same --data as you passed to 'moor up'.");
         }
-        try (Stream<Path> all = Files.walk(data)) {
-            for (Path path : all.sorted(Comparator.reverseOrder()).toList()) {
-                Files.deleteIfExists(path);
-            }
+        try {
+            DiskFiles.deleteTree(data);
         } catch (IOException broken) {
             throw FailedException.refused(
                     "'%s' was only partly deleted.".formatted(data),

@@ -7,6 +7,7 @@ import io.moorage.cli.client.FailedException;
 import io.moorage.cli.client.LocalMasters;
 import io.moorage.cli.client.MasterClient;
 import io.moorage.cli.client.Surroundings;
+import io.moorage.codec.DiskFiles;
 import io.moorage.server.agent.RuntimeChoice;
 import io.moorage.server.process.StartCache;
 import io.moorage.server.up.UpFiles;
@@ -16,7 +17,6 @@ import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -147,11 +147,7 @@ public final class BenchCluster implements AutoCloseable {
     public void close() throws IOException {
         moor(surroundings.environment(), "down", "--purge", "--data", data().toString());
         if (temporary) {
-            try (var all = Files.walk(folder)) {
-                for (Path path : all.sorted(Comparator.reverseOrder()).toList()) {
-                    Files.deleteIfExists(path);
-                }
-            }
+            DiskFiles.deleteTree(folder);
         }
     }
 }

@@ -87,9 +87,7 @@ public final class WireFramework implements AutoCloseable {
         id = next().message("subscribed")
                 .flatMap(event -> event.message("framework_id"))
                 .orElseThrow();
-        var reader = new Thread(this::readAnswers, "wire-answers");
-        reader.setDaemon(true);
-        reader.start();
+        Thread.ofPlatform().daemon().name("wire-answers").start(this::readAnswers);
     }
 
     private byte[] bytes(String json) throws WireException {

@@ -1,9 +1,8 @@
 package io.moorage.agent.daemon.http;
 
+import io.moorage.codec.Sha256;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpServerRequest;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.Arrays;
 import java.util.HexFormat;
 
@@ -35,11 +34,6 @@ final class Unchanged {
     }
 
     private static String digest(Buffer body) {
-        try {
-            var digest = MessageDigest.getInstance("SHA-256").digest(body.getBytes());
-            return HexFormat.of().formatHex(digest, 0, DIGEST_BYTES);
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("SHA-256 is not available in this Java runtime.", e);
-        }
+        return HexFormat.of().formatHex(Sha256.newDigest().digest(body.getBytes()), 0, DIGEST_BYTES);
     }
 }

@@ -3,6 +3,7 @@ package io.moorage.agent.daemon.journal;
 import io.moorage.agent.engine.AgentImage;
 import io.moorage.agent.engine.Durability;
 import io.moorage.agent.engine.JournalRecord;
+import io.moorage.codec.DiskFiles;
 import io.moorage.codec.RecordCodec;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -158,7 +159,7 @@ public final class Journal implements AutoCloseable {
                 directory.resolve(JournalFiles.name(JournalFiles.SNAPSHOT, last)),
                 StandardCopyOption.ATOMIC_MOVE,
                 StandardCopyOption.REPLACE_EXISTING);
-        JournalFile.syncDirectory(directory);
+        DiskFiles.sync(directory);
     }
 
     private void begin() throws IOException {
@@ -170,7 +171,7 @@ public final class Journal implements AutoCloseable {
         segment = file;
         file.write(FileHeader.encode(FileHeader.VERSION, salt));
         file.sync();
-        JournalFile.syncDirectory(directory);
+        DiskFiles.sync(directory);
         bytes = FileHeader.BYTES;
     }
 

@@ -56,11 +56,4 @@ interface JournalFile extends AutoCloseable {
             }
         };
     }
-
-    /** Makes names in a directory survive the loss of power. */
-    static void syncDirectory(Path directory) throws IOException {
-        try (var channel = FileChannel.open(directory, StandardOpenOption.READ)) {
-            channel.force(true);
-        }
-    }
 }

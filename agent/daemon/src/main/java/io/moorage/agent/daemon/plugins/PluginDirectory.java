@@ -1,5 +1,6 @@
 package io.moorage.agent.daemon.plugins;
 
+import io.moorage.codec.DiskFiles;
 import io.moorage.hosting.PluginFolder;
 import io.moorage.hosting.PluginRefusedException;
 import io.moorage.hosting.PluginZip;
@@ -194,9 +195,7 @@ public final class PluginDirectory {
         for (var file : files) {
             Files.deleteIfExists(file);
         }
-        try (var channel = FileChannel.open(directory)) {
-            channel.force(true);
-        }
+        DiskFiles.sync(directory);
     }
 
     private List<Path> files(String id) throws IOException {

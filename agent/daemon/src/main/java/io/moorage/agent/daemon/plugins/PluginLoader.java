@@ -6,6 +6,7 @@ import io.moorage.api.isolation.Isolator;
 import io.moorage.api.reclaim.QosController;
 import io.moorage.api.reclaim.ResourceEstimator;
 import io.moorage.api.resource.ResourceType;
+import io.moorage.codec.DiskFiles;
 import io.moorage.hosting.ExtensionKind;
 import io.moorage.hosting.LoadedPlugin;
 import io.moorage.hosting.PluginFailure;
@@ -13,7 +14,6 @@ import io.moorage.hosting.PluginRefusedException;
 import io.moorage.hosting.PluginZip;
 import io.moorage.hosting.SettingChanges;
 import io.moorage.hosting.UnpackedZips;
-import io.moorage.hosting.ZipUnpacking;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -47,7 +47,7 @@ final class PluginLoader {
 
     /** Deletes what the previous run unpacked, which may be outdated or, after a power loss, incomplete. */
     void clear() throws IOException {
-        ZipUnpacking.delete(unpacked.folder());
+        DiskFiles.deleteTree(unpacked.folder());
     }
 
     Loaded load(PluginZip zip, Map<String, String> stored) throws PluginRefusedException {

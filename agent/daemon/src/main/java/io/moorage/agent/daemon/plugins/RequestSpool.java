@@ -3,9 +3,9 @@ package io.moorage.agent.daemon.plugins;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.moorage.api.AgentPluginStatus;
+import io.moorage.codec.DiskFiles;
 import io.moorage.hosting.PluginRefusedException;
 import io.moorage.hosting.SettingChanges;
-import io.moorage.hosting.ZipUnpacking;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -85,7 +85,7 @@ public final class RequestSpool {
 
     /** Drops the requests that were sent to a previous run. */
     void clear() throws IOException {
-        ZipUnpacking.delete(directory);
+        DiskFiles.deleteTree(directory);
     }
 
     /** Executes the waiting requests. */

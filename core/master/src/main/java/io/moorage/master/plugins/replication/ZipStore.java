@@ -1,10 +1,10 @@
 package io.moorage.master.plugins.replication;
 
+import io.moorage.codec.DiskFiles;
 import io.moorage.hosting.PluginFolder;
 import io.moorage.hosting.PluginRefusedException;
 import io.moorage.hosting.PluginZip;
 import java.io.IOException;
-import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
@@ -69,9 +69,7 @@ public final class ZipStore {
         if (!actual.equals(sha256)) {
             throw new IOException("The zip has SHA-256 %s; expected %s.".formatted(actual, sha256));
         }
-        try (var channel = FileChannel.open(download)) {
-            channel.force(true);
-        }
+        DiskFiles.sync(download);
         var file = directory.resolve(sha256 + ".zip");
         Files.writeString(marker(file, sha256), "");
         return PluginZip.read(Files.move(download, file, StandardCopyOption.ATOMIC_MOVE));
