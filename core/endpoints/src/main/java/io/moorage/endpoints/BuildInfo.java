@@ -1,7 +1,8 @@
 package io.moorage.endpoints;
 
+import static io.moorage.wire.Message.newMessage;
+
 import io.moorage.wire.Message;
-import io.moorage.wire.Schema;
 import io.moorage.wire.StatusMessages;
 import io.moorage.wire.scheduler.MasterFacts;
 import java.io.IOException;
@@ -46,7 +47,7 @@ public record BuildInfo(String commit, Instant time) {
     }
 
     Message message() {
-        return Message.builder(Schema.mesosV1().message("VersionInfo"))
+        return newMessage("VersionInfo")
                 .set("version", MasterFacts.MESOS_VERSION)
                 .set("git_sha", commit)
                 .set("build_date", date())

@@ -1,7 +1,8 @@
 package io.moorage.endpoints;
 
+import static io.moorage.wire.Message.newMessage;
+
 import io.moorage.wire.Message;
-import io.moorage.wire.Schema;
 import io.moorage.wire.StatusMessages;
 import java.io.IOException;
 import java.time.Instant;
@@ -45,7 +46,7 @@ public record FileFacts(String path, int links, long size, Instant modified, int
     }
 
     Message message() {
-        return Message.builder(Schema.mesosV1().message("FileInfo"))
+        return newMessage("FileInfo")
                 .set("path", path)
                 .set("nlink", (long) links)
                 .set("size", size)

@@ -1,7 +1,8 @@
 package io.moorage.endpoints;
 
+import static io.moorage.wire.Message.newMessage;
+
 import io.moorage.wire.Message;
-import io.moorage.wire.Schema;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.ext.web.Router;
 import io.vertx.ext.web.RoutingContext;
@@ -65,7 +66,7 @@ public final class LoggingRoutes {
 
     /** Answers GET_LOGGING_LEVEL. */
     public Message level() {
-        return Message.builder(Schema.mesosV1().message("master.Response.GetLoggingLevel"))
+        return newMessage("master.Response.GetLoggingLevel")
                 .set("level", (long) log.level())
                 .build();
     }

@@ -1,8 +1,9 @@
 package io.moorage.endpoints;
 
+import static io.moorage.wire.Message.newMessage;
+
 import io.moorage.endpoints.OperatorCalls.Call;
 import io.moorage.wire.Message;
-import io.moorage.wire.Schema;
 import io.moorage.wire.WireCodec;
 import io.moorage.wire.WireLimits;
 import io.vertx.core.WorkerExecutor;
@@ -96,10 +97,10 @@ public final class ProcessCalls {
     private Message response(Call call) throws IOException {
         var answer = switch (call.type()) {
             case "GET_HEALTH" ->
-                builder("master.Response.GetHealth").set("healthy", true).build();
+                newMessage("master.Response.GetHealth").set("healthy", true).build();
             case "GET_FLAGS" -> listed("master.Response.GetFlags", "flags", "Flag", facts.flags());
             case "GET_VERSION" ->
-                builder("master.Response.GetVersion")
+                newMessage("master.Response.GetVersion")
                         .set("version_info", BuildInfo.CURRENT.message())
                         .build();
             case "GET_METRICS" -> listed("master.Response.GetMetrics", "metrics", "Metric", facts.metrics());
@@ -108,26 +109,22 @@ public final class ProcessCalls {
             case "GET_LOGGING_LEVEL" -> logging.level();
             default -> throw new IllegalArgumentException("Unsupported call '%s'.".formatted(call.type()));
         };
-        return builder(whose + ".Response")
+        return newMessage(whose + ".Response")
                 .set("type", call.type())
                 .set(call.type().toLowerCase(Locale.ROOT), answer)
                 .build();
     }
 
     private static Message listed(String type, String field, String item, Map<String, ?> values) {
-        return builder(type)
+        return newMessage(type)
                 .set(
                         field,
                         values.entrySet().stream()
-                                .map(value -> builder(item)
+                                .map(value -> newMessage(item)
                                         .set("name", value.getKey())
                                         .set("value", value.getValue())
                                         .build())
                                 .toList())
                 .build();
-    }
-
-    private static Message.Builder builder(String name) {
-        return Message.builder(Schema.mesosV1().message(name));
     }
 }

@@ -1,8 +1,9 @@
 package io.moorage.endpoints;
 
+import static io.moorage.wire.Message.newMessage;
+
 import io.moorage.api.Blob;
 import io.moorage.wire.Message;
-import io.moorage.wire.Schema;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.SeekableByteChannel;
@@ -180,7 +181,7 @@ public final class PublishedFiles {
 
     /** Answers Mesos' LIST_FILES. */
     public Message listFiles(Message call) throws IOException {
-        return Message.builder(Schema.mesosV1().message("master.Response.ListFiles"))
+        return newMessage("master.Response.ListFiles")
                 .set(
                         "file_infos",
                         list(call.text("path").orElse("")).stream()
@@ -196,7 +197,7 @@ public final class PublishedFiles {
                 Math.max(0, call.number("offset").orElse(0L)),
                 call.number("length").filter(length -> length >= 0).orElse((long) READ_BYTES_MAX),
                 false);
-        return Message.builder(Schema.mesosV1().message("master.Response.ReadFile"))
+        return newMessage("master.Response.ReadFile")
                 .set("size", part.size())
                 .set("data", part.data())
                 .build();

@@ -1,5 +1,7 @@
 package io.moorage.endpoints;
 
+import static io.moorage.wire.Message.newMessage;
+
 import io.moorage.api.CheckInfo;
 import io.moorage.api.ContainerStatus;
 import io.moorage.api.FrameworkId;
@@ -14,7 +16,6 @@ import io.moorage.wire.ExecutorMessages;
 import io.moorage.wire.LabelMessages;
 import io.moorage.wire.Message;
 import io.moorage.wire.ResourceMessages;
-import io.moorage.wire.Schema;
 import io.moorage.wire.StatusMessages;
 import java.io.IOException;
 import java.time.Duration;
@@ -44,7 +45,7 @@ public final class TaskDescription {
 
     /** Describes a task completely, as its custom executor receives it. */
     public static Message forExecutor(FrameworkId frameworkId, TaskInfo info, ResourceMessages.Form form) {
-        return settings(builder("TaskInfo"), info)
+        return settings(newMessage("TaskInfo"), info)
                 .set("name", info.name())
                 .set(
                         "command",
@@ -71,7 +72,7 @@ public final class TaskDescription {
     }
 
     private static Message check(CheckInfo check) {
-        var message = builder("CheckInfo")
+        var message = newMessage("CheckInfo")
                 .set("delay_seconds", seconds(check.delay()))
                 .set("interval_seconds", seconds(check.interval()))
                 .set("timeout_seconds", seconds(check.timeout()));
@@ -80,7 +81,7 @@ public final class TaskDescription {
                 message.set("type", "HTTP")
                         .set(
                                 "http",
-                                builder("CheckInfo.Http")
+                                newMessage("CheckInfo.Http")
                                         .set("port", (long) http.port())
                                         .set("path", http.path())
                                         .build());
@@ -88,14 +89,14 @@ public final class TaskDescription {
                 message.set("type", "TCP")
                         .set(
                                 "tcp",
-                                builder("CheckInfo.Tcp")
+                                newMessage("CheckInfo.Tcp")
                                         .set("port", (long) tcp.port())
                                         .build());
             case HealthCheck.Command probe ->
                 message.set("type", "COMMAND")
                         .set(
                                 "command",
-                                builder("CheckInfo.Command")
+                                newMessage("CheckInfo.Command")
                                         .set("command", ExecutorMessages.command(probe.command()))
                                         .build());
         }
@@ -119,7 +120,7 @@ public final class TaskDescription {
     }
 
     private static Message scalar(long limit, double unit) {
-        return builder("Value.Scalar")
+        return newMessage("Value.Scalar")
                 .set("value", limit == TaskLimits.UNBOUNDED ? Double.POSITIVE_INFINITY : limit / unit)
                 .build();
     }
@@ -155,13 +156,13 @@ public final class TaskDescription {
     }
 
     public static Message killPolicy(Duration grace) {
-        return builder("KillPolicy")
+        return newMessage("KillPolicy")
                 .set("grace_period", ExecutorMessages.duration(grace))
                 .build();
     }
 
     private static Message write(HealthCheck check) {
-        var message = builder("HealthCheck")
+        var message = newMessage("HealthCheck")
                 .set("delay_seconds", seconds(check.delay()))
                 .set("interval_seconds", seconds(check.interval()))
                 .set("timeout_seconds", seconds(check.timeout()))
@@ -172,7 +173,7 @@ public final class TaskDescription {
                 message.set("type", "HTTP")
                         .set(
                                 "http",
-                                builder("HealthCheck.HTTPCheckInfo")
+                                newMessage("HealthCheck.HTTPCheckInfo")
                                         .set("scheme", http.scheme())
                                         .set("port", (long) http.port())
                                         .set("path", http.path())
@@ -182,7 +183,7 @@ public final class TaskDescription {
                 message.set("type", "TCP")
                         .set(
                                 "tcp",
-                                builder("HealthCheck.TCPCheckInfo")
+                                newMessage("HealthCheck.TCPCheckInfo")
                                         .set("port", (long) tcp.port())
                                         .build())
                         .build();
@@ -195,9 +196,5 @@ public final class TaskDescription {
 
     private static double seconds(Duration time) {
         return time.getSeconds() + time.getNano() / NANOS_PER_SECOND;
-    }
-
-    private static Message.Builder builder(String name) {
-        return Message.builder(Schema.mesosV1().message(name));
     }
 }

@@ -1,5 +1,7 @@
 package io.moorage.wire;
 
+import static io.moorage.wire.Message.newMessage;
+
 import io.moorage.api.ContainerInfo;
 import io.moorage.api.ContainerStatus;
 import io.moorage.api.NamedNetwork;
@@ -11,20 +13,20 @@ public final class ContainerMessages {
 
     /** Which it is, its first process, and where it is reached. */
     public static Message write(ContainerStatus status) {
-        var address = builder("NetworkInfo.IPAddress")
+        var address = newMessage("NetworkInfo.IPAddress")
                 .set("protocol", status.ip().contains(":") ? "IPv6" : "IPv4")
                 .set("ip_address", status.ip())
                 .build();
-        var message = builder("ContainerStatus")
+        var message = newMessage("ContainerStatus")
                 .set(
                         "container_id",
-                        builder("ContainerID")
+                        newMessage("ContainerID")
                                 .set("value", status.containerId().value())
                                 .set("parent", status.parent().map(parent -> StatusMessages.id("ContainerID", parent)))
                                 .build())
                 .set(
                         "network_infos",
-                        List.of(builder("NetworkInfo")
+                        List.of(newMessage("NetworkInfo")
                                 .set("ip_addresses", List.of(address))
                                 .build()));
         return status.pid() == 0
@@ -34,7 +36,7 @@ public final class ContainerMessages {
 
     /** All with an image are Docker's. */
     public static Message write(ContainerInfo container) {
-        var message = builder("ContainerInfo")
+        var message = newMessage("ContainerInfo")
                 .set("type", container.hasImage() ? "DOCKER" : "MESOS")
                 .set(
                         "volumes",
@@ -52,7 +54,7 @@ public final class ContainerMessages {
     private static Message network(ContainerInfo container, NamedNetwork network) {
         boolean publishes =
                 !container.hasImage() && network.equals(container.networks().getFirst());
-        return builder("NetworkInfo")
+        return newMessage("NetworkInfo")
                 .set("name", network.name())
                 .set("labels", LabelMessages.write(network.labels()))
                 .set("port_mappings", publishes ? portMappings(container, "NetworkInfo.PortMapping") : List.of())
@@ -60,7 +62,7 @@ public final class ContainerMessages {
     }
 
     private static Message docker(ContainerInfo container) {
-        return builder("ContainerInfo.DockerInfo")
+        return newMessage("ContainerInfo.DockerInfo")
                 .set("image", container.image())
                 .set(
                         "network",
@@ -70,7 +72,7 @@ public final class ContainerMessages {
                 .set(
                         "parameters",
                         container.parameters().stream()
-                                .map(parameter -> builder("Parameter")
+                                .map(parameter -> newMessage("Parameter")
                                         .set("key", parameter.key())
                                         .set("value", parameter.value())
                                         .build())
@@ -80,7 +82,7 @@ public final class ContainerMessages {
     }
 
     private static Message write(ContainerInfo.Volume volume) {
-        return builder("Volume")
+        return newMessage("Volume")
                 .set("mode", volume.readOnly() ? "RO" : "RW")
                 .set("container_path", volume.containerPath())
                 .set("host_path", volume.hostPath())
@@ -89,15 +91,11 @@ public final class ContainerMessages {
 
     private static List<Message> portMappings(ContainerInfo container, String type) {
         return container.portMappings().stream()
-                .map(mapping -> builder(type)
+                .map(mapping -> newMessage(type)
                         .set("host_port", (long) mapping.hostPort())
                         .set("container_port", (long) mapping.containerPort())
                         .set("protocol", mapping.protocol())
                         .build())
                 .toList();
-    }
-
-    private static Message.Builder builder(String name) {
-        return Message.builder(Schema.mesosV1().message(name));
     }
 }

@@ -1,5 +1,7 @@
 package io.moorage.wire;
 
+import static io.moorage.wire.Message.newMessage;
+
 import io.moorage.api.DiscoveryInfo;
 import io.moorage.api.DiscoveryInfo.Port;
 import io.moorage.api.DiscoveryInfo.Visibility;
@@ -38,7 +40,7 @@ public final class DiscoveryMessages {
 
     public static Message write(DiscoveryInfo discovery) {
         var ports = discovery.ports().stream().map(DiscoveryMessages::write).toList();
-        return builder("DiscoveryInfo")
+        return newMessage("DiscoveryInfo")
                 .set("visibility", discovery.visibility().name())
                 .set("name", discovery.name())
                 .set("environment", discovery.environment())
@@ -48,22 +50,19 @@ public final class DiscoveryMessages {
                         "ports",
                         Optional.of(ports)
                                 .filter(some -> !some.isEmpty())
-                                .map(some -> builder("Ports").set("ports", some).build()))
+                                .map(some ->
+                                        newMessage("Ports").set("ports", some).build()))
                 .set("labels", LabelMessages.write(discovery.labels()))
                 .build();
     }
 
     private static Message write(Port port) {
-        return builder("Port")
+        return newMessage("Port")
                 .set("number", (long) port.number())
                 .set("name", port.name())
                 .set("protocol", port.protocol())
                 .set("visibility", port.visibility().map(Enum::name))
                 .set("labels", LabelMessages.write(port.labels()))
                 .build();
-    }
-
-    private static Message.Builder builder(String name) {
-        return Message.builder(Schema.mesosV1().message(name));
     }
 }

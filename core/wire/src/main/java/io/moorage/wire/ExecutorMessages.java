@@ -1,5 +1,7 @@
 package io.moorage.wire;
 
+import static io.moorage.wire.Message.newMessage;
+
 import io.moorage.api.Blob;
 import io.moorage.api.CommandInfo;
 import io.moorage.api.ExecutorInfo;
@@ -14,7 +16,7 @@ public final class ExecutorMessages {
 
     /** Describes an executor for operators, without its environment, URIs and data, which may contain credentials. */
     public static Message.Builder summary(FrameworkId frameworkId, ExecutorInfo info, ResourceMessages.Form form) {
-        return builder("ExecutorInfo")
+        return newMessage("ExecutorInfo")
                 .set("type", info.type().name())
                 .set(
                         "command",
@@ -41,7 +43,7 @@ public final class ExecutorMessages {
 
     /** Describes a command without its environment and URIs, which may contain credentials. */
     public static Message commandLine(CommandInfo command) {
-        return builder("CommandInfo")
+        return newMessage("CommandInfo")
                 .set("shell", command.shell())
                 .set("value", command.value())
                 .set("arguments", command.arguments())
@@ -50,20 +52,20 @@ public final class ExecutorMessages {
 
     public static Message command(CommandInfo command) {
         var variables = command.environment().entrySet().stream()
-                .map(variable -> builder("Environment.Variable")
+                .map(variable -> newMessage("Environment.Variable")
                         .set("name", variable.getKey())
                         .set("value", variable.getValue())
                         .build())
                 .toList();
         var uris = command.uris().stream()
-                .map(uri -> builder("CommandInfo.URI")
+                .map(uri -> newMessage("CommandInfo.URI")
                         .set("value", uri.value())
                         .set("executable", uri.executable())
                         .set("extract", uri.extract())
                         .set("output_file", uri.outputFile())
                         .build())
                 .toList();
-        var message = builder("CommandInfo")
+        var message = newMessage("CommandInfo")
                 .set("shell", command.shell())
                 .set("value", command.value())
                 .set("arguments", command.arguments())
@@ -72,13 +74,13 @@ public final class ExecutorMessages {
         if (!variables.isEmpty()) {
             message.set(
                     "environment",
-                    builder("Environment").set("variables", variables).build());
+                    newMessage("Environment").set("variables", variables).build());
         }
         return message.build();
     }
 
     public static Message duration(Duration duration) {
-        return builder("DurationInfo")
+        return newMessage("DurationInfo")
                 .set("nanoseconds", TimeUnit.NANOSECONDS.convert(duration))
                 .build();
     }
@@ -91,9 +93,5 @@ public final class ExecutorMessages {
                     .formatted(ExecutorInfo.MESSAGE_BYTES_MAX, data.length()));
         }
         return data;
-    }
-
-    private static Message.Builder builder(String name) {
-        return Message.builder(Schema.mesosV1().message(name));
     }
 }

@@ -29,6 +29,11 @@ public final class Message {
         return new Builder(schema);
     }
 
+    /** Starts a message of Mesos' v1 API, such as {@code master.Response}. */
+    public static Builder newMessage(String name) {
+        return new Builder(Schema.mesosV1().message(name));
+    }
+
     /** A builder that has all of this. */
     public Builder toBuilder() {
         var builder = new Builder(schema);

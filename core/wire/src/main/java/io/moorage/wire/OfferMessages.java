@@ -1,5 +1,7 @@
 package io.moorage.wire;
 
+import static io.moorage.wire.Message.newMessage;
+
 import io.moorage.api.FaultDomain;
 import io.moorage.api.InverseOffer;
 import io.moorage.api.Offer;
@@ -78,7 +80,7 @@ public final class OfferMessages {
 
     /** Mesos' {@code InverseOffer}: about all that the framework has on the agent, so of no resources. */
     public static Message write(InverseOffer offer, KnownAgent agent) {
-        return Message.builder(Schema.mesosV1().message("InverseOffer"))
+        return newMessage("InverseOffer")
                 .set("id", StatusMessages.id("OfferID", offer.id()))
                 .set("framework_id", StatusMessages.id("FrameworkID", offer.frameworkId()))
                 .set("agent_id", StatusMessages.id("AgentID", offer.agentId()))

@@ -1,5 +1,7 @@
 package io.moorage.wire;
 
+import static io.moorage.wire.Message.newMessage;
+
 import io.moorage.api.Blob;
 import io.moorage.api.CheckStatus;
 import io.moorage.api.ExecutorReport;
@@ -71,10 +73,8 @@ public final class StatusMessages {
     }
 
     private static Message check(String type, String member, String field, Optional<?> value) {
-        var found = Message.builder(Schema.mesosV1().message("CheckStatusInfo." + member))
-                .set(field, value)
-                .build();
-        return Message.builder(Schema.mesosV1().message("CheckStatusInfo"))
+        var found = newMessage("CheckStatusInfo." + member).set(field, value).build();
+        return newMessage("CheckStatusInfo")
                 .set("type", type)
                 .set(member.toLowerCase(Locale.ROOT), found)
                 .build();
@@ -100,7 +100,7 @@ public final class StatusMessages {
 
     /** In nanoseconds, as Mesos' {@code TimeInfo}. */
     public static Message time(Instant at) {
-        return Message.builder(Schema.mesosV1().message("TimeInfo"))
+        return newMessage("TimeInfo")
                 .set(
                         "nanoseconds",
                         Math.addExact(Math.multiplyExact(at.getEpochSecond(), 1_000_000_000L), at.getNano()))
@@ -109,7 +109,7 @@ public final class StatusMessages {
 
     /** With a uuid it is to be acknowledged. What was converted is not said, as in Mesos: the framework knows what it asked for. */
     public static Message write(OperationStatus status) {
-        return Message.builder(Schema.mesosV1().message("OperationStatus"))
+        return newMessage("OperationStatus")
                 .set("operation_id", id("OperationID", status.operationId()))
                 .set("state", status.state().name())
                 .set("message", Optional.of(status.message()).filter(text -> !text.isEmpty()))
@@ -120,16 +120,12 @@ public final class StatusMessages {
 
     /** As operations have it. */
     public static Message wrapped(StatusUuid uuid) {
-        return Message.builder(Schema.mesosV1().message("UUID"))
-                .set("value", uuid(uuid))
-                .build();
+        return newMessage("UUID").set("value", uuid(uuid)).build();
     }
 
     /** A message of one field {@code value}, as all of Mesos' ids are. */
     public static Message id(String type, Id id) {
-        return Message.builder(Schema.mesosV1().message(type))
-                .set("value", id.value())
-                .build();
+        return newMessage(type).set("value", id.value()).build();
     }
 
     /** To the microsecond, as finely as a double of our time can. */

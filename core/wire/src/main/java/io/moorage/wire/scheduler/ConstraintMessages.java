@@ -1,8 +1,9 @@
 package io.moorage.wire.scheduler;
 
+import static io.moorage.wire.Message.newMessage;
+
 import io.moorage.api.OfferConstraints;
 import io.moorage.wire.Message;
-import io.moorage.wire.Schema;
 import io.moorage.wire.WireException;
 
 /** The constraints of one role; none of ours are without a message of theirs. */
@@ -62,7 +63,7 @@ final class ConstraintMessages {
     }
 
     static Message write(OfferConstraints constraints) {
-        return builder("scheduler.OfferConstraints.RoleConstraints")
+        return newMessage("scheduler.OfferConstraints.RoleConstraints")
                 .set(
                         "groups",
                         constraints.groups().stream()
@@ -72,11 +73,11 @@ final class ConstraintMessages {
     }
 
     private static Message group(OfferConstraints.Group group) {
-        return builder("scheduler.OfferConstraints.RoleConstraints.Group")
+        return newMessage("scheduler.OfferConstraints.RoleConstraints.Group")
                 .set(
                         "attribute_constraints",
                         group.constraints().stream()
-                                .map(constraint -> builder("scheduler.AttributeConstraint")
+                                .map(constraint -> newMessage("scheduler.AttributeConstraint")
                                         .set("selector", message(constraint.selector()))
                                         .set("predicate", message(constraint.predicate()))
                                         .build())
@@ -85,7 +86,7 @@ final class ConstraintMessages {
     }
 
     private static Message message(OfferConstraints.Selector selector) {
-        var message = builder("scheduler.AttributeConstraint.Selector");
+        var message = newMessage("scheduler.AttributeConstraint.Selector");
         return switch (selector) {
             case OfferConstraints.Attribute attribute ->
                 message.set("attribute_name", attribute.name()).build();
@@ -113,16 +114,12 @@ final class ConstraintMessages {
     }
 
     private static Message predicate(String member, String type, String field, String text) {
-        var inner = builder("scheduler.AttributeConstraint.Predicate." + type);
+        var inner = newMessage("scheduler.AttributeConstraint.Predicate." + type);
         if (!field.isEmpty()) {
             inner.set(field, text);
         }
-        return builder("scheduler.AttributeConstraint.Predicate")
+        return newMessage("scheduler.AttributeConstraint.Predicate")
                 .set(member, inner.build())
                 .build();
-    }
-
-    private static Message.Builder builder(String name) {
-        return Message.builder(Schema.mesosV1().message(name));
     }
 }

@@ -1,5 +1,7 @@
 package io.moorage.wire.scheduler;
 
+import static io.moorage.wire.Message.newMessage;
+
 import io.moorage.api.AgentId;
 import io.moorage.api.ExecutorId;
 import io.moorage.api.ExitStatus;
@@ -11,7 +13,6 @@ import io.moorage.wire.KnownAgent;
 import io.moorage.wire.Message;
 import io.moorage.wire.OfferMessages;
 import io.moorage.wire.ResourceMessages.Form;
-import io.moorage.wire.Schema;
 import io.moorage.wire.StatusMessages;
 import java.time.Instant;
 import java.util.List;
@@ -101,7 +102,7 @@ final class EventMessages {
     }
 
     private static Message error(Message task, String reason, String sentence) {
-        var status = builder("TaskStatus")
+        var status = newMessage("TaskStatus")
                 .set("task_id", task.message("task_id").orElseThrow())
                 .set("state", "TASK_ERROR")
                 .set("message", sentence)
@@ -129,7 +130,7 @@ final class EventMessages {
         return event("SUBSCRIBED")
                 .set(
                         "subscribed",
-                        builder("scheduler.Event.Subscribed")
+                        newMessage("scheduler.Event.Subscribed")
                                 .set("framework_id", StatusMessages.id("FrameworkID", subscribed.frameworkId()))
                                 .set("heartbeat_interval_seconds", HEARTBEAT_SECONDS)
                                 .set("master_info", master.message())
@@ -154,7 +155,7 @@ final class EventMessages {
     private static Message with(String type, String field, Object value) {
         var member = type.toLowerCase(Locale.ROOT);
         var inner =
-                builder("scheduler.Event." + camel(member)).set(field, value).build();
+                newMessage("scheduler.Event." + camel(member)).set(field, value).build();
         return event(type).set(member, inner).build();
     }
 
@@ -167,15 +168,11 @@ final class EventMessages {
     }
 
     private static Message.Builder event(String type) {
-        return builder("scheduler.Event").set("type", type);
-    }
-
-    private static Message.Builder builder(String name) {
-        return Message.builder(Schema.mesosV1().message(name));
+        return newMessage("scheduler.Event").set("type", type);
     }
 
     private static Message.Builder ofExecutor(String name, AgentId agentId, ExecutorId executorId) {
-        return builder("scheduler.Event." + name)
+        return newMessage("scheduler.Event." + name)
                 .set("agent_id", StatusMessages.id("AgentID", agentId))
                 .set("executor_id", StatusMessages.id("ExecutorID", executorId));
     }

@@ -1,5 +1,7 @@
 package io.moorage.wire.scheduler;
 
+import static io.moorage.wire.Message.newMessage;
+
 import io.moorage.api.FrameworkCapability;
 import io.moorage.api.FrameworkId;
 import io.moorage.api.FrameworkInfo;
@@ -10,7 +12,6 @@ import io.moorage.api.Role;
 import io.moorage.api.Value.Scalar;
 import io.moorage.wire.LabelMessages;
 import io.moorage.wire.Message;
-import io.moorage.wire.Schema;
 import io.moorage.wire.StatusMessages;
 import io.moorage.wire.WireException;
 import java.time.Duration;
@@ -201,7 +202,7 @@ public final class FrameworkMessages {
 
     /** Who a framework is, for those who ask about it. */
     public static Message write(FrameworkId id, FrameworkInfo info) {
-        var message = builder("FrameworkInfo")
+        var message = newMessage("FrameworkInfo")
                 .set("user", info.user())
                 .set("name", info.name())
                 .set("id", StatusMessages.id("FrameworkID", id))
@@ -214,7 +215,7 @@ public final class FrameworkMessages {
                         "capabilities",
                         info.capabilities().stream()
                                 .sorted()
-                                .map(capability -> builder("FrameworkInfo.Capability")
+                                .map(capability -> newMessage("FrameworkInfo.Capability")
                                         .set("type", capability.name())
                                         .build())
                                 .toList())
@@ -236,28 +237,28 @@ public final class FrameworkMessages {
                 .forEach((role, terms) -> terms.minAllocatable()
                         .ifPresent(minimum -> filters.put(
                                 role.value(),
-                                builder("OfferFilters")
+                                newMessage("OfferFilters")
                                         .set("min_allocatable_resources", minimum(minimum))
                                         .build())));
         return filters;
     }
 
     private static Message minimum(MinAllocatable minimum) {
-        return builder("OfferFilters.MinAllocatableResources")
+        return newMessage("OfferFilters.MinAllocatableResources")
                 .set(
                         "quantities",
                         minimum.anyOf().stream()
-                                .map(set -> builder("OfferFilters.ResourceQuantities")
+                                .map(set -> newMessage("OfferFilters.ResourceQuantities")
                                         .set("quantities", amounts(set))
                                         .build())
                                 .toList())
                 .build();
     }
 
-    private static Map<String, Message> amounts(SortedMap<String, Scalar> amounts) {
+    public static Map<String, Message> amounts(SortedMap<String, Scalar> amounts) {
         var quantities = new LinkedHashMap<String, Message>();
         amounts.forEach((name, amount) -> quantities.put(
-                name, builder("Value.Scalar").set("value", amount.units()).build()));
+                name, newMessage("Value.Scalar").set("value", amount.units()).build()));
         return quantities;
     }
 
@@ -269,12 +270,8 @@ public final class FrameworkMessages {
                 roles.put(role.value(), ConstraintMessages.write(terms.constraints()));
             }
         });
-        return builder("scheduler.OfferConstraints")
+        return newMessage("scheduler.OfferConstraints")
                 .set("role_constraints", roles)
                 .build();
-    }
-
-    private static Message.Builder builder(String name) {
-        return Message.builder(Schema.mesosV1().message(name));
     }
 }

@@ -1,7 +1,8 @@
 package io.moorage.wire.scheduler;
 
+import static io.moorage.wire.Message.newMessage;
+
 import io.moorage.wire.Message;
-import io.moorage.wire.Schema;
 import java.net.InetAddress;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
@@ -25,7 +26,7 @@ public record MasterFacts(String id, String hostname, InetAddress address, int p
 
     /** Mesos' {@code MasterInfo}. */
     public Message message() {
-        return builder("MasterInfo")
+        return newMessage("MasterInfo")
                 .set("id", id)
                 .set("ip", packed())
                 .set("port", (long) port)
@@ -34,7 +35,7 @@ public record MasterFacts(String id, String hostname, InetAddress address, int p
                 .set("version", MESOS_VERSION)
                 .set(
                         "address",
-                        builder("Address")
+                        newMessage("Address")
                                 .set("hostname", hostname)
                                 .set("ip", address.getHostAddress())
                                 .set("port", (long) port)
@@ -54,11 +55,8 @@ public record MasterFacts(String id, String hostname, InetAddress address, int p
 
     private static List<Message> capabilities() {
         return CAPABILITIES.stream()
-                .map(type -> builder("MasterInfo.Capability").set("type", type).build())
+                .map(type ->
+                        newMessage("MasterInfo.Capability").set("type", type).build())
                 .toList();
-    }
-
-    private static Message.Builder builder(String name) {
-        return Message.builder(Schema.mesosV1().message(name));
     }
 }

@@ -1,5 +1,7 @@
 package io.moorage.benchmarks.cluster;
 
+import static io.moorage.wire.Message.newMessage;
+
 import io.moorage.api.FrameworkId;
 import io.moorage.wire.Encoding;
 import io.moorage.wire.Message;
@@ -137,7 +139,7 @@ public final class WireFramework implements AutoCloseable {
     }
 
     public void suppress() throws IOException {
-        call("SUPPRESS", "suppress", builder("scheduler.Call.Suppress").build());
+        call("SUPPRESS", "suppress", newMessage("scheduler.Call.Suppress").build());
         calls.flush();
     }
 
@@ -152,7 +154,7 @@ public final class WireFramework implements AutoCloseable {
     private byte[] encoded(String type, String member, Message body) {
         return CODEC.encode(
                 encoding,
-                builder("scheduler.Call")
+                newMessage("scheduler.Call")
                         .set("framework_id", id)
                         .set("type", type)
                         .set(member, body)
@@ -164,10 +166,6 @@ public final class WireFramework implements AutoCloseable {
             unanswered.add(call);
             calls.post(head, call);
         }
-    }
-
-    public static Message.Builder builder(String name) {
-        return Message.builder(Schema.mesosV1().message(name));
     }
 
     /** Launches so many tasks and returns once all were heard to run, and that is acknowledged. */
@@ -218,7 +216,7 @@ public final class WireFramework implements AutoCloseable {
             call(
                     "KILL",
                     "kill",
-                    builder("scheduler.Call.Kill")
+                    newMessage("scheduler.Call.Kill")
                             .set("task_id", task.getKey())
                             .set("agent_id", task.getValue())
                             .build());
@@ -284,11 +282,11 @@ public final class WireFramework implements AutoCloseable {
                 call(
                         "DECLINE",
                         "decline",
-                        builder("scheduler.Call.Decline")
+                        newMessage("scheduler.Call.Decline")
                                 .set("offer_ids", List.copyOf(spare.keySet()))
                                 .set(
                                         "filters",
-                                        builder("Filters")
+                                        newMessage("Filters")
                                                 .set("refuse_seconds", 0.0)
                                                 .build())
                                 .build());
@@ -327,20 +325,20 @@ public final class WireFramework implements AutoCloseable {
         call(
                 "ACCEPT",
                 "accept",
-                builder("scheduler.Call.Accept")
+                newMessage("scheduler.Call.Accept")
                         .set(
                                 "offer_ids",
                                 offers.stream().map(offer -> id(offer, "id")).toList())
                         .set(
                                 "filters",
-                                builder("Filters").set("refuse_seconds", 0.0).build())
+                                newMessage("Filters").set("refuse_seconds", 0.0).build())
                         .set(
                                 "operations",
-                                List.of(builder("Offer.Operation")
+                                List.of(newMessage("Offer.Operation")
                                         .set("type", "LAUNCH")
                                         .set(
                                                 "launch",
-                                                builder("Offer.Operation.Launch")
+                                                newMessage("Offer.Operation.Launch")
                                                         .set("task_infos", infos)
                                                         .build())
                                         .build()))
@@ -348,23 +346,23 @@ public final class WireFramework implements AutoCloseable {
     }
 
     private static Message task(String taskId, Message agentId, Optional<Message> executor) {
-        return builder("TaskInfo")
+        return newMessage("TaskInfo")
                 .set("name", taskId)
-                .set("task_id", builder("TaskID").set("value", taskId).build())
+                .set("task_id", newMessage("TaskID").set("value", taskId).build())
                 .set("agent_id", agentId)
                 .set("resources", List.of(scalar("cpus", CPUS), scalar("mem", MEM_MIB)))
                 .set(
                         executor.isPresent() ? "executor" : "command",
                         executor.orElseGet(() ->
-                                builder("CommandInfo").set("value", "true").build()))
+                                newMessage("CommandInfo").set("value", "true").build()))
                 .build();
     }
 
     public static Message scalar(String name, double value) {
-        return builder("Resource")
+        return newMessage("Resource")
                 .set("name", name)
                 .set("type", "SCALAR")
-                .set("scalar", builder("Value.Scalar").set("value", value).build())
+                .set("scalar", newMessage("Value.Scalar").set("value", value).build())
                 .build();
     }
 
@@ -372,7 +370,7 @@ public final class WireFramework implements AutoCloseable {
         call(
                 "ACKNOWLEDGE",
                 "acknowledge",
-                builder("scheduler.Call.Acknowledge")
+                newMessage("scheduler.Call.Acknowledge")
                         .set("agent_id", id(status, "agent_id"))
                         .set("task_id", id(status, "task_id"))
                         .set("uuid", status.bytes("uuid").orElseThrow())
@@ -382,7 +380,7 @@ public final class WireFramework implements AutoCloseable {
     /** Makes so many calls that change nothing on a connection of their own, each after the answer to the one before. */
     public void callOneByOne(int count) throws IOException {
         try (var connection = new HttpConnection(port)) {
-            var nothing = builder("scheduler.Call.Decline").build();
+            var nothing = newMessage("scheduler.Call.Decline").build();
             for (int i = 0; i < count; i++) {
                 connection.post(head, encoded("DECLINE", "decline", nothing));
                 connection.flush();

@@ -1,8 +1,9 @@
 package io.moorage.benchmarks.tasks;
 
+import static io.moorage.wire.Message.newMessage;
+
 import io.moorage.api.StatusUuid;
 import io.moorage.benchmarks.cluster.HttpConnection;
-import io.moorage.benchmarks.cluster.WireFramework;
 import io.moorage.wire.Encoding;
 import io.moorage.wire.Message;
 import io.moorage.wire.RecordIo;
@@ -28,12 +29,11 @@ public final class BenchExecutor {
     private static final WireCodec CODEC = new WireCodec(WireLimits.DEFAULT);
     private static final byte[] HEAD = HttpConnection.head(PATH, ENCODING.mediaType(), "");
 
-    private final Message frameworkId = WireFramework.builder("FrameworkID")
+    private final Message frameworkId = newMessage("FrameworkID")
             .set("value", variable("MESOS_FRAMEWORK_ID"))
             .build();
-    private final Message executorId = WireFramework.builder("ExecutorID")
-            .set("value", variable("MESOS_EXECUTOR_ID"))
-            .build();
+    private final Message executorId =
+            newMessage("ExecutorID").set("value", variable("MESOS_EXECUTOR_ID")).build();
     private final HttpConnection calls;
     private int unanswered;
 
@@ -50,7 +50,7 @@ public final class BenchExecutor {
                     .version(HttpClient.Version.HTTP_1_1)
                     .headers("Content-Type", ENCODING.mediaType(), "Accept", ENCODING.mediaType())
                     .POST(HttpRequest.BodyPublishers.ofByteArray(
-                            executor.call("subscribe", WireFramework.builder("executor.Call.Subscribe"))))
+                            executor.call("subscribe", newMessage("executor.Call.Subscribe"))))
                     .build();
             try (var events = http.send(subscribe, HttpResponse.BodyHandlers.ofInputStream())
                     .body()) {
@@ -85,23 +85,21 @@ public final class BenchExecutor {
     }
 
     private void update(Message task, String state) throws IOException {
-        var status = WireFramework.builder("TaskStatus")
+        var status = newMessage("TaskStatus")
                 .set("task_id", task.message("task_id"))
                 .set("state", state)
                 .set("source", "SOURCE_EXECUTOR")
                 .set(
                         "uuid",
                         StatusMessages.uuid(new StatusUuid(UUID.randomUUID().toString())));
-        calls.post(
-                HEAD,
-                call("update", WireFramework.builder("executor.Call.Update").set("status", status.build())));
+        calls.post(HEAD, call("update", newMessage("executor.Call.Update").set("status", status.build())));
         unanswered++;
     }
 
     private byte[] call(String member, Message.Builder body) {
         return CODEC.encode(
                 ENCODING,
-                WireFramework.builder("executor.Call")
+                newMessage("executor.Call")
                         .set("framework_id", frameworkId)
                         .set("executor_id", executorId)
                         .set("type", member.toUpperCase(Locale.ROOT))

@@ -1,5 +1,7 @@
 package io.moorage.benchmarks.tasks;
 
+import static io.moorage.wire.Message.newMessage;
+
 import io.moorage.benchmarks.cluster.BenchCluster;
 import io.moorage.benchmarks.cluster.WireFramework;
 import io.moorage.benchmarks.report.Figures;
@@ -49,7 +51,7 @@ public record ExecutorBenchmark(BenchCluster cluster, Report report) {
                         Stream.of(Path.of(URI.create(benchmarks.toString()))))
                 .map(entry -> entry.toAbsolutePath().toString())
                 .collect(Collectors.joining(":"));
-        var command = WireFramework.builder("CommandInfo")
+        var command = newMessage("CommandInfo")
                 .set("shell", false)
                 .set("value", System.getProperty("java.home") + "/bin/java")
                 .set(
@@ -61,12 +63,10 @@ public record ExecutorBenchmark(BenchCluster cluster, Report report) {
                                 "-cp",
                                 classPath,
                                 BenchExecutor.class.getName()));
-        return WireFramework.builder("ExecutorInfo")
+        return newMessage("ExecutorInfo")
                 .set(
                         "executor_id",
-                        WireFramework.builder("ExecutorID")
-                                .set("value", "bench")
-                                .build())
+                        newMessage("ExecutorID").set("value", "bench").build())
                 .set("command", command.build())
                 .set("resources", List.of(WireFramework.scalar("mem", 512)))
                 .build();

@@ -1,5 +1,7 @@
 package io.moorage.agent.daemon.executor;
 
+import static io.moorage.wire.Message.newMessage;
+
 import io.moorage.agent.engine.ExecutorEvent;
 import io.moorage.agent.engine.HeldExecutor;
 import io.moorage.api.AgentInfo;
@@ -9,7 +11,6 @@ import io.moorage.endpoints.TaskDescription;
 import io.moorage.wire.ExecutorMessages;
 import io.moorage.wire.Message;
 import io.moorage.wire.ResourceMessages;
-import io.moorage.wire.Schema;
 import io.moorage.wire.StatusMessages;
 import io.moorage.wire.scheduler.FrameworkMessages;
 import java.util.Locale;
@@ -18,7 +19,7 @@ import java.util.Optional;
 /** Converts the events of one executor to {@code executor.Event} messages. */
 record EventWriter(HeldExecutor executor, AgentInfo agent) {
     static final Message HEARTBEAT =
-            builder("executor.Event").set("type", "HEARTBEAT").build();
+            newMessage("executor.Event").set("type", "HEARTBEAT").build();
 
     Message write(ExecutorEvent event) {
         var frameworkId = executor.key().frameworkId();
@@ -29,7 +30,7 @@ record EventWriter(HeldExecutor executor, AgentInfo agent) {
             case ExecutorEvent.Subscribed subscribed ->
                 event(
                         "subscribed",
-                        builder("executor.Event.Subscribed")
+                        newMessage("executor.Event.Subscribed")
                                 .set("executor_info", ExecutorMessages.write(frameworkId, executor.info(), form))
                                 .set("framework_info", FrameworkMessages.write(frameworkId, framework))
                                 .set(
@@ -43,15 +44,15 @@ record EventWriter(HeldExecutor executor, AgentInfo agent) {
             case ExecutorEvent.Launch launch ->
                 event(
                         "launch",
-                        builder("executor.Event.Launch")
+                        newMessage("executor.Event.Launch")
                                 .set("task", TaskDescription.forExecutor(frameworkId, launch.task(), form)));
             case ExecutorEvent.LaunchGroup group ->
                 event(
                         "launch_group",
-                        builder("executor.Event.LaunchGroup")
+                        newMessage("executor.Event.LaunchGroup")
                                 .set(
                                         "task_group",
-                                        builder("TaskGroupInfo")
+                                        newMessage("TaskGroupInfo")
                                                 .set(
                                                         "tasks",
                                                         group.tasks().stream()
@@ -62,32 +63,28 @@ record EventWriter(HeldExecutor executor, AgentInfo agent) {
             case ExecutorEvent.Kill kill ->
                 event(
                         "kill",
-                        builder("executor.Event.Kill")
+                        newMessage("executor.Event.Kill")
                                 .set("task_id", StatusMessages.id("TaskID", kill.taskId()))
                                 .set("kill_policy", kill.gracePeriod().map(TaskDescription::killPolicy)));
             case ExecutorEvent.Acknowledged done ->
                 event(
                         "acknowledged",
-                        builder("executor.Event.Acknowledged")
+                        newMessage("executor.Event.Acknowledged")
                                 .set("task_id", StatusMessages.id("TaskID", done.taskId()))
                                 .set("uuid", StatusMessages.uuid(done.uuid())));
             case ExecutorEvent.Message message ->
-                event("message", builder("executor.Event.Message").set("data", message.data()));
+                event("message", newMessage("executor.Event.Message").set("data", message.data()));
             case ExecutorEvent.Rejected rejected ->
-                event("error", builder("executor.Event.Error").set("message", rejected.message()));
+                event("error", newMessage("executor.Event.Error").set("message", rejected.message()));
             case ExecutorEvent.Shutdown shutdown ->
-                builder("executor.Event").set("type", "SHUTDOWN").build();
+                newMessage("executor.Event").set("type", "SHUTDOWN").build();
         };
     }
 
     private static Message event(String member, Message.Builder content) {
-        return builder("executor.Event")
+        return newMessage("executor.Event")
                 .set("type", member.toUpperCase(Locale.ROOT))
                 .set(member, content.build())
                 .build();
-    }
-
-    private static Message.Builder builder(String name) {
-        return Message.builder(Schema.mesosV1().message(name));
     }
 }

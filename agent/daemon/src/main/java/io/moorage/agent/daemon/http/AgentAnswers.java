@@ -1,5 +1,7 @@
 package io.moorage.agent.daemon.http;
 
+import static io.moorage.wire.Message.newMessage;
+
 import io.moorage.api.CommandInfo;
 import io.moorage.api.TaskInfo;
 import io.moorage.endpoints.AgentMessages;
@@ -9,7 +11,6 @@ import io.moorage.wire.ExecutorMessages;
 import io.moorage.wire.LabelMessages;
 import io.moorage.wire.Message;
 import io.moorage.wire.ResourceMessages;
-import io.moorage.wire.Schema;
 import io.moorage.wire.StatusMessages;
 import java.util.List;
 import java.util.Locale;
@@ -49,7 +50,7 @@ final class AgentAnswers {
     Message to(String call) {
         var answer = switch (call) {
             case "GET_STATE" ->
-                builder("agent.Response.GetState")
+                newMessage("agent.Response.GetState")
                         .set("get_tasks", tasks())
                         .set("get_executors", executors())
                         .set("get_frameworks", frameworks())
@@ -57,31 +58,27 @@ final class AgentAnswers {
             case "GET_CONTAINERS" -> containers();
             case "GET_FRAMEWORKS" -> frameworks();
             case "GET_EXECUTORS" -> executors();
-            case "GET_OPERATIONS" -> builder("master.Response.GetOperations").build();
+            case "GET_OPERATIONS" -> newMessage("master.Response.GetOperations").build();
             case "GET_TASKS" -> tasks();
             case "GET_AGENT" -> agent();
             case "GET_RESOURCE_PROVIDERS" ->
-                builder("agent.Response.GetResourceProviders").build();
+                newMessage("agent.Response.GetResourceProviders").build();
             default -> throw new IllegalArgumentException("'%s' is not a read-only call.".formatted(call));
         };
-        return builder("agent.Response")
+        return newMessage("agent.Response")
                 .set("type", call)
                 .set(call.toLowerCase(Locale.ROOT), answer)
                 .build();
     }
 
-    private static Message.Builder builder(String name) {
-        return Message.builder(Schema.mesosV1().message(name));
-    }
-
     private static Message id(String type, String value) {
-        return builder(type).set("value", value).build();
+        return newMessage(type).set("value", value).build();
     }
 
     private Message tasks() {
         var image = agent.image().get();
         var held = agent.held(image);
-        return builder("agent.Response.GetTasks")
+        return newMessage("agent.Response.GetTasks")
                 .set("launched_tasks", tasks(held, task -> !over(task)))
                 .set("terminated_tasks", tasks(held, AgentAnswers::over))
                 .set("completed_tasks", tasks(agent.completed(image), task -> true))
@@ -97,7 +94,7 @@ final class AgentAnswers {
     }
 
     private Message task(TaskView task) {
-        var message = builder("Task")
+        var message = newMessage("Task")
                 .set("name", task.name())
                 .set("task_id", id("TaskID", task.id()))
                 .set("framework_id", id("FrameworkID", task.frameworkId()))
@@ -126,7 +123,7 @@ final class AgentAnswers {
 
     private Message executors() {
         var all = ExecutorView.all(agent, agent.image().get());
-        return builder("agent.Response.GetExecutors")
+        return newMessage("agent.Response.GetExecutors")
                 .set("executors", executors(ExecutorView.select(all, false)))
                 .set("completed_executors", executors(ExecutorView.select(all, true)))
                 .build();
@@ -134,7 +131,7 @@ final class AgentAnswers {
 
     private static List<Message> executors(List<ExecutorView> executors) {
         return executors.stream()
-                .map(executor -> builder("agent.Response.GetExecutors.Executor")
+                .map(executor -> newMessage("agent.Response.GetExecutors.Executor")
                         .set("executor_info", info(executor).build())
                         .build())
                 .toList();
@@ -149,7 +146,7 @@ final class AgentAnswers {
         var task = Stream.concat(executor.tasks().stream(), executor.completedTasks().stream())
                 .findFirst()
                 .flatMap(view -> view.held().task());
-        return builder("ExecutorInfo")
+        return newMessage("ExecutorInfo")
                 .set("command", task.map(info -> program(info.command())))
                 .set("discovery", task.flatMap(TaskInfo::discovery).map(DiscoveryMessages::write))
                 .set("executor_id", id("ExecutorID", executor.id()))
@@ -171,7 +168,7 @@ final class AgentAnswers {
         var here = ExecutorView.byFramework(ExecutorView.select(all, false));
         var over = ExecutorView.byFramework(ExecutorView.select(all, true));
         over.keySet().removeAll(here.keySet());
-        return builder("agent.Response.GetFrameworks")
+        return newMessage("agent.Response.GetFrameworks")
                 .set("frameworks", frameworks(here))
                 .set("completed_frameworks", frameworks(over))
                 .build();
@@ -179,7 +176,7 @@ final class AgentAnswers {
 
     private static List<Message> frameworks(SortedMap<String, List<ExecutorView>> executors) {
         return executors.entrySet().stream()
-                .map(framework -> builder("agent.Response.GetFrameworks.Framework")
+                .map(framework -> newMessage("agent.Response.GetFrameworks.Framework")
                         .set(
                                 "framework_info",
                                 FrameworkView.of(framework.getKey(), framework.getValue())
@@ -190,11 +187,11 @@ final class AgentAnswers {
 
     private Message containers() {
         var statistics = containers.statistics();
-        return builder("agent.Response.GetContainers")
+        return newMessage("agent.Response.GetContainers")
                 .set(
                         "containers",
                         containers.running().stream()
-                                .map(executor -> builder("agent.Response.GetContainers.Container")
+                                .map(executor -> newMessage("agent.Response.GetContainers.Container")
                                         .set(
                                                 "framework_id",
                                                 id(
@@ -211,7 +208,7 @@ final class AgentAnswers {
     }
 
     private static Message numbers(SortedMap<String, Number> numbers) {
-        var message = builder("ResourceStatistics");
+        var message = newMessage("ResourceStatistics");
         var schema = message.build().schema();
         // Isolators add statistics that the message has no field for.
         numbers.forEach((name, value) -> {
@@ -225,7 +222,7 @@ final class AgentAnswers {
     private Message agent() {
         var image = agent.image().get();
         var info = agent.info();
-        return builder("agent.Response.GetAgent")
+        return newMessage("agent.Response.GetAgent")
                 .set("agent_info", AgentMessages.info(image.agentId(), info.with(access.visible(info.resources()))))
                 .set("drain_config", image.drain().map(AgentMessages::drain))
                 .build();

@@ -2,7 +2,6 @@ package io.moorage.agent.daemon.http;
 
 import io.moorage.agent.engine.AgentImage;
 import io.moorage.api.Resources;
-import io.moorage.api.Role;
 import io.moorage.endpoints.AgentMessages;
 import io.moorage.endpoints.BuildInfo;
 import io.moorage.endpoints.ClassicJson;
@@ -15,7 +14,6 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.SortedMap;
 import java.util.TreeMap;
 
 /** What the older endpoints of Mesos' agents show. */
@@ -64,7 +62,7 @@ final class ClassicPages {
                     .text("id", ThisAgent.id(image))
                     .text("pid", agent.pid())
                     .text("hostname", info.hostname())
-                    .texts("capabilities", ThisAgent.CAPABILITIES);
+                    .texts("capabilities", AgentMessages.CAPABILITIES);
             if (info.domain().isPresent()) {
                 out.message("domain", OfferMessages.domain(info.domain().get()));
             }
@@ -91,7 +89,7 @@ final class ClassicPages {
                 .object("reserved_resources", () -> byRole(out, total))
                 .resources("unreserved_resources", total.unreserved())
                 .object("reserved_resources_full", () -> {
-                    for (var role : reserved(total).entrySet()) {
+                    for (var role : AgentMessages.reserved(total).entrySet()) {
                         out.list(
                                 role.getKey().value(),
                                 ResourceMessages.shown(role.getValue(), Optional.empty()),
@@ -107,19 +105,9 @@ final class ClassicPages {
     }
 
     private static void byRole(ClassicJson out, Resources some) throws IOException {
-        for (var role : reserved(some).entrySet()) {
+        for (var role : AgentMessages.reserved(some).entrySet()) {
             out.resources(role.getKey().value(), role.getValue());
         }
-    }
-
-    private static SortedMap<Role, Resources> reserved(Resources some) {
-        var reserved = new TreeMap<Role, Resources>(Role.BY_TREE);
-        for (var resource : some.special()) {
-            resource.kind()
-                    .reservation()
-                    .ifPresent(owner -> reserved.merge(owner.role(), Resources.of(List.of(resource)), Resources::plus));
-        }
-        return reserved;
     }
 
     /** A framework is over here once none of its tasks is left. */

@@ -1,8 +1,9 @@
 package io.moorage.agent.daemon.http;
 
+import static io.moorage.wire.Message.newMessage;
+
 import io.moorage.api.Resources;
 import io.moorage.wire.Message;
-import io.moorage.wire.Schema;
 import io.moorage.wire.StatusMessages;
 import java.time.Instant;
 import java.util.List;
@@ -52,10 +53,10 @@ final class Containers {
 
     /** Which container it is, and its first process. */
     static Message status(ExecutorView executor) {
-        return builder("ContainerStatus")
+        return newMessage("ContainerStatus")
                 .set(
                         "container_id",
-                        builder("ContainerID")
+                        newMessage("ContainerID")
                                 .set("value", executor.containerId())
                                 .set(
                                         "parent",
@@ -63,9 +64,5 @@ final class Containers {
                                 .build())
                 .set("executor_pid", executor.pid())
                 .build();
-    }
-
-    private static Message.Builder builder(String name) {
-        return Message.builder(Schema.mesosV1().message(name));
     }
 }

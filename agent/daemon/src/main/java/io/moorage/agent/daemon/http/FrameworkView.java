@@ -1,12 +1,13 @@
 package io.moorage.agent.daemon.http;
 
+import static io.moorage.wire.Message.newMessage;
+
 import io.moorage.api.FrameworkCapability;
 import io.moorage.api.FrameworkId;
 import io.moorage.api.FrameworkInfo;
 import io.moorage.api.Role;
 import io.moorage.endpoints.ClassicJson;
 import io.moorage.wire.Message;
-import io.moorage.wire.Schema;
 import io.moorage.wire.StatusMessages;
 import io.moorage.wire.scheduler.FrameworkMessages;
 import java.io.IOException;
@@ -37,7 +38,7 @@ record FrameworkView(String id, Optional<FrameworkInfo> info) {
 
     Message message() {
         return info.map(known -> FrameworkMessages.write(new FrameworkId(id), known))
-                .orElseGet(() -> Message.builder(Schema.mesosV1().message("FrameworkInfo"))
+                .orElseGet(() -> newMessage("FrameworkInfo")
                         .set("user", USER)
                         .set("name", "")
                         .set("id", StatusMessages.id("FrameworkID", new FrameworkId(id)))

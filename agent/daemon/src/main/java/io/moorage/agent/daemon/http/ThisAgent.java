@@ -38,15 +38,6 @@ public record ThisAgent(
         Supplier<Resources> reclaimed,
         SortedMap<String, String> settings,
         Predicate<FrameworkId> shown) {
-    /** As masters show it too. */
-    static final List<String> CAPABILITIES = List.of(
-            "MULTI_ROLE",
-            "HIERARCHICAL_ROLE",
-            "RESERVATION_REFINEMENT",
-            "RESIZE_VOLUME",
-            "AGENT_OPERATION_FEEDBACK",
-            "AGENT_DRAINING",
-            "TASK_RESOURCE_LIMITS");
 
     public ThisAgent {
         settings = Collections.unmodifiableSortedMap(new TreeMap<>(settings));

@@ -1,5 +1,7 @@
 package io.moorage.agent.daemon.nested;
 
+import static io.moorage.wire.Message.newMessage;
+
 import io.moorage.agent.daemon.nested.NestedContainers.Nested;
 import io.moorage.agent.engine.AgentImage;
 import io.moorage.api.FrameworkId;
@@ -63,15 +65,15 @@ final class ContainerListing {
 
     /** As in Mesos, only the status names the parent. */
     private static Message.Builder entry(ContainerPath path, Optional<Long> pid) {
-        var status = ContainerWire.builder("ContainerStatus")
+        var status = newMessage("ContainerStatus")
                 .set("container_id", path.message())
                 .set("executor_pid", pid);
-        return ContainerWire.builder("agent.Response.GetContainers.Container")
+        return newMessage("agent.Response.GetContainers.Container")
                 .set("container_id", id("ContainerID", path.names().getLast()))
                 .set("container_status", status.build());
     }
 
     private static Message id(String type, String value) {
-        return ContainerWire.builder(type).set("value", value).build();
+        return newMessage(type).set("value", value).build();
     }
 }

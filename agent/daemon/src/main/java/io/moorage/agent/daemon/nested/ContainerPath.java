@@ -1,5 +1,7 @@
 package io.moorage.agent.daemon.nested;
 
+import static io.moorage.wire.Message.newMessage;
+
 import io.moorage.agent.daemon.session.Target;
 import io.moorage.agent.engine.AgentImage;
 import io.moorage.api.ContainerId;
@@ -63,7 +65,7 @@ record ContainerPath(List<String> names) {
     }
 
     Message message() {
-        return ContainerWire.builder("ContainerID")
+        return newMessage("ContainerID")
                 .set("value", names.getLast())
                 .set("parent", names.size() > 1 ? Optional.of(parent().message()) : Optional.empty())
                 .build();

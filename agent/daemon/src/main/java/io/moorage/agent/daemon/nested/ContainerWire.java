@@ -1,10 +1,11 @@
 package io.moorage.agent.daemon.nested;
 
+import static io.moorage.wire.Message.newMessage;
+
 import io.moorage.api.Blob;
 import io.moorage.api.ExitStatus;
 import io.moorage.api.containerizer.ExecRequest;
 import io.moorage.wire.Message;
-import io.moorage.wire.Schema;
 import io.moorage.wire.TerminalMessages;
 import io.moorage.wire.WireCodec;
 import io.moorage.wire.WireLimits;
@@ -20,10 +21,6 @@ final class ContainerWire {
     static final WireCodec CODEC = new WireCodec(WireLimits.DEFAULT);
 
     private ContainerWire() {}
-
-    static Message.Builder builder(String name) {
-        return Message.builder(Schema.mesosV1().message(name));
-    }
 
     /** Reads a launch call, and rejects the settings that a nested container cannot have. */
     static ExecRequest launch(Message call, String parentUser) {
@@ -87,32 +84,32 @@ final class ContainerWire {
             case ExitStatus.OutOfMemory memory -> Optional.of(9L);
             case ExitStatus.Unknown unknown -> Optional.empty();
         };
-        return builder("agent.Response")
+        return newMessage("agent.Response")
                 .set("type", callType)
                 .set(
                         callType.toLowerCase(Locale.ROOT),
-                        builder("agent.Response.WaitContainer")
+                        newMessage("agent.Response.WaitContainer")
                                 .set("exit_status", status)
                                 .build())
                 .build();
     }
 
     static Message output(boolean stderr, byte[] bytes) {
-        var data = builder("agent.ProcessIO.Data")
+        var data = newMessage("agent.ProcessIO.Data")
                 .set("type", stderr ? "STDERR" : "STDOUT")
                 .set("data", Blob.of(bytes));
-        return builder("agent.ProcessIO")
+        return newMessage("agent.ProcessIO")
                 .set("type", "DATA")
                 .set("data", data.build())
                 .build();
     }
 
     static Message heartbeat(Duration interval) {
-        var nanos = builder("DurationInfo").set("nanoseconds", interval.toNanos());
-        var heartbeat = builder("agent.ProcessIO.Control.Heartbeat").set("interval", nanos.build());
+        var nanos = newMessage("DurationInfo").set("nanoseconds", interval.toNanos());
+        var heartbeat = newMessage("agent.ProcessIO.Control.Heartbeat").set("interval", nanos.build());
         var control =
-                builder("agent.ProcessIO.Control").set("type", "HEARTBEAT").set("heartbeat", heartbeat.build());
-        return builder("agent.ProcessIO")
+                newMessage("agent.ProcessIO.Control").set("type", "HEARTBEAT").set("heartbeat", heartbeat.build());
+        return newMessage("agent.ProcessIO")
                 .set("type", "CONTROL")
                 .set("control", control.build())
                 .build();

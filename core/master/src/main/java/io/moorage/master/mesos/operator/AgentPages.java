@@ -2,6 +2,7 @@ package io.moorage.master.mesos.operator;
 
 import io.moorage.api.Resources;
 import io.moorage.api.Role;
+import io.moorage.endpoints.AgentMessages;
 import io.moorage.endpoints.ClassicJson;
 import io.moorage.engine.state.AdmittedAgent;
 import io.moorage.engine.state.DrainInfo;
@@ -16,15 +17,6 @@ import java.util.SortedMap;
 
 /** Agents as Mesos' older endpoints tell of them. */
 final class AgentPages {
-    /** What agents of ours can do, by Mesos' names. */
-    static final List<String> CAPABILITIES = List.of(
-            "MULTI_ROLE",
-            "HIERARCHICAL_ROLE",
-            "RESERVATION_REFINEMENT",
-            "RESIZE_VOLUME",
-            "AGENT_OPERATION_FEEDBACK",
-            "AGENT_DRAINING",
-            "TASK_RESOURCE_LIMITS");
 
     private final ClassicJson out;
 
@@ -52,7 +44,7 @@ final class AgentPages {
                 .flag("active", agent.active())
                 .flag("deactivated", agent.admitted().deactivatedAt().isPresent())
                 .text("version", MasterFacts.MESOS_VERSION)
-                .texts("capabilities", CAPABILITIES);
+                .texts("capabilities", AgentMessages.CAPABILITIES);
         if (agent.reregistered().isPresent()) {
             out.time("reregistered_time", agent.reregistered());
         }

@@ -5,6 +5,7 @@ import io.moorage.api.FrameworkId;
 import io.moorage.api.Resources;
 import io.moorage.api.Role;
 import io.moorage.api.TaskKey;
+import io.moorage.endpoints.AgentMessages;
 import io.moorage.engine.change.MadeOffer;
 import io.moorage.engine.state.AdmittedAgent;
 import io.moorage.engine.state.ClusterState;
@@ -167,15 +168,7 @@ final class Cluster {
 
         /** What is reserved of it, by the role. */
         SortedMap<Role, Resources> reserved() {
-            var reserved = new TreeMap<Role, Resources>(Role.BY_TREE);
-            live.info()
-                    .resources()
-                    .special()
-                    .forEach(resource -> resource.kind()
-                            .reservation()
-                            .ifPresent(owner ->
-                                    reserved.merge(owner.role(), Resources.of(List.of(resource)), Resources::plus)));
-            return reserved;
+            return AgentMessages.reserved(live.info().resources());
         }
     }
 

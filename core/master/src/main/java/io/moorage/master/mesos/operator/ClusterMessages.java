@@ -1,7 +1,7 @@
 package io.moorage.master.mesos.operator;
 
-import static io.moorage.master.mesos.operator.OperatorMessages.builder;
 import static io.moorage.master.mesos.operator.OperatorMessages.held;
+import static io.moorage.wire.Message.newMessage;
 import static io.moorage.wire.StatusMessages.id;
 import static io.moorage.wire.StatusMessages.time;
 
@@ -28,15 +28,15 @@ import java.util.Optional;
 
 /** Agents, frameworks and tasks as messages of Mesos' operator API, in answers and in events alike. */
 final class ClusterMessages {
-    private static final List<Message> CAPABILITIES = AgentPages.CAPABILITIES.stream()
-            .map(type -> builder("AgentInfo.Capability").set("type", type).build())
+    private static final List<Message> CAPABILITIES = AgentMessages.CAPABILITIES.stream()
+            .map(type -> newMessage("AgentInfo.Capability").set("type", type).build())
             .toList();
 
     private ClusterMessages() {}
 
     static Message agent(Cluster.Agent agent) {
         var drain = agent.admitted().drain();
-        return builder("master.Response.GetAgents.Agent")
+        return newMessage("master.Response.GetAgents.Agent")
                 .set(
                         "agent_info",
                         AgentMessages.info(
@@ -80,7 +80,7 @@ final class ClusterMessages {
 
     private static Message.Builder description(ClusterState state, Cluster.Framework framework) {
         var decided = framework.decided();
-        return builder("master.Response.GetFrameworks.Framework")
+        return newMessage("master.Response.GetFrameworks.Framework")
                 .set("framework_info", FrameworkMessages.write(decided.id(), decided.info()))
                 .set("active", framework.connected())
                 .set("connected", framework.connected())
@@ -118,7 +118,7 @@ final class ClusterMessages {
 
     static Message task(TaskStory task) {
         var newest = task.newestOfAgent();
-        var message = builder("Task")
+        var message = newMessage("Task")
                 .set("name", task.name())
                 .set("task_id", id("TaskID", task.key().taskId()))
                 .set("framework_id", id("FrameworkID", task.key().frameworkId()))

@@ -1,7 +1,7 @@
 package io.moorage.master.mesos.operator;
 
 import static io.moorage.master.mesos.operator.OperatorMessages.bare;
-import static io.moorage.master.mesos.operator.OperatorMessages.builder;
+import static io.moorage.wire.Message.newMessage;
 import static io.moorage.wire.StatusMessages.id;
 
 import io.moorage.api.FrameworkId;
@@ -15,6 +15,7 @@ import io.moorage.wire.Message;
 import io.moorage.wire.ResourceMessages;
 import io.moorage.wire.StatusMessages;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
@@ -53,47 +54,43 @@ final class OperatorAnswers {
     /** The answer to a call that {@link #has} it. */
     static Message to(String call, ThisMaster master, Chronicle chronicle, Published published) {
         var answers = new OperatorAnswers(master, chronicle, published);
-        var response = builder("master.Response").set("type", call);
-        switch (call) {
-            case "GET_STATE" -> response.set("get_state", answers.state());
-            case "GET_AGENTS" -> response.set("get_agents", answers.agents());
-            case "GET_FRAMEWORKS" -> response.set("get_frameworks", answers.frameworks());
-            case "GET_EXECUTORS" -> response.set("get_executors", answers.executors());
-            case "GET_OPERATIONS" -> response.set("get_operations", answers.operations());
-            case "GET_TASKS" -> response.set("get_tasks", answers.tasks());
-            case "GET_ROLES" -> response.set("get_roles", answers.roles());
-            case "GET_WEIGHTS" -> response.set("get_weights", answers.weights());
-            case "GET_MASTER" -> response.set("get_master", answers.master());
+        Message answer = switch (call) {
+            case "GET_STATE" -> answers.state();
+            case "GET_AGENTS" -> answers.agents();
+            case "GET_FRAMEWORKS" -> answers.frameworks();
+            case "GET_EXECUTORS" -> answers.executors();
+            case "GET_OPERATIONS" -> answers.operations();
+            case "GET_TASKS" -> answers.tasks();
+            case "GET_ROLES" -> answers.roles();
+            case "GET_WEIGHTS" -> answers.weights().orElse(null);
+            case "GET_MASTER" -> answers.master();
             case "GET_MAINTENANCE_STATUS" ->
-                response.set(
-                        "get_maintenance_status",
-                        builder("master.Response.GetMaintenanceStatus")
-                                .set("status", OperatorMessages.maintenance(published.state()))
-                                .build());
+                newMessage("master.Response.GetMaintenanceStatus")
+                        .set("status", OperatorMessages.maintenance(published.state()))
+                        .build();
             case "GET_MAINTENANCE_SCHEDULE" ->
-                response.set(
-                        "get_maintenance_schedule",
-                        builder("master.Response.GetMaintenanceSchedule")
-                                .set("schedule", OperatorMessages.schedule(published.state()))
-                                .build());
+                newMessage("master.Response.GetMaintenanceSchedule")
+                        .set("schedule", OperatorMessages.schedule(published.state()))
+                        .build();
             case "GET_QUOTA" ->
-                response.set(
-                        "get_quota",
-                        builder("master.Response.GetQuota")
-                                .set("status", OperatorMessages.quota(published.state()))
-                                .build());
+                newMessage("master.Response.GetQuota")
+                        .set("status", OperatorMessages.quota(published.state()))
+                        .build();
             default -> throw new IllegalArgumentException("'%s' is not a read-only call.".formatted(call));
-        }
-        return response.build();
+        };
+        return newMessage("master.Response")
+                .set("type", call)
+                .set(call.toLowerCase(Locale.ROOT), Optional.ofNullable(answer))
+                .build();
     }
 
     /** The first event of a stream. */
     static Message subscribed(ThisMaster master, Chronicle chronicle, Published published) {
-        return builder("master.Event")
+        return newMessage("master.Event")
                 .set("type", "SUBSCRIBED")
                 .set(
                         "subscribed",
-                        builder("master.Event.Subscribed")
+                        newMessage("master.Event.Subscribed")
                                 .set("get_state", new OperatorAnswers(master, chronicle, published).state())
                                 .set("heartbeat_interval_seconds", OperatorStreams.HEARTBEAT_SECONDS)
                                 .build())
@@ -101,7 +98,7 @@ final class OperatorAnswers {
     }
 
     private Message state() {
-        return builder("master.Response.GetState")
+        return newMessage("master.Response.GetState")
                 .set("get_tasks", tasks())
                 .set("get_executors", executors())
                 .set("get_frameworks", frameworks())
@@ -110,7 +107,7 @@ final class OperatorAnswers {
     }
 
     private Message agents() {
-        return builder("master.Response.GetAgents")
+        return newMessage("master.Response.GetAgents")
                 .set(
                         "agents",
                         cluster.agents().stream().map(ClusterMessages::agent).toList())
@@ -121,7 +118,7 @@ final class OperatorAnswers {
     }
 
     private static Message awaited(AdmittedAgent agent) {
-        return builder("AgentInfo")
+        return newMessage("AgentInfo")
                 .set("hostname", agent.hostname())
                 .set(
                         "resources",
@@ -131,7 +128,7 @@ final class OperatorAnswers {
     }
 
     private Message frameworks() {
-        return builder("master.Response.GetFrameworks")
+        return newMessage("master.Response.GetFrameworks")
                 .set(
                         "frameworks",
                         cluster.frameworks().stream()
@@ -146,7 +143,7 @@ final class OperatorAnswers {
     }
 
     private Message executors() {
-        return builder("master.Response.GetExecutors")
+        return newMessage("master.Response.GetExecutors")
                 .set(
                         "executors",
                         Cluster.executors(cluster.state())
@@ -158,7 +155,7 @@ final class OperatorAnswers {
     private static Message executor(Cluster.PlacedExecutor placed) {
         var executor = placed.executor();
         var form = new ResourceMessages.Form(Optional.of(executor.role()), true);
-        return builder("master.Response.GetExecutors.Executor")
+        return newMessage("master.Response.GetExecutors.Executor")
                 .set(
                         "executor_info",
                         ExecutorMessages.summary(executor.frameworkId(), executor.info(), form)
@@ -169,7 +166,7 @@ final class OperatorAnswers {
 
     /** Those that are done and that their frameworks have not acknowledged; of what kind they were is not known any more. */
     private Message operations() {
-        return builder("master.Response.GetOperations")
+        return newMessage("master.Response.GetOperations")
                 .set(
                         "operations",
                         cluster.frameworks().stream()
@@ -182,12 +179,12 @@ final class OperatorAnswers {
 
     private static Message operation(FrameworkId frameworkId, OperationStatus status) {
         var told = StatusMessages.write(status);
-        return builder("Operation")
+        return newMessage("Operation")
                 .set("framework_id", id("FrameworkID", frameworkId))
                 .set("agent_id", status.agentId().map(agent -> id("AgentID", agent)))
                 .set(
                         "info",
-                        builder("Offer.Operation")
+                        newMessage("Offer.Operation")
                                 .set("type", "UNKNOWN")
                                 .set("id", id("OperationID", status.operationId()))
                                 .build())
@@ -198,7 +195,7 @@ final class OperatorAnswers {
     }
 
     private Message tasks() {
-        return builder("master.Response.GetTasks")
+        return newMessage("master.Response.GetTasks")
                 .set("tasks", tasks(Cluster.Framework::present))
                 .set("unreachable_tasks", tasks(Cluster.Framework::unreachable))
                 .set("completed_tasks", tasks(Cluster.Framework::completed))
@@ -213,11 +210,11 @@ final class OperatorAnswers {
     }
 
     private Message roles() {
-        return builder("master.Response.GetRoles")
+        return newMessage("master.Response.GetRoles")
                 .set(
                         "roles",
                         cluster.roles().stream()
-                                .map(role -> builder("Role")
+                                .map(role -> newMessage("Role")
                                         .set("name", role.role().value())
                                         .set("weight", role.decided().weight())
                                         .set(
@@ -233,20 +230,20 @@ final class OperatorAnswers {
 
     private Optional<Message> weights() {
         var weights = OperatorMessages.weighed(published.state()).stream()
-                .map(role -> builder("WeightInfo")
+                .map(role -> newMessage("WeightInfo")
                         .set("weight", role.weight())
                         .set("role", role.role().value())
                         .build())
                 .toList();
         return weights.isEmpty()
                 ? Optional.empty()
-                : Optional.of(builder("master.Response.GetWeights")
+                : Optional.of(newMessage("master.Response.GetWeights")
                         .set("weight_infos", weights)
                         .build());
     }
 
     private Message master() {
-        return builder("master.Response.GetMaster")
+        return newMessage("master.Response.GetMaster")
                 .set("master_info", master.info(ClassicPages.id(published)))
                 .set("start_time", StatusMessages.seconds(master.started()))
                 .set("elected_time", StatusMessages.seconds(master.elected().get()))

@@ -1,11 +1,12 @@
 package io.moorage.master.mesos.operator;
 
+import static io.moorage.wire.Message.newMessage;
+
 import io.moorage.api.MachineId;
 import io.moorage.api.MaintenanceWindow;
 import io.moorage.api.Quota;
 import io.moorage.api.Resources;
 import io.moorage.api.Role;
-import io.moorage.api.Value.Scalar;
 import io.moorage.endpoints.AgentMessages;
 import io.moorage.engine.state.ClusterState;
 import io.moorage.engine.state.DecidedRole;
@@ -14,12 +15,11 @@ import io.moorage.engine.state.InverseStanding;
 import io.moorage.wire.Message;
 import io.moorage.wire.OfferMessages;
 import io.moorage.wire.ResourceMessages;
-import io.moorage.wire.Schema;
 import io.moorage.wire.StatusMessages;
+import io.moorage.wire.scheduler.FrameworkMessages;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -31,12 +31,8 @@ final class OperatorMessages {
 
     private OperatorMessages() {}
 
-    static Message.Builder builder(String name) {
-        return Message.builder(Schema.mesosV1().message(name));
-    }
-
     static Message drain(DrainInfo drain) {
-        return builder("DrainInfo")
+        return newMessage("DrainInfo")
                 .set("state", drain.state().name())
                 .set("config", AgentMessages.drain(drain.config()))
                 .build();
@@ -71,36 +67,29 @@ final class OperatorMessages {
         var quotas = decided(state).stream()
                 .filter(role -> !role.quota().equals(Quota.NONE))
                 .toList();
-        return builder("quota.QuotaStatus")
+        return newMessage("quota.QuotaStatus")
                 .set("infos", quotas.stream().map(OperatorMessages::info).toList())
                 .set("configs", quotas.stream().map(OperatorMessages::config).toList())
                 .build();
     }
 
     private static Message info(DecidedRole role) {
-        return builder("quota.QuotaInfo")
+        return newMessage("quota.QuotaInfo")
                 .set("role", role.role().value())
                 .set("guarantee", bare(Resources.of(role.quota().guarantees())))
                 .build();
     }
 
     private static Message config(DecidedRole role) {
-        return builder("quota.QuotaConfig")
+        return newMessage("quota.QuotaConfig")
                 .set("role", role.role().value())
-                .set("guarantees", amounts(role.quota().guarantees()))
-                .set("limits", amounts(role.quota().limits()))
+                .set("guarantees", FrameworkMessages.amounts(role.quota().guarantees()))
+                .set("limits", FrameworkMessages.amounts(role.quota().limits()))
                 .build();
     }
 
-    private static Map<String, Message> amounts(SortedMap<String, Scalar> amounts) {
-        var messages = new LinkedHashMap<String, Message>();
-        amounts.forEach((name, amount) -> messages.put(
-                name, builder("Value.Scalar").set("value", amount.units()).build()));
-        return messages;
-    }
-
     static Message schedule(ClusterState state) {
-        return builder("maintenance.Schedule")
+        return newMessage("maintenance.Schedule")
                 .set(
                         "windows",
                         state.decided().maintenance().schedule().windows().stream()
@@ -110,7 +99,7 @@ final class OperatorMessages {
     }
 
     private static Message window(MaintenanceWindow window) {
-        return builder("maintenance.Window")
+        return newMessage("maintenance.Window")
                 .set(
                         "machine_ids",
                         window.machines().stream()
@@ -121,7 +110,7 @@ final class OperatorMessages {
     }
 
     static Message machine(MachineId machine) {
-        return builder("MachineID")
+        return newMessage("MachineID")
                 .set("hostname", machine.hostname())
                 .set("ip", machine.ip())
                 .build();
@@ -134,12 +123,12 @@ final class OperatorMessages {
                 .flatMap(window -> window.machines().stream())
                 .toList();
         var answers = answers(state);
-        return builder("maintenance.ClusterStatus")
+        return newMessage("maintenance.ClusterStatus")
                 .set(
                         "draining_machines",
                         machines.stream()
                                 .filter(machine -> !maintenance.down().contains(machine))
-                                .map(machine -> builder("maintenance.ClusterStatus.DrainingMachine")
+                                .map(machine -> newMessage("maintenance.ClusterStatus.DrainingMachine")
                                         .set("id", machine(machine))
                                         .set("statuses", answers.getOrDefault(machine, List.of()))
                                         .build())
@@ -168,7 +157,7 @@ final class OperatorMessages {
     }
 
     private static Message answer(InverseStanding standing) {
-        return builder("allocator.InverseOfferStatus")
+        return newMessage("allocator.InverseOfferStatus")
                 .set("status", standing.status().name())
                 .set("framework_id", StatusMessages.id("FrameworkID", standing.frameworkId()))
                 .set("timestamp", StatusMessages.time(standing.statusAt()))

@@ -1,5 +1,7 @@
 package io.moorage.master.mesos.operator;
 
+import static io.moorage.wire.Message.newMessage;
+
 import io.moorage.engine.state.Sight;
 import io.moorage.master.history.Chronicle;
 import io.moorage.master.history.Happening;
@@ -25,7 +27,7 @@ public final class OperatorStreams {
 
     static final double HEARTBEAT_SECONDS = 15;
     private static final Message HEARTBEAT =
-            OperatorMessages.builder("master.Event").set("type", "HEARTBEAT").build();
+            newMessage("master.Event").set("type", "HEARTBEAT").build();
 
     private static final RecordStream.Reader READER = new RecordStream.Reader("An operator", 100_000, HEARTBEAT);
 

@@ -1,6 +1,6 @@
 package io.moorage.master.mesos.operator;
 
-import static io.moorage.master.mesos.operator.OperatorMessages.builder;
+import static io.moorage.wire.Message.newMessage;
 import static io.moorage.wire.StatusMessages.id;
 
 import io.moorage.api.FrameworkId;
@@ -86,7 +86,7 @@ final class SharedEvent {
     private Message message(Happening.TaskUpdated updated) {
         return of(
                 "TASK_UPDATED",
-                builder("master.Event.TaskUpdated")
+                newMessage("master.Event.TaskUpdated")
                         .set("framework_id", id("FrameworkID", updated.task().frameworkId()))
                         .set(
                                 "status",
@@ -107,11 +107,11 @@ final class SharedEvent {
     }
 
     private static Message event(String type, String member, String field, Message value) {
-        return of(type, builder("master.Event." + member).set(field, value).build());
+        return of(type, newMessage("master.Event." + member).set(field, value).build());
     }
 
     private static Message of(String type, Message member) {
-        return builder("master.Event")
+        return newMessage("master.Event")
                 .set("type", type)
                 .set(type.toLowerCase(Locale.ROOT), member)
                 .build();
