@@ -15,14 +15,13 @@ import io.moorage.engine.explain.Explanation;
 import io.moorage.protocol.api.ExplainApi;
 import io.moorage.protocol.api.RoleApi;
 import io.moorage.protocol.json.RecordWriter;
-import io.vertx.core.json.JsonObject;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
 /** Builds the response for an explanation, with agents named by hostname. Memory and disk are in MiB. */
 record ExplanationJson(AgentNames names) {
-    JsonObject of(Explanation explanation) {
+    ObjectNode of(Explanation explanation) {
         var response = new ExplainApi.OfferExplanation(
                 explanation.at(),
                 explanation.claimants().stream().map(this::of).toList(),
@@ -30,7 +29,7 @@ record ExplanationJson(AgentNames names) {
                 explanation
                         .nobody()
                         .map(role -> new ExplainApi.IdleRole(names.rewrite(role.sentence()), quotas(role.quotas()))));
-        return new JsonObject(RecordWriter.write(response).toString());
+        return RecordWriter.write(response);
     }
 
     private ExplainApi.Claimant of(ClaimantExplanation explained) {

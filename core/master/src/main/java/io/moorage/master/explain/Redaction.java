@@ -1,17 +1,18 @@
 package io.moorage.master.explain;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.fasterxml.jackson.databind.node.TextNode;
 import io.moorage.api.Role;
 import io.moorage.engine.state.ClusterState;
 import io.moorage.engine.state.Sight;
-import io.vertx.core.json.JsonArray;
-import io.vertx.core.json.JsonObject;
 import java.util.HashSet;
 import java.util.NavigableSet;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Takes the names of frameworks, tasks and roles that somebody may not see out of sentences about the cluster. What is said stays: that something
@@ -69,34 +70,31 @@ final class Redaction {
     }
 
     /** On a worker: it looks at all that has a name. */
-    static JsonObject of(JsonObject said, ClusterState state, Sight sight) {
+    static JsonNode of(JsonNode said, ClusterState state, Sight sight) {
         return sight == Sight.ALL ? said : new Redaction(state, sight).redacted(said);
     }
 
-    private JsonObject redacted(JsonObject object) {
-        if (object.getValue("role") instanceof String role && isHiddenRole(role)) {
-            hidden.add(role);
-        }
-        var copy = new JsonObject();
-        object.forEach(field -> copy.put(field.getKey(), redacted(field.getValue())));
-        if (object.containsKey("lately") && shared.contains(object.getString("frameworkId"))) {
-            copy.put("lately", new JsonArray());
-        }
-        return copy;
-    }
-
-    private @Nullable Object redacted(@Nullable Object value) {
+    private JsonNode redacted(JsonNode value) {
         return switch (value) {
-            case null -> null;
-            case JsonObject object -> redacted(object);
-            case JsonArray array -> {
-                var copy = new JsonArray();
-                array.forEach(item -> copy.add(redacted(item)));
-                yield copy;
-            }
-            case String text -> hidden.contains(text) ? ANOTHER : redactedMessage(text);
+            case ObjectNode object -> redactedObject(object);
+            case ArrayNode array ->
+                array.arrayNode().addAll(array.valueStream().map(this::redacted).toList());
+            case TextNode text ->
+                TextNode.valueOf(hidden.contains(text.asText()) ? ANOTHER : redactedMessage(text.asText()));
             default -> value;
         };
+    }
+
+    private ObjectNode redactedObject(ObjectNode object) {
+        if (object.get("role") instanceof TextNode role && isHiddenRole(role.asText())) {
+            hidden.add(role.asText());
+        }
+        var copy = object.objectNode();
+        object.forEachEntry((name, value) -> copy.set(name, redacted(value)));
+        if (object.has("lately") && shared.contains(object.path("frameworkId").asText())) {
+            copy.putArray("lately");
+        }
+        return copy;
     }
 
     /** Tries every quote as the start of a name. Quotes cannot be paired, because both prose and names may contain apostrophes. */

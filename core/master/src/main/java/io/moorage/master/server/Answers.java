@@ -30,9 +30,13 @@ public final class Answers {
         send(response, status, Buffer.buffer(body.encode() + "\n"));
     }
 
-    /** Sends a record, once the request is in the audit log. */
     public static void json(RoutingContext context, int status, Record body) {
-        AuditLog.before(context, status, () -> send(context.response(), status, encode(RecordWriter.write(body))));
+        json(context, status, RecordWriter.write(body));
+    }
+
+    /** Sends JSON, once the request is in the audit log. */
+    public static void json(RoutingContext context, int status, JsonNode body) {
+        AuditLog.before(context, status, () -> send(context.response(), status, encode(body)));
     }
 
     /** As {@link #json(HttpServerResponse, int, JsonObject)}, once the audit log has what was asked. */

@@ -65,7 +65,7 @@ public final class VolumeRoutes implements Feature {
                                     survey.unavailable().stream()
                                             .filter(plugin -> authority.mayUse(caller, plugin, true))
                                             .forEach(plugin -> unavailable.add(plugin.value()));
-                                    return new JsonObject(JsonText.print(page));
+                                    return page;
                                 },
                                 false))
                 .onSuccess(json -> Answers.json(context, 200, json))

@@ -2,6 +2,7 @@ package io.moorage.master.explain;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.moorage.api.FaultDomain;
 import io.moorage.api.FrameworkInfo;
 import io.moorage.api.Quota;
@@ -25,7 +26,6 @@ import io.moorage.engine.scene.OneAtATime;
 import io.moorage.engine.scene.RandomPlay;
 import io.moorage.engine.scene.Scene;
 import io.moorage.engine.state.Sight;
-import io.vertx.core.json.JsonObject;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -118,8 +118,8 @@ class RedactionTest {
         var json = new ExplanationJson(new AgentNames(scene.state()))
                 .of(scene.explain(question).orElseThrow());
 
-        assertThat(json.encode()).contains("payroll");
-        assertThat(Redaction.of(json, scene.state(), new OnlyRole("eng")).encode())
+        assertThat(json.toString()).contains("payroll");
+        assertThat(Redaction.of(json, scene.state(), new OnlyRole("eng")).toString())
                 .doesNotContain("payroll");
     }
 
@@ -211,8 +211,12 @@ class RedactionTest {
     private static String redacted(String message) {
         var scene = new Scene();
         new FakeFramework(scene, "p0").in("eng", "o'brien", "engine").subscribe();
-        return Redaction.of(new JsonObject().put("sentence", message), scene.state(), new OnlyRole("engine"))
-                .getString("sentence");
+        return Redaction.of(
+                        JsonNodeFactory.instance.objectNode().put("sentence", message),
+                        scene.state(),
+                        new OnlyRole("engine"))
+                .path("sentence")
+                .asText();
     }
 
     private void assertNamesHidden(Scene scene, String when) {
@@ -234,7 +238,7 @@ class RedactionTest {
                         new ExplanationJson(new AgentNames(scene.state())).of(explanation),
                         scene.state(),
                         new OnlyRole("*"))
-                .encode();
+                .toString();
         assertThat(json).as(when).doesNotContainPattern(NAMES);
         for (var id : scene.state().live().frameworks().keySet()) {
             assertThat(json).as(when).doesNotContain(id.value());
