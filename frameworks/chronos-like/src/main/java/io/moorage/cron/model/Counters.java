@@ -2,9 +2,7 @@ package io.moorage.cron.model;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.moorage.framework.model.Timestamps;
-import java.time.DateTimeException;
 import java.time.Instant;
-import java.time.OffsetDateTime;
 import java.util.Optional;
 
 /** How the runs of a job ended so far. Clients that read a job, change it and write it back bring them along, as in Chronos. */
@@ -21,8 +19,8 @@ public record Counters(
                 json.path("successCount").asLong(),
                 json.path("errorCount").asLong(),
                 json.path("errorsSinceLastSuccess").asLong(),
-                time(json.path("lastSuccess").asText("")),
-                time(json.path("lastError").asText("")));
+                Timestamps.parse(json.path("lastSuccess").asText("")),
+                Timestamps.parse(json.path("lastError").asText("")));
         return read.equals(NONE) ? NONE : read;
     }
 
@@ -40,13 +38,5 @@ public record Counters(
 
     public Counters failed(Instant at) {
         return new Counters(successes, errors + 1, errorsSinceLastSuccess + 1, lastSuccess, Optional.of(at));
-    }
-
-    private static Optional<Instant> time(String text) {
-        try {
-            return Optional.of(OffsetDateTime.parse(text).toInstant());
-        } catch (DateTimeException noTime) {
-            return Optional.empty();
-        }
     }
 }
