@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Runs the checks of {@code guest/cgroups} in one boot. */
+/** Runs the checks of {@code guest/cgroups} and {@code guest/revocable} in one boot. */
 @Tag("full")
 @Tag("vm")
 @Tag("root")
@@ -44,5 +44,11 @@ class CgroupV2Test {
     @ValueSource(strings = {"root", "container", "user", "usermanager"})
     void shouldEnforceLimitsAndKeepTasksThroughRestart(String setup) throws Exception {
         assertThat(GUEST.run("/opt/guest/cgroups " + setup)).endsWith("PASSED");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"systemd", "cgroupfs"})
+    void shouldProtectRegularTasksFromRevocableOnes(String dockerDriver) throws Exception {
+        assertThat(GUEST.run("/opt/guest/revocable " + dockerDriver)).endsWith("PASSED");
     }
 }

@@ -62,6 +62,8 @@ final class Libc {
 
     static native int prctl(int option, long argument2, long argument3, long argument4, long argument5);
 
+    static native long syscall(long number, long argument1, long argument2, long argument3, long argument4);
+
     static native int fcntl(int fd, int command, long argument);
 
     static native int open(String path, int flags);

@@ -18,6 +18,12 @@ import org.slf4j.LoggerFactory;
 public final class IsolatorChain {
     private static final Logger LOG = LoggerFactory.getLogger(IsolatorChain.class);
 
+    /** An isolator that sees the kernel's out-of-memory kills. */
+    public interface KillCounter {
+        /** Returns whether the kernel killed a process of the container although the container was within its limit. */
+        boolean killedForOthers(ContainerId containerId);
+    }
+
     private final List<Isolator> inOrder;
 
     public IsolatorChain(List<Isolator> inOrder) {
@@ -83,6 +89,11 @@ public final class IsolatorChain {
         var found = new ArrayList<Limitation>(1);
         each("limitation", isolator -> isolator.limitation(containerId).ifPresent(found::add));
         return found.stream().findFirst();
+    }
+
+    public boolean killedForOthers(ContainerId containerId) {
+        return inOrder.stream()
+                .anyMatch(isolator -> isolator instanceof KillCounter cgroups && cgroups.killedForOthers(containerId));
     }
 
     public void cleanup(ContainerId containerId) {

@@ -28,6 +28,7 @@ final class DockerContainer {
     private final String name;
     private final SandboxLog log;
     private Stage stage;
+    private long pid;
     private boolean dead;
     private boolean outOfMemory;
     private final BitSet signalled = new BitSet(SIGNAL_MAX + 1);
@@ -55,6 +56,14 @@ final class DockerContainer {
 
     SandboxLog log() {
         return log;
+    }
+
+    long pid() {
+        return pid;
+    }
+
+    void runsAs(long first) {
+        pid = first;
     }
 
     Stage stage() {

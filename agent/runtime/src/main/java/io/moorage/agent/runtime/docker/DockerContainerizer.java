@@ -2,6 +2,7 @@ package io.moorage.agent.runtime.docker;
 
 import com.github.dockerjava.api.model.Event;
 import io.moorage.agent.runtime.IsolatorChain;
+import io.moorage.agent.runtime.RevocableContainers;
 import io.moorage.agent.runtime.Turns;
 import io.moorage.agent.runtime.docker.DockerContainer.Stage;
 import io.moorage.agent.runtime.process.ExecMarker;
@@ -49,6 +50,7 @@ public final class DockerContainerizer implements Containerizer {
     private final IsolatorChain isolators;
     private final EngineWork work;
     private final GroupNetworks groups;
+    private final IdlePriority idle;
     private final Turns turns = new Turns("docker-containers");
     private final Map<ContainerId, DockerContainer> containers = new HashMap<>();
     private final Map<ContainerId, EngineWork.Launch> launches = new HashMap<>();
@@ -67,7 +69,8 @@ public final class DockerContainerizer implements Containerizer {
         this.engine = new DockerEngine(config.host(), config.callDeadline());
         this.isolators = new IsolatorChain(isolators);
         this.groups = new GroupNetworks(engine, config);
-        this.work = new EngineWork(engine, this.isolators, config, groups, pullConfigs);
+        this.idle = new IdlePriority(engine, config.owner());
+        this.work = new EngineWork(engine, this.isolators, config, groups, idle, pullConfigs);
     }
 
     @Override
@@ -92,6 +95,7 @@ public final class DockerContainerizer implements Containerizer {
             listener = events;
             known.forEach(each -> containers.put(each.containerId(), container(each, Stage.ADOPTING)));
             known.forEach(groups::adopt);
+            known.forEach(idle::watch);
             isolators.recover(known);
             watch = new EngineWatch(
                     engine, config.owner(), event -> turns.post(() -> heard(event)), () -> turns.post(this::compare));
@@ -103,6 +107,11 @@ public final class DockerContainerizer implements Containerizer {
     boolean disconnected() {
         var watching = watch;
         return watching != null && watching.disconnected();
+    }
+
+    /** Returns why revocable containers cannot be idle, and the fix, as part of a sentence. May ask the engine. */
+    Optional<String> idleProblem() throws EngineUnavailableException {
+        return idle.problem();
     }
 
     private DockerContainer container(ContainerConfig container, Stage stage) {
@@ -266,6 +275,7 @@ public final class DockerContainerizer implements Containerizer {
     }
 
     private void started(DockerContainer container, long pid, String ip) {
+        container.runsAs(pid);
         container.moveTo(Stage.RUNNING);
         container.log().follow();
         emit(new ContainerEvent.Started(container.id(), pid, ip));
@@ -326,6 +336,9 @@ public final class DockerContainerizer implements Containerizer {
                                 container,
                                 limitation.get().exit(),
                                 limitation.get().sentence());
+                    } else if (!container.wasSent(EngineWork.SIGKILL) && idle.evictedByKernel(container.id(), seen)) {
+                        container.moveTo(Stage.EXITED);
+                        emit(RevocableContainers.evictedByKernel(container.id()));
                     } else {
                         exited(container, exit, seen.sentence(exit));
                     }
@@ -365,6 +378,7 @@ public final class DockerContainerizer implements Containerizer {
                 container.sent(signal);
                 work.kill(
                         container.name(),
+                        container.pid(),
                         signal,
                         () -> turns.post(() -> look(container)),
                         () -> turns.post(() -> container.await(signal)));
@@ -407,6 +421,7 @@ public final class DockerContainerizer implements Containerizer {
         work.close();
         containers.values().forEach(container -> container.log().close());
         engine.close();
+        idle.close();
         isolators.close();
     }
 

@@ -35,6 +35,8 @@ public final class DockerDiscovery implements Containerizer {
     private RuntimeStatus status;
     private ContainerListener listener = event -> {};
     private Consumer<RuntimeStatus> subscriber = changed -> {};
+    private Optional<String> idleProblem = Optional.empty();
+    private boolean idleChecked;
     private boolean closed;
 
     /**
@@ -53,6 +55,14 @@ public final class DockerDiscovery implements Containerizer {
 
     public synchronized RuntimeStatus status() {
         return status;
+    }
+
+    /**
+     * Returns why revocable containers cannot be limited to idle CPU, and the fix, as part of a sentence. Never waits for
+     * the engine: the result is that of a background check.
+     */
+    public synchronized Optional<String> idleProblem() {
+        return idleProblem;
     }
 
     /** Reports the current status, and then each change of availability. */
@@ -75,6 +85,7 @@ public final class DockerDiscovery implements Containerizer {
     public synchronized void recover(List<ContainerConfig> known, ContainerListener events) {
         listener = events;
         runtime.ifPresentOrElse(docker -> docker.recover(known, events), () -> known.forEach(this::reject));
+        turns.post(this::checkIdlePriority);
         turns.later(PROBE_EVERY, this::check);
     }
 
@@ -112,7 +123,29 @@ public final class DockerDiscovery implements Containerizer {
         if (needsProbe()) {
             update(statusOf(probe.get()));
         }
+        checkIdlePriority();
         turns.later(PROBE_EVERY, this::check);
+    }
+
+    /** Checks once per connection, because an engine has to restart to be reconfigured. */
+    private void checkIdlePriority() {
+        DockerContainerizer docker;
+        synchronized (this) {
+            idleChecked &= status.available();
+            if (idleChecked || !status.available()) {
+                return;
+            }
+            docker = runtime.orElseThrow();
+        }
+        try {
+            var problem = docker.idleProblem();
+            synchronized (this) {
+                idleProblem = problem;
+                idleChecked = true;
+            }
+        } catch (EngineUnavailableException e) {
+            LOG.debug("Cannot check idle priority for Docker yet: {}", e.getMessage());
+        }
     }
 
     private synchronized boolean needsProbe() {

@@ -1,5 +1,7 @@
 package io.moorage.agent.runtime.docker;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
 import com.github.dockerjava.api.DockerClient;
 import com.github.dockerjava.api.exception.DockerException;
 import com.github.dockerjava.api.model.AuthConfig;
@@ -9,6 +11,7 @@ import com.github.dockerjava.core.DockerClientImpl;
 import com.github.dockerjava.transport.DockerHttpClient;
 import com.github.dockerjava.zerodep.ZerodepDockerHttpClient;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -34,6 +37,14 @@ public final class DockerEngine implements AutoCloseable {
 
     private static final Duration CONNECT_MAX = Duration.ofSeconds(5);
 
+    /** The request is too slow for every launch, and an operator may reconfigure the engine. */
+    private static final Duration INFO_KEPT = Duration.ofMinutes(1);
+
+    private static final ObjectMapper JSON = new ObjectMapper();
+
+    private record KnownInfo(JsonNode info, long atNanos) {}
+
+    private volatile @Nullable KnownInfo knownInfo;
     private final DockerHttpClient http;
     private final DockerClient client;
     private final URI address;
@@ -113,6 +124,31 @@ public final class DockerEngine implements AutoCloseable {
             throw new IOException("exec does not support a Docker engine behind TLS");
         }
         return address;
+    }
+
+    /** Returns whether the engine listens on a Unix socket. */
+    boolean local() {
+        return "unix".equals(address.getScheme());
+    }
+
+    /** Returns a recent response to {@code /info}; a missing node if a proxy or an authorization plugin denies it. */
+    JsonNode info() throws EngineUnavailableException {
+        var known = knownInfo;
+        if (known == null || System.nanoTime() - known.atNanos() > INFO_KEPT.toNanos()) {
+            known = new KnownInfo(call(docker -> requestInfo()), System.nanoTime());
+            knownInfo = known;
+        }
+        return known.info();
+    }
+
+    private JsonNode requestInfo() {
+        try (var response = get("/info")) {
+            return response.getStatusCode() == 200
+                    ? JSON.readTree(response.getBody().readAllBytes())
+                    : JSON.missingNode();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     /** For streams, which end when they end. */

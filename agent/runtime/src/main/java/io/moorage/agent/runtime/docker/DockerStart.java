@@ -13,9 +13,8 @@ import io.moorage.api.isolation.Preparation;
 import io.moorage.api.isolation.Preparation.Isolation;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.time.Duration;
+import java.util.Objects;
 import java.util.regex.Pattern;
-import org.jspecify.annotations.Nullable;
 
 /** Creates and starts one container. Blocks; used by several threads. */
 final class DockerStart {
@@ -37,21 +36,22 @@ final class DockerStart {
     /** Docker's and Podman's words. */
     private static final Pattern NO_IMAGE = Pattern.compile("(?i)no such image|image not known");
 
-    /** The request is too slow for every launch, and an operator may reconfigure the engine. */
-    private static final Duration LOG_DRIVERS_KEPT = Duration.ofMinutes(1);
-
-    private record KnownDrivers(LogDrivers drivers, long atNanos) {}
-
     private final DockerEngine engine;
     private final Images images;
     private final IsolatorChain isolators;
     private final ContainerCreation creation;
     private final DockerConfig config;
     private final GroupNetworks groups;
-    private volatile @Nullable KnownDrivers knownDrivers;
+    private final IdlePriority idle;
 
     DockerStart(
-            DockerEngine engine, IsolatorChain isolators, DockerConfig config, GroupNetworks groups, Images images) {
+            DockerEngine engine,
+            IsolatorChain isolators,
+            DockerConfig config,
+            GroupNetworks groups,
+            Images images,
+            IdlePriority idle) {
+        this.idle = idle;
         this.images = images;
         this.groups = groups;
         this.engine = engine;
@@ -109,7 +109,8 @@ final class DockerStart {
             throws IOException, EngineUnavailableException {
         var create = engine.streams()
                 .createContainerCmd(container.task().container().orElseThrow().image());
-        creation.describe(container, isolation, logDrivers(), create);
+        creation.describe(container, isolation, LogDrivers.of(engine.info()), create);
+        idle.apply(container, Objects.requireNonNull(create.getHostConfig()));
         ShellTermination.install(create);
         IsolatorOptions.wrap(engine, isolation.commandPrefix(), create);
         try {
@@ -118,15 +119,6 @@ final class DockerStart {
         } catch (ConflictException e) {
             return false;
         }
-    }
-
-    private LogDrivers logDrivers() throws EngineUnavailableException {
-        var known = knownDrivers;
-        if (known == null || System.nanoTime() - known.atNanos() > LOG_DRIVERS_KEPT.toNanos()) {
-            known = new KnownDrivers(LogDrivers.ask(engine), System.nanoTime());
-            knownDrivers = known;
-        }
-        return known.drivers();
     }
 
     /** What ran once is not started again. A name that is taken by nothing is an earlier try that the engine still works at. */

@@ -3,6 +3,7 @@ package io.moorage.agent.runtime.docker;
 import com.github.dockerjava.api.exception.DockerException;
 import com.github.dockerjava.api.model.Container;
 import io.moorage.agent.runtime.IsolatorChain;
+import io.moorage.agent.runtime.RevocableContainers;
 import io.moorage.agent.runtime.StartGate;
 import io.moorage.api.Blob;
 import io.moorage.api.ContainerId;
@@ -46,9 +47,12 @@ final class EngineWork implements AutoCloseable {
     private final DockerConfig config;
     private final DockerStart starting;
     private final Images images;
+    private final IdlePriority idle;
     private final GroupNetworks groups;
     private final Function<ContainerId, Optional<Blob>> pullConfigs;
     private final ExecutorService starters;
+    // On a busy host a revocable container is slow to start, which must not delay regular ones.
+    private final ExecutorService idleStarters;
     private final ExecutorService pullers = Executors.newCachedThreadPool(
             Thread.ofPlatform().daemon().name("docker-image-", 0).factory());
     private final ExecutorService orders = threads("docker-order-", ORDERS_MAX);
@@ -60,15 +64,22 @@ final class EngineWork implements AutoCloseable {
             IsolatorChain isolators,
             DockerConfig config,
             GroupNetworks groups,
+            IdlePriority idle,
             Function<ContainerId, Optional<Blob>> pullConfigs) {
         this.pullConfigs = pullConfigs;
         this.groups = groups;
+        this.idle = idle;
         this.engine = engine;
         this.isolators = isolators;
         this.config = config;
         images = new Images(engine, config.pullStallTimeout(), new RegistryCredentials(System.getenv()));
-        starting = new DockerStart(engine, isolators, config, groups, images);
+        starting = new DockerStart(engine, isolators, config, groups, images, idle);
         starters = threads("docker-start-", config.startsMax());
+        idleStarters = threads("docker-start-idle-", config.startsMax());
+    }
+
+    private ExecutorService starters(ContainerConfig container) {
+        return RevocableContainers.includes(container) ? idleStarters : starters;
     }
 
     private static ExecutorService threads(String name, int count) {
@@ -83,7 +94,7 @@ final class EngineWork implements AutoCloseable {
         if (container.task().container().orElseThrow().forcePullImage()) {
             launch.pull(true);
         } else {
-            submit(starters, launch::begin);
+            submit(starters(container), launch::begin);
         }
         return launch;
     }
@@ -141,7 +152,7 @@ final class EngineWork implements AutoCloseable {
                                     progress)
                             .ifPresentOrElse(
                                     why -> outcome.accept(failed(why)),
-                                    () -> submit(starters, () -> attempt(outcome))))),
+                                    () -> submit(starters(container), () -> attempt(outcome))))),
                     true);
             pulling = waiting;
             submit(pullers, waiting::run);
@@ -239,8 +250,11 @@ final class EngineWork implements AutoCloseable {
     }
 
     /** @param notRunning it cannot be signalled; perhaps it has ended */
-    void kill(String name, int signal, Runnable notRunning, Runnable unanswered) {
+    void kill(String name, long pid, int signal, Runnable notRunning, Runnable unanswered) {
         submit(orders, () -> {
+            if (signal == SIGKILL) {
+                idle.release(pid);
+            }
             try {
                 if (signal == SIGTERM && ShellTermination.signalAll(engine, name)) {
                     return;
@@ -293,6 +307,7 @@ final class EngineWork implements AutoCloseable {
     void remove(ContainerId id, String name, SandboxLog log) {
         submit(orders, () -> {
             isolators.cleanup(id);
+            idle.forget(id);
             log.forget();
             groups.leave(id);
             starting.destroy(name);
@@ -324,7 +339,7 @@ final class EngineWork implements AutoCloseable {
     @Override
     public void close() {
         growers.shutdownNow();
-        var all = List.of(starters, pullers, orders);
+        var all = List.of(starters, idleStarters, pullers, orders);
         all.forEach(ExecutorService::shutdownNow);
         try {
             for (var threads : all) {
@@ -343,7 +358,8 @@ final class EngineWork implements AutoCloseable {
             try {
                 var limits = Limits.of(container.task());
                 isolators.grow(container.containerId(), limits);
-                var update = ContainerCreation.update(ContainerCreation.lowered(limits, container));
+                var update = ContainerCreation.update(
+                        idle.restrict(container, ContainerCreation.lowered(limits, container)));
                 if (!engine.post("/containers/%s/update".formatted(name), update)) {
                     LOG.warn("The Docker engine rejected new limits for container '{}'.", name);
                 }

@@ -4,6 +4,7 @@ import com.github.dockerjava.api.exception.ConflictException;
 import com.github.dockerjava.api.exception.DockerException;
 import com.github.dockerjava.api.exception.NotFoundException;
 import com.github.dockerjava.api.model.Container;
+import io.moorage.agent.runtime.isolation.DockerIdleParent;
 import io.moorage.api.ContainerId;
 import java.time.Duration;
 import java.util.List;
@@ -18,10 +19,12 @@ public final class LeftContainers {
     private static final Duration CALL_MAX = Duration.ofSeconds(60);
     private static final Duration POLL = Duration.ofMillis(200);
 
+    private final String owner;
     private final Map<String, String> labels;
 
     /** Of the agent whose containers have that owner; see {@link DockerConfig#owner}. */
     public LeftContainers(String owner) {
+        this.owner = owner;
         labels = Map.of(ContainerLabels.AGENT, owner);
     }
 
@@ -57,6 +60,7 @@ public final class LeftContainers {
                     // It is already removed, or being removed.
                 }
             }
+            new DockerIdleParent(owner).removeIfEmpty();
             return running.size();
         }
     }

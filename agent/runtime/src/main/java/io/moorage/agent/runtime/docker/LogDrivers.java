@@ -1,10 +1,7 @@
 package io.moorage.agent.runtime.docker;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.github.dockerjava.api.model.LogConfig;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.util.Set;
 
 /**
@@ -16,27 +13,16 @@ import java.util.Set;
  * @param siteDefault whether tasks use the engine's default driver, because it sends their output elsewhere
  */
 record LogDrivers(String file, boolean siteDefault) {
-    private static final ObjectMapper JSON = new ObjectMapper();
     private static final String LOCAL = "local";
     private static final String JSON_FILE = "json-file";
 
     /** Docker serves the log of any driver from this major version. */
     private static final int CACHE_SINCE = 20;
 
-    static LogDrivers ask(DockerEngine engine) throws EngineUnavailableException {
-        return engine.call(docker -> {
-            try (var response = engine.get("/info")) {
-                if (response.getStatusCode() != 200) {
-                    return new LogDrivers(LOCAL, false); // A proxy or an authorization plugin may deny this request.
-                }
-                return of(JSON.readTree(response.getBody().readAllBytes()));
-            } catch (IOException e) {
-                throw new UncheckedIOException(e);
-            }
-        });
-    }
-
     static LogDrivers of(JsonNode info) {
+        if (info.isMissingNode()) {
+            return new LogDrivers(LOCAL, false);
+        }
         if (info.at("/Plugins/Log")
                 .valueStream()
                 .noneMatch(name -> name.asText().equals(LOCAL))) {

@@ -1,6 +1,7 @@
 package io.moorage.agent.runtime.extension;
 
 import io.moorage.agent.runtime.HostUsers;
+import io.moorage.agent.runtime.RevocableContainers;
 import io.moorage.agent.runtime.health.CommandProbes;
 import io.moorage.agent.runtime.health.ContainerCommands;
 import io.moorage.agent.runtime.health.SandboxCommands;
@@ -68,13 +69,14 @@ public final class PluginIsolation {
         return attached;
     }
 
-    /** Returns probes that run inside isolated containers, and in the sandbox on the host for all others. */
+    /** Returns probes that run inside isolated and revocable containers, and in the sandbox on the host for all others. */
     public CommandProbes probes() {
         var onHost = new SandboxCommands(users);
         return (config, command, timeout) -> {
             var container = containers.get(config.containerId());
             if (container != null
                     && !container.differsFromHost()
+                    && !RevocableContainers.includes(config)
                     && !container.variables().anyIn(command.environment())) {
                 return onHost.run(config, command, timeout);
             }

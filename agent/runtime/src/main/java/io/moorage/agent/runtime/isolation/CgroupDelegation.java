@@ -80,15 +80,22 @@ final class CgroupDelegation {
     }
 
     private void start(String scope) throws IOException {
-        var command = new ArrayList<>(List.of("systemd-run", manager(), "--scope", "--collect", "--unit=" + scope));
-        command.addAll(List.of("--description=Moorage tasks", "-pDelegate=yes", "-pTasksMax=infinity"));
-        command.add("-pCPUWeight=" + CgroupsV2.weightOfHost());
+        var options =
+                new ArrayList<>(List.of("--description=Moorage tasks", "-pCPUWeight=" + CgroupsV2.weightOfHost()));
         var slice = String.valueOf(Objects.requireNonNull(unit.getParent()).getFileName());
         if (isService() && slice.endsWith(".slice")) {
-            command.add("--slice=" + slice);
+            options.add("--slice=" + slice);
         }
+        systemd.run(scopeCommand(manager(), scope, options));
+    }
+
+    /** Returns the command that starts a delegated scope with a placeholder process. */
+    static List<String> scopeCommand(String manager, String scope, List<String> options) {
+        var command = new ArrayList<>(List.of("systemd-run", manager, "--scope", "--collect", "--unit=" + scope));
+        command.addAll(List.of("-pDelegate=yes", "-pTasksMax=infinity"));
+        command.addAll(options);
         command.addAll(List.of("/bin/sh", "-c", PLACEHOLDER));
-        systemd.run(command);
+        return command;
     }
 
     private String property(String unitName, String property) throws IOException {

@@ -65,7 +65,7 @@ record CgroupDirectory(Path base) {
     }
 
     /** A directory has a link from itself, one from its parent, and one from each in it; so most need not be listed. */
-    private static boolean mayHoldOthers(Path directory) throws IOException {
+    static boolean mayHoldOthers(Path directory) throws IOException {
         try {
             return !Integer.valueOf(2).equals(Files.getAttribute(directory, "unix:nlink"));
         } catch (NoSuchFileException e) {

@@ -1,6 +1,8 @@
 package io.moorage.agent.runtime.isolation;
 
 import io.moorage.agent.keeper.KeeperProcess;
+import io.moorage.agent.runtime.IsolatorChain;
+import io.moorage.agent.runtime.RevocableContainers;
 import io.moorage.api.ContainerId;
 import io.moorage.api.ExitStatus;
 import io.moorage.api.containerizer.ContainerConfig;
@@ -26,7 +28,7 @@ import org.slf4j.LoggerFactory;
  * out, and find each of its processes, whatever session or parent it took. To be asked last, when all limits are known. Where
  * the host gives no cgroups it does nothing, and {@link #shortfall} says so.
  */
-public final class CgroupIsolator implements Isolator {
+public final class CgroupIsolator implements Isolator, IsolatorChain.KillCounter {
     private static final Logger LOG = LoggerFactory.getLogger(CgroupIsolator.class);
     private static final Duration KILLING_MAX = Duration.ofSeconds(1);
     private static final Duration PASS_PAUSE = Duration.ofMillis(1);
@@ -106,6 +108,17 @@ public final class CgroupIsolator implements Isolator {
                                 ::formatted);
     }
 
+    /** Returns why revocable process tasks do not yield to Docker containers, and the fix, as part of a sentence. */
+    public Optional<String> idleProblemBesideDocker() {
+        return cgroups.flatMap(Cgroups::idle).flatMap(IdleBase::notAtTop);
+    }
+
+    @Override
+    public boolean killedForOthers(ContainerId containerId) {
+        return cgroups.filter(it -> it.outOfMemoryKills(containerId) > 0 && !it.reachedMemoryLimit(containerId))
+                .isPresent();
+    }
+
     /** Returns the memory cgroup that holds the process tasks. */
     public Optional<Path> memoryCgroup() {
         return cgroups.flatMap(it -> it.base("memory"));
@@ -141,11 +154,18 @@ public final class CgroupIsolator implements Isolator {
 
     @Override
     public Preparation prepare(ContainerConfig config, Limits limits) {
+        boolean revocable = RevocableContainers.includes(config);
         if (cgroups.isEmpty()) {
-            return Preparation.Isolation.none(limits);
+            return Preparation.Isolation.execPrefix(
+                    revocable ? EntryScript.revocablePrefix(List.of(), config.environment(), true) : List.of(), limits);
         }
         var containerId = config.containerId();
+        var idle = cgroups.get().idle();
         try {
+            if (revocable && idle.isPresent()) {
+                cgroups.get().requireBase();
+                idle.get().add(containerId);
+            }
             cgroups.get().create(containerId, limits);
         } catch (IOException e) {
             cleanup(containerId);
@@ -153,8 +173,12 @@ public final class CgroupIsolator implements Isolator {
                     "Cannot start container '%s': failed to create cgroups (%s). Check that cgroupfs is writable and not full."
                             .formatted(containerId.value(), e));
         }
+        var entrances = cgroups.get().entrances(containerId);
         return Preparation.Isolation.execPrefix(
-                EntryScript.prefix(cgroups.get().entrances(containerId), config.environment()), limits);
+                revocable
+                        ? EntryScript.revocablePrefix(entrances, config.environment(), idle.isEmpty())
+                        : EntryScript.prefix(entrances, config.environment()),
+                limits);
     }
 
     @Override

@@ -11,7 +11,7 @@ public final class CgroupMembership {
     private CgroupMembership() {}
 
     /** Returns the exec prefix. It skips cgroups that the agent cannot write, as those are not the task's own. */
-    public static List<String> joining(long pid) throws IOException {
+    public static List<String> joining(long pid, boolean revocable) throws IOException {
         var agent = CgroupMounts.ofThisProcess();
         var task = new CgroupMounts(agent.mountInfo(), Files.readAllLines(Path.of("/proc/" + pid + "/cgroup")));
         var files = task.ownCgroups().stream()
@@ -21,6 +21,6 @@ public final class CgroupMembership {
                 .map(mount -> mount.own().resolve("cgroup.procs"))
                 .filter(Files::isWritable)
                 .toList();
-        return EntryScript.prefix(files, Map.of());
+        return revocable ? EntryScript.revocablePrefix(files, Map.of(), false) : EntryScript.prefix(files, Map.of());
     }
 }

@@ -53,6 +53,14 @@ record CgroupMounts(List<String> mountInfo, List<String> ownCgroups) {
         return mount("cgroup2", "");
     }
 
+    /** Returns the mount points of all hierarchies. */
+    List<Path> points() {
+        return mountInfo.stream()
+                .filter(line -> line.contains(" - cgroup"))
+                .map(line -> Path.of(line.split(" ", -1)[4]))
+                .toList();
+    }
+
     private Optional<Mount> mount(String type, String controller) {
         for (String line : mountInfo) {
             int separator = line.indexOf(" - ");

@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
  * Finds or creates the cgroups under which an agent puts its tasks: below the agent's own cgroup in version 1, and in a
@@ -125,11 +126,19 @@ final class CgroupSearch {
 
     private Found open(SortedMap<String, Path> bases) throws IOException {
         if (!isV2(bases)) {
-            return new Found(new CgroupsV1(bases));
+            return new Found(new CgroupsV1(
+                    bases, idle(Stream.ofNullable(bases.get("cpu")).toList())));
         }
         var paths = List.copyOf(bases.values());
         var controllers = CgroupSubtree.controllers(paths.getFirst());
-        return new Found(new CgroupsV2(paths, controllers, () -> createV2Base(Optional.empty())));
+        var idle = idle(controllers.contains("cpu") ? paths : List.of());
+        return new Found(new CgroupsV2(paths, controllers, idle, () -> createV2Base(Optional.empty())));
+    }
+
+    private Optional<IdleBase> idle(List<Path> cpuBases) {
+        return CgroupRoot.of(mounts)
+                .filter(root -> !cpuBases.isEmpty())
+                .map(root -> new IdleBase(root, systemd, cpuBases));
     }
 
     private static Absent absent(IOException cause) {
@@ -140,11 +149,13 @@ final class CgroupSearch {
 
     /** The same at every start of this agent, and another for every other agent of the host. */
     private String name() {
+        return "moorage-" + digest(stateDirectory.toString());
+    }
+
+    static String digest(String text) {
         try {
-            byte[] path = stateDirectory.toString().getBytes(StandardCharsets.UTF_8);
-            return "moorage-"
-                    + HexFormat.of()
-                            .formatHex(MessageDigest.getInstance("SHA-256").digest(path), 0, 6);
+            byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
+            return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(bytes), 0, 6);
         } catch (NoSuchAlgorithmException e) {
             throw new IllegalStateException("SHA-256 is not available in this Java runtime.", e);
         }

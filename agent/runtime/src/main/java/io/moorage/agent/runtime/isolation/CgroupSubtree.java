@@ -29,8 +29,17 @@ record CgroupSubtree(Path root) {
         return Files.isWritable(ancestor.resolve(PROCESSES));
     }
 
-    /** Creates the parent of the task cgroups, with every available controller that limits need. */
+    /** Creates the parent of the regular tasks' cgroups. */
     Path createBase(String name) throws IOException {
+        var base = createParent(name);
+        if (Files.exists(base.resolve("cpu.weight"))) {
+            CgroupDirectory.write(base.resolve("cpu.weight"), CgroupsV2.weightOfHost());
+        }
+        return base;
+    }
+
+    /** Creates a parent of task cgroups, with every available controller that limits need. */
+    Path createParent(String name) throws IOException {
         // Only the host's root has no type, and only it may have both processes and controllers for its children.
         if (Files.exists(root.resolve("cgroup.type"))) {
             moveProcessesToLeaf();
@@ -43,9 +52,6 @@ record CgroupSubtree(Path root) {
                 .collect(Collectors.joining(" "));
         Files.writeString(root.resolve(ENABLED), controllers);
         Files.writeString(base.resolve(ENABLED), controllers);
-        if (Files.exists(base.resolve("cpu.weight"))) {
-            CgroupDirectory.write(base.resolve("cpu.weight"), CgroupsV2.weightOfHost());
-        }
         // Java 21 reads only its own cgroup's limits, and the agent derives its resources from them.
         for (var limit : List.of("memory.max", "cpu.max")) {
             if (Files.exists(root.resolve(LEAF).resolve(limit))) {

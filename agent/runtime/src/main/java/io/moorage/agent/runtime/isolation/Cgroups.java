@@ -27,6 +27,15 @@ sealed interface Cgroups permits CgroupsV1, CgroupsV2 {
     /** Returns the directory for new containers in the hierarchy of a controller. */
     Optional<Path> base(String controller);
 
+    /** Returns the parent of revocable containers; empty without the CPU controller. */
+    Optional<IdleBase> idle();
+
+    /** Returns whether the container may have run out of memory at its own limit, and not at that of the host. */
+    boolean reachedMemoryLimit(ContainerId containerId);
+
+    /** Creates the directory for new containers again if it was removed. */
+    default void requireBase() throws IOException {}
+
     /** Makes the container's cgroups, or finds them made, and sets its limits. */
     void create(ContainerId containerId, Limits limits) throws IOException;
 

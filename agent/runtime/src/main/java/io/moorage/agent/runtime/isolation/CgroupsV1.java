@@ -13,6 +13,7 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /**
  * Version 1: a hierarchy per controller (kernel documentation, admin-guide/cgroup-v1). Also on hybrid hosts, where version 2 is mounted without
@@ -21,12 +22,17 @@ import java.util.TreeSet;
 final class CgroupsV1 implements Cgroups {
     static final Set<String> CONTROLLERS = Set.of("memory", "cpu", "pids");
 
+    /** The largest single charge, by which the peak can stay below a limit that was hit. */
+    private static final long HUGE_PAGE_BYTES = 2 << 20;
+
     private final TreeMap<String, CgroupDirectory> byController = new TreeMap<>();
     private final List<CgroupDirectory> directories;
     private final CgroupDirectory leading;
+    private final Optional<IdleBase> idle;
 
     /** @param bases existing directories by controller, at least one; two controllers may share one */
-    CgroupsV1(Map<String, Path> bases) {
+    CgroupsV1(Map<String, Path> bases, Optional<IdleBase> idle) {
+        this.idle = idle;
         bases.forEach((controller, base) -> byController.put(controller, new CgroupDirectory(base)));
         directories = byController.values().stream().distinct().toList();
         leading = byController.getOrDefault("pids", directories.getFirst());
@@ -45,9 +51,36 @@ final class CgroupsV1 implements Cgroups {
     }
 
     @Override
+    public Optional<IdleBase> idle() {
+        return idle;
+    }
+
+    /** A revocable container has another parent in the hierarchy of the CPU controller only. */
+    private CgroupDirectory parent(CgroupDirectory base, ContainerId containerId) {
+        return idle.filter(present -> base.equals(byController.get("cpu")))
+                .flatMap(present -> present.find(containerId))
+                .orElse(base);
+    }
+
+    private Path cgroup(CgroupDirectory base, ContainerId containerId) {
+        return parent(base, containerId).of(containerId);
+    }
+
+    /** Version 1 has only the peak, which includes the page cache. */
+    @Override
+    public boolean reachedMemoryLimit(ContainerId containerId) {
+        var cgroup = cgroup(byController.getOrDefault("memory", leading), containerId);
+        var limit = ContainerUsage.number(cgroup.resolve("memory.limit_in_bytes"));
+        return limit != null
+                && Stream.of("memory.max_usage_in_bytes", "memory.memsw.max_usage_in_bytes")
+                        .map(file -> ContainerUsage.number(cgroup.resolve(file)))
+                        .anyMatch(peak -> peak != null && peak >= limit - HUGE_PAGE_BYTES);
+    }
+
+    @Override
     public void create(ContainerId containerId, Limits limits) throws IOException {
         for (var directory : directories) {
-            Files.createDirectories(directory.of(containerId));
+            Files.createDirectories(cgroup(directory, containerId));
         }
         set(containerId, "memory", "memory.limit_in_bytes", limits.memBytes());
         set(containerId, "memory", "memory.memsw.limit_in_bytes", limits.memBytes());
@@ -60,7 +93,7 @@ final class CgroupsV1 implements Cgroups {
     private void set(ContainerId containerId, String controller, String file, OptionalLong value) throws IOException {
         var directory = byController.get(controller);
         if (directory != null && value.isPresent()) {
-            Path path = directory.of(containerId).resolve(file);
+            Path path = cgroup(directory, containerId).resolve(file);
             if (Files.exists(path)) {
                 CgroupDirectory.write(path, value.getAsLong());
             }
@@ -74,7 +107,7 @@ final class CgroupsV1 implements Cgroups {
     @Override
     public List<Path> entrances(ContainerId containerId) {
         return directories.stream()
-                .map(directory -> directory.of(containerId).resolve("tasks"))
+                .map(directory -> cgroup(directory, containerId).resolve("tasks"))
                 .toList();
     }
 
@@ -83,11 +116,11 @@ final class CgroupsV1 implements Cgroups {
     public Killing killing(ContainerId containerId) {
         return () -> {
             try {
-                var processes = leading.processes(containerId);
-                Path pidsMax = leading.of(containerId).resolve("pids.max");
+                var processes = processes(containerId);
+                Path pidsMax = cgroup(leading, containerId).resolve("pids.max");
                 if (!processes.isEmpty() && Files.exists(pidsMax)) {
                     CgroupDirectory.write(pidsMax, 0);
-                    processes = leading.processes(containerId);
+                    processes = processes(containerId);
                 }
                 processes.forEach(ProcessHandle::destroyForcibly);
                 return processes.isEmpty();
@@ -99,7 +132,7 @@ final class CgroupsV1 implements Cgroups {
 
     @Override
     public List<ProcessHandle> processes(ContainerId containerId) throws IOException {
-        return leading.processes(containerId);
+        return parent(leading, containerId).processes(containerId);
     }
 
     @Override
@@ -107,13 +140,13 @@ final class CgroupsV1 implements Cgroups {
         var directory = byController.get("memory");
         return directory == null
                 ? 0
-                : CgroupDirectory.number(directory.of(containerId).resolve("memory.oom_control"), "oom_kill");
+                : CgroupDirectory.number(cgroup(directory, containerId).resolve("memory.oom_control"), "oom_kill");
     }
 
     @Override
     public void remove(ContainerId containerId) throws IOException {
         for (var directory : directories) {
-            directory.remove(containerId);
+            parent(directory, containerId).remove(containerId);
         }
     }
 
@@ -123,12 +156,17 @@ final class CgroupsV1 implements Cgroups {
         for (var directory : directories) {
             found.addAll(directory.containers());
         }
+        for (var directory : idle.map(IdleBase::existing).orElse(List.of())) {
+            found.addAll(directory.containers());
+        }
         return found;
     }
 
     @Override
     public void removeIfEmpty() {
-        directories.forEach(CgroupDirectory::removeIfEmpty);
+        if (idle.map(IdleBase::removeIfEmpty).orElse(true)) {
+            directories.forEach(CgroupDirectory::removeIfEmpty);
+        }
     }
 
     @Override

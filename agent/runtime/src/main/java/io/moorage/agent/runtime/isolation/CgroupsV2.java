@@ -22,6 +22,7 @@ final class CgroupsV2 implements Cgroups {
     private final Repair repair;
     private final List<CgroupDirectory> directories;
     private final Set<String> missing;
+    private final Optional<IdleBase> idle;
 
     /**
      * Opens existing directories.
@@ -29,7 +30,8 @@ final class CgroupsV2 implements Cgroups {
      * @param bases the directory for new containers, followed by those of previous runs
      * @param controllers the controllers that new containers can use
      */
-    CgroupsV2(List<Path> bases, Set<String> controllers, Repair repair) {
+    CgroupsV2(List<Path> bases, Set<String> controllers, Optional<IdleBase> idle, Repair repair) {
+        this.idle = idle;
         this.repair = repair;
         directories = bases.stream().map(CgroupDirectory::new).toList();
         missing = new TreeSet<>(CgroupsV1.CONTROLLERS);
@@ -44,6 +46,16 @@ final class CgroupsV2 implements Cgroups {
     @Override
     public Optional<Path> base(String controller) {
         return Optional.of(directories.getFirst().base()).filter(base -> !missing.contains(controller));
+    }
+
+    @Override
+    public Optional<IdleBase> idle() {
+        return idle;
+    }
+
+    @Override
+    public boolean reachedMemoryLimit(ContainerId containerId) {
+        return CgroupDirectory.number(directory(containerId).of(containerId).resolve("memory.events"), "oom") > 0;
     }
 
     @Override
@@ -66,7 +78,8 @@ final class CgroupsV2 implements Cgroups {
         set(cgroup.resolve("pids.max"), limits.pidsMax());
     }
 
-    private synchronized void requireBase() throws IOException {
+    @Override
+    public synchronized void requireBase() throws IOException {
         var base = directories.getFirst().base();
         if (!Files.isDirectory(base)) {
             repair.run();
@@ -136,12 +149,18 @@ final class CgroupsV2 implements Cgroups {
         for (var directory : directories) {
             found.addAll(directory.containers());
         }
+        for (var directory : idle.map(IdleBase::existing).orElse(List.of())) {
+            found.addAll(directory.containers());
+        }
         return found;
     }
 
     /** Stops at the first base in use: release 0.1 ignores the recorded locations if one of them is missing. */
     @Override
     public void removeIfEmpty() {
+        if (!idle.map(IdleBase::removeIfEmpty).orElse(true)) {
+            return;
+        }
         for (var directory : directories) {
             if (!removeIfEmpty(directory.base())) {
                 return;
@@ -152,6 +171,7 @@ final class CgroupsV2 implements Cgroups {
     /** Removes a base without containers, and its scope. Returns whether the base is gone. */
     static boolean removeIfEmpty(Path base) {
         try {
+            Files.deleteIfExists(IdleBase.beside(base));
             Files.deleteIfExists(base);
             CgroupSubtree.releaseScope(base);
             return true;
@@ -165,6 +185,7 @@ final class CgroupsV2 implements Cgroups {
                 .skip(1)
                 .filter(earlier -> Files.isDirectory(earlier.of(containerId)))
                 .findFirst()
+                .or(() -> idle.flatMap(present -> present.find(containerId)))
                 .orElse(directories.getFirst());
     }
 }

@@ -1,11 +1,14 @@
 package io.moorage.agent.runtime.isolation;
 
+import io.moorage.agent.runtime.RevocableContainers;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * The exec prefix by which a process enters its cgroups itself, before it can have children: entered from outside, a short task would
@@ -26,10 +29,39 @@ final class EntryScript {
 
     private static final Pattern SHELL_NAME = Pattern.compile("[A-Za-z_][A-Za-z0-9_]*");
 
+    private static final String FIRST_VICTIM =
+            "echo %d >/proc/self/oom_score_adj || exit 126\n".formatted(RevocableContainers.OOM_SCORE_ADJ);
+
+    /** Without a CPU cgroup the kernel may weigh sessions against each other, whatever their processes' policy. */
+    private static final String LOWEST_SESSION = "{ echo 19 >/proc/self/autogroup; } 2>/dev/null\n";
+
+    private static final List<String> LOWEST_POLICY = Stream.of("/usr/bin/chrt", "/bin/chrt")
+            .filter(program -> Files.isExecutable(Path.of(program)))
+            .map(program -> List.of(program, "--idle", "0"))
+            .findFirst()
+            .orElse(List.of("nice", "-n", "19"));
+
     private EntryScript() {}
 
     static List<String> prefix(List<Path> entrances, Map<String, String> environment) {
-        var prefix = new ArrayList<String>(List.of("/bin/sh", "-c", script(environment), "enter-cgroup"));
+        return prefix("", entrances, environment);
+    }
+
+    /**
+     * Returns the prefix of a revocable process, which also gets the highest OOM score. Without {@code cpu.idle} it gets
+     * the lowest scheduling policy.
+     *
+     * @param lowerSession whether to lower its whole session, which must not be the agent's
+     */
+    static List<String> revocablePrefix(List<Path> entrances, Map<String, String> environment, boolean lowerSession) {
+        var prefix = prefix(FIRST_VICTIM + (lowerSession ? LOWEST_SESSION : ""), entrances, environment);
+        return entrances.stream().anyMatch(entrance -> Files.exists(entrance.resolveSibling("cpu.idle")))
+                ? prefix
+                : Stream.concat(prefix.stream(), LOWEST_POLICY.stream()).toList();
+    }
+
+    private static List<String> prefix(String opening, List<Path> entrances, Map<String, String> environment) {
+        var prefix = new ArrayList<String>(List.of("/bin/sh", "-c", opening + script(environment), "enter-cgroup"));
         entrances.forEach(entrance -> prefix.add(entrance.toString()));
         prefix.add("--");
         OF_SHELLS.stream()
@@ -48,7 +80,9 @@ final class EntryScript {
 
     /** Returns the files that a prefix writes, or empty if it does anything else. */
     static Optional<List<String>> files(List<String> prefix) {
-        return prefix.indexOf("enter-cgroup") == 3 && prefix.indexOf("--") == prefix.size() - 1
+        return prefix.indexOf("enter-cgroup") == 3
+                        && prefix.get(2).startsWith(ENTER)
+                        && prefix.indexOf("--") == prefix.size() - 1
                 ? Optional.of(prefix.subList(4, prefix.size() - 1))
                 : Optional.empty();
     }

@@ -6,6 +6,7 @@ import io.moorage.agent.keeper.KeeperUnavailableException;
 import io.moorage.agent.keeper.LaunchToken;
 import io.moorage.agent.keeper.SignalScope;
 import io.moorage.agent.runtime.IsolatorChain;
+import io.moorage.agent.runtime.isolation.IdleProcesses;
 import io.moorage.api.ContainerId;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -34,9 +35,11 @@ final class ContainerEnding implements AutoCloseable {
      *
      * @param pid of its first process, which led a session; 0 if unknown
      * @param first where that process stands
+     * @param revocable whether it runs at idle priority, and so would be slow to exit
      * @param then what follows, on this thread
      */
-    record Order(ContainerId containerId, String token, long pid, FirstProcess first, Runnable then) {}
+    record Order(
+            ContainerId containerId, String token, long pid, FirstProcess first, boolean revocable, Runnable then) {}
 
     /** Where a container's first process stands when the container is to be ended. */
     enum FirstProcess {
@@ -109,6 +112,9 @@ final class ContainerEnding implements AutoCloseable {
 
     /** Whether it is certain that nothing is left. */
     private boolean destroy(Order order) {
+        if (order.revocable()) {
+            isolators.processes(order.containerId()).ifPresent(IdleProcesses::kill);
+        }
         boolean firstGone = switch (order.first()) {
             case MAY_RUN -> kill(order.containerId(), SignalScope.GROUP);
             case ENDED -> true;

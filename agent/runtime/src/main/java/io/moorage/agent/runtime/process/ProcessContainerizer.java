@@ -6,6 +6,7 @@ import io.moorage.agent.keeper.KeeperTask;
 import io.moorage.agent.keeper.KeeperUnavailableException;
 import io.moorage.agent.runtime.HostUsers;
 import io.moorage.agent.runtime.IsolatorChain;
+import io.moorage.agent.runtime.RevocableContainers;
 import io.moorage.agent.runtime.StartGate;
 import io.moorage.agent.runtime.Turns;
 import io.moorage.agent.runtime.process.ContainerEnding.FirstProcess;
@@ -269,7 +270,7 @@ public final class ProcessContainerizer implements Containerizer {
         var id = new ContainerId(task.id().value());
         LOG.info("Destroying orphaned container '{}'.", id.value());
         ending.order(new ContainerEnding.Order(
-                id, "", task.identity().pid(), FirstProcess.MAY_RUN, () -> orders.forget(id, () -> {})));
+                id, "", task.identity().pid(), FirstProcess.MAY_RUN, false, () -> orders.forget(id, () -> {})));
     }
 
     /** The keeper's word of an end may come before its answer to the start. */
@@ -304,7 +305,7 @@ public final class ProcessContainerizer implements Containerizer {
             if (stopMarkers.contains(container.id())) {
                 stopMarkers.remove(container.id());
             }
-            var event = exited(container.id(), status);
+            var event = exited(container.config(), status);
             turns.post(() -> {
                 container.moveTo(Container.Stage.EXITED);
                 emit(event);
@@ -313,8 +314,14 @@ public final class ProcessContainerizer implements Containerizer {
     }
 
     /** A command that did its work in spite of a bound reached by one of its children has done it. */
-    private ContainerEvent exited(ContainerId id, ExitStatus status) {
+    private ContainerEvent exited(ContainerConfig config, ExitStatus status) {
+        var id = config.containerId();
         var errors = wrapperErrors.take(id);
+        if (RevocableContainers.includes(config)
+                && !status.equals(new ExitStatus.Exited(0))
+                && isolators.killedForOthers(id)) {
+            return RevocableContainers.evictedByKernel(id);
+        }
         var reason = Optional.of(StatusReason.COMMAND_EXECUTOR_FAILED)
                 .filter(failed -> !errors.isEmpty() && !status.equals(new ExitStatus.Exited(0)));
         return Optional.of(id)
@@ -331,8 +338,13 @@ public final class ProcessContainerizer implements Containerizer {
     }
 
     private void endProcesses(Container container, FirstProcess first, Runnable then) {
-        ending.order(
-                new ContainerEnding.Order(container.id(), container.config().token(), container.pid(), first, then));
+        ending.order(new ContainerEnding.Order(
+                container.id(),
+                container.config().token(),
+                container.pid(),
+                first,
+                RevocableContainers.includes(container.config()),
+                then));
     }
 
     @Override

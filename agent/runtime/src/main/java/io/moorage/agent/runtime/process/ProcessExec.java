@@ -4,6 +4,7 @@ import io.moorage.agent.keeper.AttachedChild;
 import io.moorage.agent.keeper.LaunchToken;
 import io.moorage.agent.runtime.HandedOver;
 import io.moorage.agent.runtime.HostUser;
+import io.moorage.agent.runtime.RevocableContainers;
 import io.moorage.agent.runtime.isolation.CgroupMembership;
 import io.moorage.agent.runtime.isolation.ShellEntry;
 import io.moorage.api.ExitStatus;
@@ -40,7 +41,11 @@ final class ProcessExec implements ExecProcess {
         child = new AttachedChild(request.terminal().isPresent());
         try {
             var command = HandedOver.of(ENTER_SANDBOX, request.argv(), environment(container, task, request));
-            var argv = prefix(task, user, request.terminal().isPresent());
+            var argv = prefix(
+                    task,
+                    RevocableContainers.includes(container),
+                    user,
+                    request.terminal().isPresent());
             argv.addAll(command.argv());
             var carried = new TreeMap<>(command.environment());
             carried.putAll(Map.of("PATH", TOOL_PATH, "MOORAGE_EXEC_DIRECTORY", container.sandbox()));
@@ -73,10 +78,11 @@ final class ProcessExec implements ExecProcess {
         return environment;
     }
 
-    private List<String> prefix(ConfinedProcess task, Optional<HostUser> user, boolean terminal) throws IOException {
+    private List<String> prefix(ConfinedProcess task, boolean revocable, Optional<HostUser> user, boolean terminal)
+            throws IOException {
         var agent = Privileges.read(TaskNamespaces.SELF);
         var privileges = Privileges.read(task.directory());
-        var prefix = new ArrayList<>(CgroupMembership.joining(task.handle().pid()));
+        var prefix = new ArrayList<>(CgroupMembership.joining(task.handle().pid(), revocable));
         prefix.addAll(privileges.limitPrefix(agent));
         prefix.addAll(namespaces.enter(task.directory(), agent.root()));
         var options = new ArrayList<>(privileges.setprivOptions(agent));

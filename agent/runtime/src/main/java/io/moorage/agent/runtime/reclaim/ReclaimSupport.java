@@ -19,7 +19,16 @@ import java.util.function.LongFunction;
 public record ReclaimSupport(Optional<CgroupIsolator> cgroups, Optional<DockerDiscovery> docker) {
     /** Returns why idle priority cannot be enforced, with the fix. The result can change when a Docker engine starts. */
     public Optional<String> problem() {
-        return cgroups.flatMap(CgroupIsolator::idleProblem);
+        return cgroups.flatMap(CgroupIsolator::idleProblem).or(() -> docker.flatMap(this::dockerProblem));
+    }
+
+    private Optional<String> dockerProblem(DockerDiscovery engine) {
+        return engine.idleProblem()
+                .or(() -> cgroups.filter(present -> engine.status().available())
+                        .flatMap(CgroupIsolator::idleProblemBesideDocker))
+                .map(
+                        "Cannot enforce idle priority with Docker: %s, or start the agent with --runtime process."
+                                ::formatted);
     }
 
     /** Begins a measurement by the pid of a container's first process. A reading is empty if the pid does not run here. */

@@ -143,7 +143,8 @@ class CgroupSearchTest {
             Files.writeString(cgroup.resolve(file), "max");
         }
         Files.writeString(cgroup.resolve("memory.events"), "low 0\noom 1\noom_kill 2\noom_group_kill 1\n");
-        var cgroups = new CgroupsV2(List.of(directory.resolve("base")), CgroupsV1.CONTROLLERS, () -> {});
+        var cgroups =
+                new CgroupsV2(List.of(directory.resolve("base")), CgroupsV1.CONTROLLERS, Optional.empty(), () -> {});
 
         // when
         cgroups.create(ID, LIMITS);

@@ -21,7 +21,7 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /** Ends what a test with a real keeper started. */
-final class KeeperContainers {
+public final class KeeperContainers {
     private KeeperContainers() {}
 
     static Optional<ProcessHandle> keeper(Path directory) {
@@ -33,7 +33,7 @@ final class KeeperContainers {
         }
     }
 
-    static void end(Path directory, List<ContainerConfig> all) {
+    public static void end(Path directory, List<ContainerConfig> all) {
         StrayProcesses.kill(
                 LaunchToken.VARIABLE, all.stream().map(ContainerConfig::token).collect(Collectors.toSet()));
         keeper(directory).ifPresent(keeper -> {
@@ -43,7 +43,7 @@ final class KeeperContainers {
     }
 
     /** Whether this host has the cgroups that an isolator needs; leaves nothing behind. */
-    static boolean holds(Function<Path, CgroupIsolator> detect) throws IOException {
+    public static boolean holds(Function<Path, CgroupIsolator> detect) throws IOException {
         var state = Files.createTempDirectory("moorage-cgroups");
         var isolator = detect.apply(state);
         isolator.close();
