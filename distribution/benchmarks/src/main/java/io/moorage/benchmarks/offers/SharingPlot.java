@@ -1,5 +1,6 @@
 package io.moorage.benchmarks.offers;
 
+import io.moorage.benchmarks.report.Svg;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
@@ -11,33 +12,33 @@ public final class SharingPlot {
     private static final int WIDTH = 720;
     private static final int ROWS_HEIGHT = 64;
     private static final int PANEL_HEIGHT = 130;
-    private static final String RAY = "#0072b2";
-    private static final String BATCH = "#d55e00";
+    private static final String RAY = Svg.BLUE;
+    private static final String BATCH = Svg.ORANGE;
 
-    private final StringBuilder svg = new StringBuilder();
+    private final Svg svg;
     private final double seconds;
 
-    private SharingPlot(double seconds) {
+    private SharingPlot(Svg svg, double seconds) {
+        this.svg = svg;
         this.seconds = seconds;
     }
 
     public static String of(List<SharingRun> runs) {
-        var plot = new SharingPlot(
-                runs.stream().mapToDouble(SharingRun::makespan).max().orElseThrow());
         int height = runs.size() * PANEL_HEIGHT + 30;
-        plot.rectangle(0, 0, WIDTH + 2 * MARGIN, height, "white");
+        var svg = new Svg(WIDTH + 2 * MARGIN, height);
+        var plot = new SharingPlot(
+                svg, runs.stream().mapToDouble(SharingRun::makespan).max().orElseThrow());
         for (int i = 0; i < runs.size(); i++) {
             plot.panel(runs.get(i), i * PANEL_HEIGHT + 40);
         }
-        plot.text(MARGIN, height - 10, RAY, "■ Ray task");
-        plot.text(MARGIN + 100, height - 10, BATCH, "■ Batch task");
-        plot.text(MARGIN + 210, height - 10, "black", "▼ Job submitted. Each row is one CPU.");
-        return "<svg xmlns='http://www.w3.org/2000/svg' width='%s' height='%s' font-family='sans-serif' font-size='13'>%n%s</svg>%n"
-                .formatted(WIDTH + 2 * MARGIN, height, plot.svg);
+        svg.text(MARGIN, height - 10, RAY, "■ Ray task");
+        svg.text(MARGIN + 100, height - 10, BATCH, "■ Batch task");
+        svg.text(MARGIN + 210, height - 10, "black", "▼ Job submitted. Each row is one CPU.");
+        return svg.toString();
     }
 
     private void panel(SharingRun run, int top) {
-        text(
+        svg.text(
                 MARGIN,
                 top - 20,
                 "black",
@@ -48,7 +49,7 @@ public final class SharingPlot {
                         100 * run.utilization(),
                         run.meanJobSeconds(task -> true),
                         run.makespan()));
-        rectangle(MARGIN, top, WIDTH, ROWS_HEIGHT, "#eee");
+        svg.rectangle(MARGIN, top, WIDTH, ROWS_HEIGHT, "#eee");
         var freeAt = new double[run.slots()];
         double rowHeight = (double) ROWS_HEIGHT / run.slots();
         for (var task : run.tasks().stream()
@@ -61,7 +62,7 @@ public final class SharingPlot {
                     .findFirst()
                     .orElse(0);
             freeAt[row] = task.end();
-            rectangle(
+            svg.rectangle(
                     x(task.start()),
                     top + row * rowHeight,
                     x(task.end()) - x(task.start()),
@@ -71,28 +72,13 @@ public final class SharingPlot {
         run.tasks().stream()
                 .mapToInt(SharingRun.Task::job)
                 .distinct()
-                .forEach(job -> text(x(job * (double) run.gap()) - 5, top - 2, job % 2 == 0 ? RAY : BATCH, "▼"));
+                .forEach(job -> svg.text(x(job * (double) run.gap()) - 5, top - 2, job % 2 == 0 ? RAY : BATCH, "▼"));
         for (int tick = 0; tick < seconds; tick += 10 * (int) Math.ceil(seconds / 120)) {
-            text(x(tick) - 4, top + ROWS_HEIGHT + 15, "#555", tick + " s");
+            svg.text(x(tick) - 4, top + ROWS_HEIGHT + 15, "#555", tick + " s");
         }
     }
 
     private double x(double time) {
         return MARGIN + WIDTH * time / seconds;
-    }
-
-    private void rectangle(double x, double y, double width, double height, String color) {
-        svg.append(String.format(
-                Locale.ROOT,
-                "<rect x='%.1f' y='%.1f' width='%.1f' height='%.1f' fill='%s'/>%n",
-                x,
-                y,
-                width,
-                height,
-                color));
-    }
-
-    private void text(double x, int y, String color, String content) {
-        svg.append(String.format(Locale.ROOT, "<text x='%.1f' y='%d' fill='%s'>%s</text>%n", x, y, color, content));
     }
 }
