@@ -110,7 +110,7 @@ public final class CgroupIsolator implements Isolator, IsolatorChain.KillCounter
 
     /** Returns why revocable process tasks do not yield to Docker containers, and the fix, as part of a sentence. */
     public Optional<String> idleProblemBesideDocker() {
-        return cgroups.flatMap(Cgroups::idle).flatMap(IdleBase::notAtTop);
+        return cgroups.flatMap(Cgroups::idle).flatMap(IdleParent::notAtTop);
     }
 
     @Override

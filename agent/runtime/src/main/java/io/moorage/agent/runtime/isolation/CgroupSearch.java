@@ -135,10 +135,10 @@ final class CgroupSearch {
         return new Found(new CgroupsV2(paths, controllers, idle, () -> createV2Base(Optional.empty())));
     }
 
-    private Optional<IdleBase> idle(List<Path> cpuBases) {
+    private Optional<IdleParent> idle(List<Path> cpuBases) {
         return CgroupRoot.of(mounts)
                 .filter(root -> !cpuBases.isEmpty())
-                .map(root -> new IdleBase(root, systemd, cpuBases));
+                .map(root -> new IdleParent(root, systemd, cpuBases));
     }
 
     private static Absent absent(IOException cause) {

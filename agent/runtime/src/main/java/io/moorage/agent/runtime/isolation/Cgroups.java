@@ -28,7 +28,7 @@ sealed interface Cgroups permits CgroupsV1, CgroupsV2 {
     Optional<Path> base(String controller);
 
     /** Returns the parent of revocable containers; empty without the CPU controller. */
-    Optional<IdleBase> idle();
+    Optional<IdleParent> idle();
 
     /** Returns whether the container may have run out of memory at its own limit, and not at that of the host. */
     boolean reachedMemoryLimit(ContainerId containerId);

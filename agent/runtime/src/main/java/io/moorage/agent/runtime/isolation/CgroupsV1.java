@@ -28,10 +28,10 @@ final class CgroupsV1 implements Cgroups {
     private final TreeMap<String, CgroupDirectory> byController = new TreeMap<>();
     private final List<CgroupDirectory> directories;
     private final CgroupDirectory leading;
-    private final Optional<IdleBase> idle;
+    private final Optional<IdleParent> idle;
 
     /** @param bases existing directories by controller, at least one; two controllers may share one */
-    CgroupsV1(Map<String, Path> bases, Optional<IdleBase> idle) {
+    CgroupsV1(Map<String, Path> bases, Optional<IdleParent> idle) {
         this.idle = idle;
         bases.forEach((controller, base) -> byController.put(controller, new CgroupDirectory(base)));
         directories = byController.values().stream().distinct().toList();
@@ -51,7 +51,7 @@ final class CgroupsV1 implements Cgroups {
     }
 
     @Override
-    public Optional<IdleBase> idle() {
+    public Optional<IdleParent> idle() {
         return idle;
     }
 
@@ -156,7 +156,7 @@ final class CgroupsV1 implements Cgroups {
         for (var directory : directories) {
             found.addAll(directory.containers());
         }
-        for (var directory : idle.map(IdleBase::existing).orElse(List.of())) {
+        for (var directory : idle.map(IdleParent::existing).orElse(List.of())) {
             found.addAll(directory.containers());
         }
         return found;
@@ -164,7 +164,7 @@ final class CgroupsV1 implements Cgroups {
 
     @Override
     public void removeIfEmpty() {
-        if (idle.map(IdleBase::removeIfEmpty).orElse(true)) {
+        if (idle.map(IdleParent::removeIfEmpty).orElse(true)) {
             directories.forEach(CgroupDirectory::removeIfEmpty);
         }
     }

@@ -22,7 +22,7 @@ final class CgroupsV2 implements Cgroups {
     private final Repair repair;
     private final List<CgroupDirectory> directories;
     private final Set<String> missing;
-    private final Optional<IdleBase> idle;
+    private final Optional<IdleParent> idle;
 
     /**
      * Opens existing directories.
@@ -30,7 +30,7 @@ final class CgroupsV2 implements Cgroups {
      * @param bases the directory for new containers, followed by those of previous runs
      * @param controllers the controllers that new containers can use
      */
-    CgroupsV2(List<Path> bases, Set<String> controllers, Optional<IdleBase> idle, Repair repair) {
+    CgroupsV2(List<Path> bases, Set<String> controllers, Optional<IdleParent> idle, Repair repair) {
         this.idle = idle;
         this.repair = repair;
         directories = bases.stream().map(CgroupDirectory::new).toList();
@@ -49,7 +49,7 @@ final class CgroupsV2 implements Cgroups {
     }
 
     @Override
-    public Optional<IdleBase> idle() {
+    public Optional<IdleParent> idle() {
         return idle;
     }
 
@@ -149,7 +149,7 @@ final class CgroupsV2 implements Cgroups {
         for (var directory : directories) {
             found.addAll(directory.containers());
         }
-        for (var directory : idle.map(IdleBase::existing).orElse(List.of())) {
+        for (var directory : idle.map(IdleParent::existing).orElse(List.of())) {
             found.addAll(directory.containers());
         }
         return found;
@@ -158,7 +158,7 @@ final class CgroupsV2 implements Cgroups {
     /** Stops at the first base in use: release 0.1 ignores the recorded locations if one of them is missing. */
     @Override
     public void removeIfEmpty() {
-        if (!idle.map(IdleBase::removeIfEmpty).orElse(true)) {
+        if (!idle.map(IdleParent::removeIfEmpty).orElse(true)) {
             return;
         }
         for (var directory : directories) {
@@ -171,7 +171,7 @@ final class CgroupsV2 implements Cgroups {
     /** Removes a base without containers, and its scope. Returns whether the base is gone. */
     static boolean removeIfEmpty(Path base) {
         try {
-            Files.deleteIfExists(IdleBase.beside(base));
+            Files.deleteIfExists(IdleParent.beside(base));
             Files.deleteIfExists(base);
             CgroupSubtree.releaseScope(base);
             return true;

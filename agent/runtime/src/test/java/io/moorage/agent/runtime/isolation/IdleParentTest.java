@@ -17,7 +17,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** On a directory that stands for a cgroup v1 hierarchy. */
-class IdleBaseTest {
+class IdleParentTest {
     private static final ContainerId ID = new ContainerId("c-1");
 
     @TempDir
@@ -41,11 +41,11 @@ class IdleBaseTest {
         var setting = Files.createFile(
                 Files.createDirectory(root.resolve("m-revocable")).resolve(file));
 
-        idleBase().add(ID);
+        idleParent().add(ID);
 
         assertThat(setting).hasContent(value);
-        assertThat(idleBase().find(ID)).contains(new CgroupDirectory(setting.getParent()));
-        assertThat(idleBase().notAtTop()).isEmpty();
+        assertThat(idleParent().find(ID)).contains(new CgroupDirectory(setting.getParent()));
+        assertThat(idleParent().notAtTop()).isEmpty();
     }
 
     @ParameterizedTest
@@ -55,18 +55,18 @@ class IdleBaseTest {
         var beside = Files.createDirectory(own.resolve("m-revocable"));
         Files.createFile(beside.resolve("cpu.idle"));
 
-        idleBase().add(ID);
+        idleParent().add(ID);
 
-        assertThat(idleBase().notAtTop().orElseThrow()).contains(limit.toString());
+        assertThat(idleParent().notAtTop().orElseThrow()).contains(limit.toString());
         Files.delete(limit);
-        assertThat(idleBase().find(ID)).contains(new CgroupDirectory(beside));
+        assertThat(idleParent().find(ID)).contains(new CgroupDirectory(beside));
     }
 
     @Test
     void shouldReportAHierarchyThatIsNotTheHosts() throws IOException {
         Files.delete(root.resolve("release_agent"));
 
-        assertThat(idleBase().notAtTop().orElseThrow()).contains("container");
+        assertThat(idleParent().notAtTop().orElseThrow()).contains("container");
     }
 
     @Test
@@ -97,7 +97,7 @@ class IdleBaseTest {
         assertThat(output).hasContent("1000\n5\n");
     }
 
-    private IdleBase idleBase() {
-        return new IdleBase(new CgroupRoot(root, false), Optional.empty(), List.of(own.resolve("m")));
+    private IdleParent idleParent() {
+        return new IdleParent(new CgroupRoot(root, false), Optional.empty(), List.of(own.resolve("m")));
     }
 }

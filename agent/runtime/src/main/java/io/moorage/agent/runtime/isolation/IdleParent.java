@@ -17,7 +17,7 @@ import java.util.stream.Stream;
  * <p>It is created for the first revocable task. Its possible locations follow from the regular bases and are not
  * recorded, because earlier releases would put regular tasks into any recorded location.
  */
-final class IdleBase {
+final class IdleParent {
     private static final String SUFFIX = "-revocable";
     private static final List<String> LIMITS =
             List.of("memory.max", "memory.high", "cpu.max", "cpu.cfs_quota_us", "memory.limit_in_bytes", "cpuset.cpus");
@@ -33,13 +33,13 @@ final class IdleBase {
     private final List<CgroupDirectory> locations;
 
     /** @param bases the regular base for new containers, followed by those of previous runs */
-    IdleBase(CgroupRoot root, Optional<Systemd> systemd, List<Path> bases) {
+    IdleParent(CgroupRoot root, Optional<Systemd> systemd, List<Path> bases) {
         this.root = root;
         this.systemd = systemd.filter(present -> root.v2());
         regular = bases.getFirst();
         name = regular.getFileName() + SUFFIX;
         top = root.path().resolve(this.systemd.isPresent() ? name + ".scope/" + name : name);
-        locations = Stream.concat(Stream.of(top), bases.stream().map(IdleBase::beside))
+        locations = Stream.concat(Stream.of(top), bases.stream().map(IdleParent::beside))
                 .distinct()
                 .map(CgroupDirectory::new)
                 .toList();
