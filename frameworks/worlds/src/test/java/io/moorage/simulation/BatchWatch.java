@@ -38,11 +38,17 @@ final class BatchWatch {
     private static final JsonMapper MAPPER = new JsonMapper();
 
     private final SimCluster cluster;
+    private final boolean revocable;
     /** The tasks whose slot was freed. They can return and run beside the tasks that took it. */
     private final Set<String> everUnreachable = new HashSet<>();
 
     BatchWatch(SimCluster cluster) {
+        this(cluster, false);
+    }
+
+    BatchWatch(SimCluster cluster, boolean revocable) {
         this.cluster = cluster;
+        this.revocable = revocable;
     }
 
     /** The status of the answer. */
@@ -60,7 +66,8 @@ final class BatchWatch {
     }
 
     private int post(String fields) {
-        var body = "{\"id\":\"sweep\",\"concurrency\":%d,\"cpus\":0.5,\"mem\":32,%s}".formatted(CONCURRENCY, fields);
+        var body = "{\"id\":\"sweep\",\"concurrency\":%d,\"cpus\":0.5,\"mem\":32,%s}"
+                .formatted(CONCURRENCY, fields + (revocable ? ",\"revocable\":true" : ""));
         return Http.send(cluster, BATCH, "POST", "/moorage/v1/batch", body).status();
     }
 
@@ -171,7 +178,7 @@ final class BatchWatch {
         return seen;
     }
 
-    private List<JsonNode> results() {
+    List<JsonNode> results() {
         for (int tries = 0; tries < 60; tries++) {
             var response = Http.send(cluster, BATCH, "GET", "/moorage/v1/batch/sweep/results", "");
             if (response.status() == 200) {

@@ -90,7 +90,14 @@ public final class StatusUpdates<I extends LaunchedTask> {
                     listener.ended(turn, instance, status);
                 }
             }
-            case TASK_ERROR, TASK_GONE, TASK_GONE_BY_OPERATOR -> listener.ended(turn, instance, status);
+            case TASK_GONE -> {
+                // With a container, the master repeats the agent's state without its reason, such as an eviction.
+                // The agent's own update follows.
+                if (status.uuid().isPresent() || status.container().isEmpty()) {
+                    listener.ended(turn, instance, status);
+                }
+            }
+            case TASK_ERROR, TASK_GONE_BY_OPERATOR -> listener.ended(turn, instance, status);
         }
     }
 }

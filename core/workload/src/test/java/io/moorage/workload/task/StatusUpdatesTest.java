@@ -2,10 +2,17 @@ package io.moorage.workload.task;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.moorage.api.ContainerId;
+import io.moorage.api.ContainerStatus;
+import io.moorage.api.StatusReason;
+import io.moorage.api.StatusSource;
 import io.moorage.api.TaskState;
+import io.moorage.api.TaskStatus;
 import io.moorage.api.scheduler.SchedulerCall.Acknowledge;
 import io.moorage.api.scheduler.SchedulerCall.Kill;
 import io.moorage.workload.Deliveries;
+import java.time.Instant;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -40,6 +47,27 @@ class StatusUpdatesTest {
         assertThat(told(state, true, false)).isEqualTo(byAgent);
         assertThat(told(state, false, true)).isEqualTo(byMaster);
         assertThat(told(state, false, false)).isEqualTo(byNewMaster);
+    }
+
+    @Test
+    void shouldWaitForTheAgentsReasonWhenTheMasterRepeatsThatATaskIsGone() {
+        var repeated = new TaskStatus(
+                World.A1.taskId(),
+                TaskState.TASK_GONE,
+                StatusSource.MASTER,
+                Optional.of(StatusReason.RECONCILIATION),
+                "",
+                Optional.of(World.A1.agentId()),
+                Instant.EPOCH,
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.of(new ContainerStatus(new ContainerId("c"), "10.0.0.1", 1)),
+                Optional.empty());
+
+        updates.apply(Deliveries.turn(), repeated);
+
+        assertThat(world.told).isEmpty();
     }
 
     private static String told(TaskState state, boolean byAgent, boolean settled) {
