@@ -47,6 +47,22 @@ class WorkloadCausesTest {
     }
 
     @Test
+    void shouldExplainARevocableTaskByLimitsButNotByGuarantees() throws IOException {
+        quota("eng", 0, 1);
+        quota("web", 8, 8);
+
+        assertThat(causes("eng", waiting(2, ",'revocable':true")))
+                .singleElement()
+                .asString()
+                .contains("limit of 1 cpus and is using 0; the next revocable task needs 2.");
+        assertThat(causes("ops", waiting(2, ""))).singleElement().asString().contains("guarantees");
+        assertThat(causes("ops", waiting(2, ",'revocable':true")))
+                .singleElement()
+                .asString()
+                .doesNotContain("guarantees");
+    }
+
+    @Test
     void shouldCountTasksButNotOffersAndSuggestTheWorkloadsOwnFix() throws IOException {
         quota("eng", 0, 2);
         var framework = new FakeFramework(scene, "web").in("eng").subscribe();
