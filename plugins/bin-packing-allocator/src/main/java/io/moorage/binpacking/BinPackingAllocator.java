@@ -1,5 +1,6 @@
 package io.moorage.binpacking;
 
+import io.moorage.api.Resources;
 import io.moorage.api.allocation.AllocationSnapshot;
 import io.moorage.api.allocation.Claimant;
 import io.moorage.api.allocation.Grant;
@@ -17,7 +18,9 @@ import org.pf4j.Extension;
  * A best-fit allocator. The claimant furthest below its fair share is offered the in-use agent with the fewest free
  * resources. It is offered an idle agent only if it has declined, or is ineligible for, every agent in use.
  *
- * <p>Each claimant gets one offer at a time. With several offers, the framework would choose the agent itself.
+ * <p>Each claimant gets one offer at a time. With several offers, the framework would choose the agent itself. Agents
+ * that have run out of CPUs or memory are offered together: hardly any task fits, and declining each in turn would take
+ * one cycle per agent.
  */
 @Extension
 public final class BinPackingAllocator implements SnapshotAllocator {
@@ -56,23 +59,34 @@ public final class BinPackingAllocator implements SnapshotAllocator {
     }
 
     private static List<OfferableAgent> byFit(AllocationSnapshot snapshot, ShareOrder shares) {
+        record Fit(OfferableAgent agent, boolean idle, double free) {}
         return snapshot.agents().stream()
-                .sorted(Comparator.<OfferableAgent, Boolean>comparing(
-                                agent -> agent.free().equals(agent.info().resources()))
-                        .thenComparingDouble(agent -> shares.dominant(agent.free()))
-                        .thenComparing(agent -> agent.id().value()))
+                .map(agent -> new Fit(agent, agent.free().equals(agent.info().resources()), shares.dominant(agent.free())))
+                .sorted(Comparator.comparing(Fit::idle)
+                        .thenComparingDouble(Fit::free)
+                        .thenComparing(fit -> fit.agent().id().value()))
+                .map(Fit::agent)
                 .toList();
     }
 
     private static void offer(PlanDraft draft, List<OfferableAgent> agents, Claimant claimant) {
+        boolean onlyFull = false;
         for (var fit = agents.iterator(); fit.hasNext(); ) {
             var agent = fit.next();
-            if (draft.grant(agent, claimant)) {
+            if ((!onlyFull || isFull(agent)) && draft.grant(agent, claimant)) {
                 if (draft.left(agent).isEmpty()) {
                     fit.remove();
                 }
-                return;
+                if (!isFull(agent)) {
+                    return;
+                }
+                onlyFull = true;
             }
         }
+    }
+
+    private static boolean isFull(OfferableAgent agent) {
+        var free = agent.free().flattened();
+        return free.thousandths(Resources.CPUS) == 0 || free.thousandths(Resources.MEM) == 0;
     }
 }

@@ -42,11 +42,9 @@ public final class ReplayClock {
         return Duration.between(ORIGIN, time).plusNanos(999_999).toMillis();
     }
 
-    /** Advances to the next action or to {@code latest}, whichever is first, and runs all actions that are due then. */
-    void advance(long latest) {
-        millis = Math.max(
-                millis,
-                queue.isEmpty() ? latest : Math.min(latest, queue.element().millis()));
+    /** Advances to the next action, and runs all that are due then. */
+void advance() {
+millis = queue.element().millis();
         while (!queue.isEmpty() && queue.element().millis() <= millis) {
             queue.remove().action().run();
         }

@@ -85,14 +85,13 @@ public final class ReplayCluster {
         return agent;
     }
 
-    /** Passes time until the condition holds. Something must be scheduled that makes it hold. */
+    /**
+     * Passes time until the condition holds. The master's deadlines wait for the next event, at most one {@link
+     * ReplayAgent#SAMPLE_INTERVAL}. Otherwise most of a replay would repeat unchanged offers each time a filter expires.
+     */
     public void runUntil(BooleanSupplier done) {
         while (!done.getAsBoolean()) {
-            long deadline = leadership
-                    .nextDeadline(clock.now())
-                    .map(ReplayClock::millisOf)
-                    .orElse(Long.MAX_VALUE);
-            clock.advance(Math.max(deadline, clock.millis() + 1));
+            clock.advance();
             leadership.passTime(clock.now());
             commit();
             if (leadership.makeOffers(clock.now())) {
