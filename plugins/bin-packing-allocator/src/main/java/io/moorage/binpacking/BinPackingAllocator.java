@@ -61,7 +61,8 @@ public final class BinPackingAllocator implements SnapshotAllocator {
     private static List<OfferableAgent> byFit(AllocationSnapshot snapshot, ShareOrder shares) {
         record Fit(OfferableAgent agent, boolean idle, double free) {}
         return snapshot.agents().stream()
-                .map(agent -> new Fit(agent, agent.free().equals(agent.info().resources()), shares.dominant(agent.free())))
+                .map(agent ->
+                        new Fit(agent, agent.free().equals(agent.info().resources()), shares.dominant(agent.free())))
                 .sorted(Comparator.comparing(Fit::idle)
                         .thenComparingDouble(Fit::free)
                         .thenComparing(fit -> fit.agent().id().value()))

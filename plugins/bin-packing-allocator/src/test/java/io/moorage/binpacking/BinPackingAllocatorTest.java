@@ -33,14 +33,13 @@ class BinPackingAllocatorTest {
     private final List<RoleStanding> roles = new ArrayList<>();
 
     private void agent(String id, double freeCpus, int... refusing) {
-agent(id, Resources.of(freeCpus, 1024 * freeCpus, 0), refusing);
-}
+        agent(id, Resources.of(freeCpus, 1024 * freeCpus, 0), refusing);
+    }
 
-private void agent(String id, Resources free, int... refusing) {
+    private void agent(String id, Resources free, int... refusing) {
         var info = new AgentInfo(id, "10.0.0.1", 5051, AGENT, new TreeMap<>(), "test");
         var refused = List.of(new RefusedBundle(AGENT, ClaimantSet.of(refusing)));
-        agents.add(new OfferableAgent(
-                new AgentId(id), info, free, ClaimantSet.NOBODY, refused));
+        agents.add(new OfferableAgent(new AgentId(id), info, free, ClaimantSet.NOBODY, refused));
     }
 
     private void claimant(String role, double heldCpus, long offersMade, int offersHeld) {
@@ -104,19 +103,19 @@ private void agent(String id, Resources free, int... refusing) {
     }
 
     @Test
-void shouldOfferAgentsWithoutCpusOrMemoryTogetherAndWithNoOther() {
-// given
-agent("no-cpus", Resources.of(0, 512, 0));
-agent("half", 2);
-agent("no-mem", Resources.of(3, 0, 0));
-claimant("web", 0, 0, 0);
+    void shouldOfferAgentsWithoutCpusOrMemoryTogetherAndWithNoOther() {
+        // given
+        agent("no-cpus", Resources.of(0, 512, 0));
+        agent("half", 2);
+        agent("no-mem", Resources.of(3, 0, 0));
+        claimant("web", 0, 0, 0);
 
-// when, then
-assertThat(plan()).containsExactly("f0 no-cpus", "f0 no-mem");
-}
+        // when, then
+        assertThat(plan()).containsExactly("f0 no-cpus", "f0 no-mem");
+    }
 
-@Test
-void shouldSayWhyItLeavesTheNext() {
+    @Test
+    void shouldSayWhyItLeavesTheNext() {
         // given
         agent("half", 2);
         claimant("web", 0, 0, 0);

@@ -26,7 +26,10 @@ final class FakeHost {
     }
 
     HostSample after(int seconds) {
-        var interval = Duration.ofSeconds(seconds);
+        return after(Duration.ofSeconds(seconds));
+    }
+
+    HostSample after(Duration interval) {
         time = time.plus(interval);
         long usedMib = tasks.values().stream().mapToLong(task -> task.memMib).sum();
         return new HostSample(

@@ -3,6 +3,7 @@ package io.moorage.plugin.reclaim;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.moorage.api.Resources;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
@@ -35,12 +36,22 @@ class PressureControllerTest {
     }
 
     @Test
+    void shouldNotMistakeOneAllocationBetweenFrequentSamplesForGrowth() {
+        for (int i = 0; i < 20; i++) {
+            service.memMib += i == 10 ? 100 : 0;
+
+            assertThat(controller.evictions(host.after(Duration.ofMillis(200)), Resources.NONE))
+                    .isEmpty();
+        }
+    }
+
+    @Test
     void shouldKillAtOnceWhenGrowthOutrunsTheGracePeriod() {
         host.physicalMib = 8500;
         host.tasks.get("middle").terminating = true;
         service.memMib += 700;
 
-        assertThat(run(1)).containsExactly("middle!", "old", "young");
+        assertThat(run(1)).containsExactly("middle!", "young");
     }
 
     @Test

@@ -43,8 +43,8 @@ public final class ReplayClock {
     }
 
     /** Advances to the next action, and runs all that are due then. */
-void advance() {
-millis = queue.element().millis();
+    void advance() {
+        millis = queue.element().millis();
         while (!queue.isEmpty() && queue.element().millis() <= millis) {
             queue.remove().action().run();
         }

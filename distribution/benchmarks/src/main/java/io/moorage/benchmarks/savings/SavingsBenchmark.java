@@ -3,8 +3,10 @@ package io.moorage.benchmarks.savings;
 import io.moorage.api.allocation.SnapshotAllocator;
 import io.moorage.benchmarks.report.Report;
 import io.moorage.cli.client.FailedException;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.IntFunction;
+import java.util.function.Supplier;
 
 /** The search for the fewest machines in separate clusters, in one pool, and in one pool with reclaim. */
 public final class SavingsBenchmark {
@@ -23,11 +25,16 @@ public final class SavingsBenchmark {
     /** Fills the report, and returns a plot as SVG. */
     public String measure() {
         var services = fewest("services", workload.onlyServices(), false, workload.serviceMachinesMin());
-        var batch = fewest("batch", workload.onlyBatch(), false, MachineGuess.batch(workload, MACHINES_MAX));
+        int batchGuess = MachineGuess.batch(workload, MACHINES_MAX);
+        int reclaimGuess = Math.max(services.machines(), batchGuess + MachineGuess.servicesWithReclaim(workload));
+        var outcomes = inParallel(List.of(
+                () -> fewest("batch", workload.onlyBatch(), false, batchGuess),
+                () -> fewest("one pool", workload, false, services.machines() + batchGuess),
+                () -> fewest("one pool with reclaim", workload, true, reclaimGuess)));
+        var batch = outcomes.get(0);
+        var pool = outcomes.get(1);
+        var reclaim = outcomes.get(2);
         int separate = services.machines() + batch.machines();
-        var pool = fewest("one pool", workload, false, separate);
-        int guess = Math.max(services.machines(), batch.machines() + MachineGuess.servicesWithReclaim(workload));
-        var reclaim = fewest("one pool with reclaim", workload, true, guess);
 
         report.put("services", workload.services().size());
         report.put("batchTasks", workload.tasks().size());
@@ -46,6 +53,10 @@ public final class SavingsBenchmark {
         report.single("serviceShortSeconds", "With reclaim: services lacked CPU", reclaim.serviceShortSeconds(), "s");
         report.single("savedPercent", "Machines saved", 100.0 * (separate - reclaim.machines()) / separate, "%");
         return SavingsPlot.of(separate, pool.machines(), reclaim);
+    }
+
+    private static List<Outcome> inParallel(List<Supplier<Outcome>> searches) {
+        return searches.parallelStream().map(Supplier::get).toList();
     }
 
     private void arrangement(String field, String title, int machines, Outcome outcome) {

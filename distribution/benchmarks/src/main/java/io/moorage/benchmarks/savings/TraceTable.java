@@ -25,6 +25,7 @@ final class TraceTable {
     static final int BYTES_MAX = 256 << 20;
 
     private static final Pattern NUMBER = Pattern.compile("\\+?(\\d+\\.?\\d*|\\.\\d+)([eE][-+]?\\d+)?");
+    private static final Pattern TOTAL = Pattern.compile("(?i)(grand |sub)?(total|sum)s?:?");
     private static final int QUOTED_CHARS_MAX = 40;
 
     private TraceTable() {}
@@ -57,6 +58,9 @@ final class TraceTable {
             }
             if (cells.stream().skip(header.size()).anyMatch(cell -> !cell.isEmpty())) {
                 throw invalid(file, "Line %d has more values than the header has columns.".formatted(line + 1));
+            }
+            if (TOTAL.matcher(cells.getFirst()).matches()) {
+                throw invalid(file, "Line %d is a row of totals, which is not a part of a trace.".formatted(line + 1));
             }
             rows.add(new Row(file, line + 1, header, cells));
         }

@@ -56,6 +56,7 @@ class TraceFilesTest {
                 "c,-1,10,1,1 | got '-1'",
                 "c,0,NaN,1,1 | got 'NaN'",
                 "c,0,10,1 | 'used_cpus' must be a number",
+                "Total,60,40,18,5.5 | Line 4 is a row of totals",
                 "c,0,10,1,0,5 | Line 4 has more values"
             })
     void shouldNameTheLineOfAnInvalidValue(String row, String message) {

@@ -5,17 +5,18 @@ import io.moorage.api.Resources;
 import io.moorage.api.reclaim.ContainerSample;
 import io.moorage.api.reclaim.HostSample;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.Map;
 
 /**
- * The memory that an agent will lack if its containers keep growing as they did in the last interval. All amounts are in
+ * The memory that an agent will lack if its containers keep growing as they did since an earlier sample. All amounts are in
  * bytes, and a shortage is negative if memory is left over.
  *
- * @param previous each container's memory in the previous sample
+ * @param earlier the start of the period over which growth is measured
  */
-record MemoryForecast(HostSample sample, Map<ContainerId, Long> previous) {
+record MemoryForecast(HostSample sample, Reading earlier) {
     /** Covers a grace period, the exit after it, and the delay until the next sample. */
-    private static final Duration GRACEFUL_HORIZON = Duration.ofSeconds(10);
+    private static final Duration GRACEFUL_HORIZON = Duration.ofSeconds(6);
     /** Covers the delay until the next sample, and an exit. */
     private static final Duration IMMEDIATE_HORIZON = Duration.ofSeconds(2);
 
@@ -23,6 +24,15 @@ record MemoryForecast(HostSample sample, Map<ContainerId, Long> previous) {
     private static final double RESERVE_SHARE = 0.05;
     private static final double RESERVE_MIN = 64 * MIB;
     private static final double RESERVE_MAX = 2048 * MIB;
+
+    /** Each container's memory at one time. */
+    record Reading(Duration time, Map<ContainerId, Long> memBytes) {
+        static Reading of(HostSample sample) {
+            var memBytes = new HashMap<ContainerId, Long>();
+            sample.containers().forEach(container -> memBytes.put(container.containerId(), container.memBytes()));
+            return new Reading(sample.time(), memBytes);
+        }
+    }
 
     /** Returns what must be freed within a grace period. New regular tasks are expected to use their full request. */
     double shortageSoon(Duration warmUp) {
@@ -84,10 +94,10 @@ record MemoryForecast(HostSample sample, Map<ContainerId, Long> previous) {
     }
 
     private double change(ContainerSample container, Duration horizon) {
-        boolean justStarted = container.age().compareTo(sample.interval()) <= 0;
-        long before = previous.getOrDefault(container.containerId(), justStarted ? 0 : container.memBytes());
-        return (double) (container.memBytes() - before)
-                * horizon.toNanos()
-                / sample.interval().toNanos();
+        long nanos = Math.max(
+                sample.interval().toNanos(), sample.time().minus(earlier.time()).toNanos());
+        boolean justStarted = container.age().toNanos() <= nanos;
+        long before = earlier.memBytes().getOrDefault(container.containerId(), justStarted ? 0 : container.memBytes());
+        return (double) (container.memBytes() - before) * horizon.toNanos() / nanos;
     }
 }

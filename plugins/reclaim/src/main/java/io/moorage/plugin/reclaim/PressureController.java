@@ -9,10 +9,11 @@ import io.moorage.api.reclaim.QosController;
 import io.moorage.api.settings.Configurable;
 import io.moorage.api.settings.Setting;
 import io.moorage.api.settings.Settings;
-import java.util.HashMap;
+import io.moorage.plugin.reclaim.MemoryForecast.Reading;
+import java.time.Duration;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import org.pf4j.Extension;
 
 /**
@@ -23,11 +24,14 @@ import org.pf4j.Extension;
 @Extension
 public final class PressureController implements QosController, Configurable {
     private static final String SHORT_OF_MEMORY = "The agent is short of memory.";
+    /** Samples are frequent when memory is scarce. One allocation between two of them is not a trend. */
+    private static final Duration TREND_SPAN = Duration.ofSeconds(1);
 
     private final PressureWatch cpuPressure = new PressureWatch(PressureWatch.Kind.CPU);
     private final PressureWatch memPressure = new PressureWatch(PressureWatch.Kind.MEMORY);
     private ReclaimSettings settings = ReclaimSettings.DEFAULTS;
-    private Map<ContainerId, Long> previousMemBytes = Map.of();
+    /** From the newest reading that is {@link #TREND_SPAN} old to the previous one. */
+    private final List<Reading> readings = new ArrayList<>();
 
     @Override
     public String name() {
@@ -54,13 +58,19 @@ public final class PressureController implements QosController, Configurable {
     }
 
     private List<Eviction> forMemory(HostSample sample) {
-        var forecast = new MemoryForecast(sample, previousMemBytes);
-        previousMemBytes = new HashMap<>();
-        sample.containers().forEach(container -> previousMemBytes.put(container.containerId(), container.memBytes()));
+        var reading = Reading.of(sample);
+        while (readings.size() > 1
+                && sample.time().minus(readings.get(1).time()).compareTo(TREND_SPAN) >= 0) {
+            readings.removeFirst();
+        }
+        double shortageNow =
+                new MemoryForecast(sample, readings.isEmpty() ? reading : readings.getLast()).shortageNow();
+        readings.add(reading);
+        double shortageSoon = new MemoryForecast(sample, readings.getFirst()).shortageSoon(settings.warmUp());
 
         var evictions = new LinkedHashMap<ContainerId, Eviction>();
         var revocable = sample.revocable();
-        for (var victim : Victims.choose(revocable, ContainerSample::memBytes, forecast.shortageNow())) {
+        for (var victim : Victims.choose(revocable, ContainerSample::memBytes, shortageNow)) {
             evictions.put(victim.containerId(), new Eviction(victim.containerId(), SHORT_OF_MEMORY, true));
         }
         long leaving = sample.containers().stream()
@@ -71,8 +81,7 @@ public final class PressureController implements QosController, Configurable {
         var staying = revocable.stream()
                 .filter(container -> !container.terminating() && !evictions.containsKey(container.containerId()))
                 .toList();
-        var victims =
-                Victims.choose(staying, ContainerSample::memBytes, forecast.shortageSoon(settings.warmUp()) - leaving);
+        var victims = Victims.choose(staying, ContainerSample::memBytes, shortageSoon - leaving);
         graceful(victims, SHORT_OF_MEMORY).forEach(eviction -> evictions.put(eviction.containerId(), eviction));
         return List.copyOf(evictions.values());
     }
