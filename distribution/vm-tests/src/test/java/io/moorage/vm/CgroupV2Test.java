@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -46,9 +47,8 @@ class CgroupV2Test {
         assertThat(GUEST.run("/opt/guest/cgroups " + setup)).endsWith("PASSED");
     }
 
-    @ParameterizedTest
-    @ValueSource(strings = {"systemd", "cgroupfs"})
-    void shouldProtectRegularTasksFromRevocableOnes(String dockerDriver) throws Exception {
-        assertThat(GUEST.run("/opt/guest/revocable " + dockerDriver)).endsWith("PASSED");
+    @Test
+    void shouldProtectRegularTasksFromRevocableOnes() throws Exception {
+        assertThat(GUEST.run("/opt/guest/revocable")).endsWith("PASSED");
     }
 }

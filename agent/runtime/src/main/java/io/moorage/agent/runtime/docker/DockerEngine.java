@@ -141,6 +141,11 @@ public final class DockerEngine implements AutoCloseable {
         return known.info();
     }
 
+    /** Drops the cached response, because a restarted engine may have another cgroup driver. */
+    void forgetInfo() {
+        knownInfo = null;
+    }
+
     private JsonNode requestInfo() {
         try (var response = get("/info")) {
             return response.getStatusCode() == 200

@@ -79,6 +79,7 @@ final class EngineWatch implements AutoCloseable {
     private void found() {
         if (outOfSight) {
             outOfSight = false;
+            engine.forgetInfo();
             LOG.info("Reconnected to the Docker engine.");
         }
         connected.run();
