@@ -33,6 +33,9 @@ class ConsoleTourTest extends PageTest {
     /** The views in which the sample work leaves, or may leave, a table or plot empty. */
     private static final Set<String> SPARSE = Set.of(
             "agent-executors",
+            "agent-evictions",
+            "role-evictions",
+            "usage-recent-evictions",
             "engine-events",
             "plugins",
             "service-recent-exits",
@@ -113,6 +116,7 @@ class ConsoleTourTest extends PageTest {
                 .get("/moorage/v1/lists/tasks?q=training.head&status=running")
                 .at("/items/0");
         var frameworkId = task.path("frameworkId").asText();
+        pages.put("savings", "/usage/savings");
         pages.put("service", "/services/%2Fshop%2Fweb");
         pages.put("autoscaled", "/services/%2Fshop%2Fsearch");
         pages.put("pod", "/pods/%2Fshop%2Fcache");

@@ -40,22 +40,23 @@ class ReclaimPagesTest extends PageTest {
     @Test
     void shouldShowRevocableWorkApartAndItsEviction() throws Exception {
         try (var api = new OpenApiClient(up)) {
-            api.call("PUT", "/quota/lab", "{'limits':{'cpus':3}}");
+            api.call("POST", "/workloads/service", "{'id':'/web','cmd':'sleep 999','cpus':3,'mem':64}");
+            visit("/tasks?status=running");
+            assertThat(row("/web")).isVisible();
+            api.call("PUT", "/quota/lab", "{'limits':{'cpus':1}}");
             api.call(
                     "POST",
                     "/batch",
-                    "{'id':'sweep','array':1,'role':'lab','command':'sleep 999','cpus':3,'mem':64,'revocable':true}");
-            visit("/tasks?status=running");
+                    "{'id':'sweep','array':1,'role':'lab','command':'sleep 999','cpus':1,'mem':64,'revocable':true}");
             assertThat(row("sweep")).containsText("revocable");
-            api.call("POST", "/workloads/service", "{'id':'/web','cmd':'sleep 999','cpus':3,'mem':64}");
             visit("/cluster");
             assertThat(page.locator(".stat:has-text('CPUs allocated')")).containsText("75%");
-            assertThat(page.locator(".stat:has-text('CPUs allocated')")).containsText("3 revocable");
+            assertThat(page.locator(".stat:has-text('CPUs allocated')")).containsText("1 revocable");
             screenshot("reclaim-overview");
             visit("/agents");
-            assertThat(row("active")).containsText("3 revocable");
+            assertThat(row("active")).containsText("1 revocable");
             screenshot("reclaim-agents");
-            assertThat(moor("top", "agents")).contains("REVOCABLE", "request 3.00", "revocable tasks hold 3.00");
+            assertThat(moor("top", "agents")).contains("REVOCABLE", "request 3.00", "revocable tasks hold 1.00");
 
             // A regular task of the role needs the room under its limit.
             api.call("POST", "/workloads/service", "{'id':'/db','role':'lab','cmd':'sleep 999','cpus':1,'mem':64}");
