@@ -30,6 +30,7 @@ class DescribeAgentTest {
                  "runtimes":[{"name":"process","available":true},{"name":"docker","warning":"No engine."}],
                  "drain":{"state":"DRAINING","since":"2026-11-22T11:55:00Z","waitsFor":"framework 'f'"},
                  "total":{"cpus":4,"mem":8192,"gpus":2},"allocated":{"cpus":1.5,"mem":256},
+                 "reclaim":{"enabled":false,"reason":"no cgroups","reclaimed":{},"revocableInUse":{"cpus":2}},
                  "attributes":{"rack":"r1\\n\\u001b[31m"}}""");
     }
 
@@ -57,7 +58,8 @@ class DescribeAgentTest {
                 .startsWith("host1: draining\n")
                 .contains("attributes rack:r1\\n\\u001B[31m\n", "runtimes process\n", "warning No engine.")
                 .contains("drain draining, started 5 min ago", "waiting for framework 'f'")
-                .contains("cpus 4 1.5 0.25\n", "gpus 2 0 -\n", "mem 8 GB 256 MB 32 MB\n", "Not measured: 1 task.")
+                .contains("cpus 4 1.5 0.25 - 2\n", "gpus 2 0 - - -\n", "mem 8 GB 256 MB 32 MB - -\n")
+                .contains("reclaim off: no cgroups", "Not measured: 1 task.")
                 .contains("t1 batch ci running 1.5 256 MB", "Showing 500 of 501 tasks.");
         assertThat(json.path("tasks").asInt()).isEqualTo(501);
         assertThat(json.at("/used/cpus").asDouble()).isEqualTo(0.25);

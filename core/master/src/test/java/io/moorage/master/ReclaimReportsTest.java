@@ -17,6 +17,7 @@ import io.moorage.api.TaskUsage;
 import io.moorage.api.scheduler.Batch;
 import io.moorage.api.scheduler.SchedulerCall;
 import io.moorage.api.scheduler.SchedulerEvent;
+import io.moorage.engine.EngineConfig;
 import io.moorage.link.ReclaimEstimate;
 import io.moorage.link.ToMaster;
 import io.moorage.master.identity.Acls;
@@ -67,6 +68,7 @@ class ReclaimReportsTest {
                 .able(FrameworkCapability.REVOCABLE_RESOURCES)
                 .onTerms(OfferTerms.NONE.with(OfferTerms.Revocable.IDLE));
         master = RunningMaster.start(RunningMaster.config(data, Map.of("web", web, "batch", batch))
+                .withLimits(patientLimits())
                 .asking(IdentityConfig.asking(Credentials.parse("ops opssecret"), Acls.parse("{}"))));
         ops = Asker.basic(master, "ops");
         ops.ask("PUT", API + "quota/batch", "{\"limits\":{\"cpus\":10}}");
@@ -182,6 +184,21 @@ class ReclaimReportsTest {
         assertThat(json(web, API + "usage/top?by=role").toString())
                 .contains("\"web\"")
                 .doesNotContain("batch");
+    }
+
+    /** The offers must stay outstanding until the last test has run. */
+    private static MasterConfig.Limits patientLimits() {
+        var usual = RunningMaster.LIMITS;
+        var patience = Duration.ofMinutes(10);
+        return new MasterConfig.Limits(
+                new EngineConfig(patience, patience),
+                MasterConfig.Limits.DEFAULT.agentLinks(),
+                patience,
+                usual.answerTimeout(),
+                usual.commitTimeout(),
+                usual.eventTurnsMax(),
+                usual.eventChangesMax(),
+                usual.ring());
     }
 
     private static Asker tenant(String role) {

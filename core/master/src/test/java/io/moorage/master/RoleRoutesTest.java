@@ -56,7 +56,8 @@ class RoleRoutesTest {
             Await.eventually(
                     "the offer counts", () -> master.json(QUOTA + "/eng").equals(new JsonObject("""
                                     {"role": "eng", "guarantees": {}, "limits": {"cpus": 3.0},
-                                     "consumed": {"cpus": 3.0, "mem": 1024.0}, "offered": {"cpus": 3.0, "mem": 1024.0}}""")));
+                                     "consumed": {"cpus": 3.0, "mem": 1024.0}, "offered": {"cpus": 3.0, "mem": 1024.0},
+                                     "revocableInUse": {}}""")));
             assertThat(master.json(QUOTA).getJsonArray("quotas")).hasSize(1);
             agent.close();
         }

@@ -58,8 +58,7 @@ class ReclaimPagesTest extends PageTest {
             screenshot("reclaim-agents");
             assertThat(moor("top", "agents")).contains("REVOCABLE", "request 3.00", "revocable tasks hold 1.00");
 
-            // A regular task of the role needs the room under its limit.
-            api.call("POST", "/workloads/service", "{'id':'/db','role':'lab','cmd':'sleep 999','cpus':1,'mem':64}");
+            api.call("PUT", "/quota/lab", "{'limits':{'cpus':0.5}}");
             visit("/roles/lab");
             tab("Evictions").click();
             assertThat(row("sweep")).containsText("limit");

@@ -148,8 +148,10 @@ public final class UsageTables {
     }
 
     private UsageTables money(JsonNode report, String title, String pointer) {
+        // The savings of a short period would round to zero.
+        int decimals = report.at("/separate/cost").asDouble(1) < 1 ? 4 : 2;
         return report.has("prices")
-                ? number((title + " " + report.at("/prices/currency").asText()).strip(), pointer, 2)
+                ? number((title + " " + report.at("/prices/currency").asText()).strip(), pointer, decimals)
                 : this;
     }
 
