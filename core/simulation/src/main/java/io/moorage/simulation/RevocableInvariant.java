@@ -7,6 +7,7 @@ import io.moorage.api.Role;
 import io.moorage.engine.change.Claimant;
 import io.moorage.engine.change.DurableChange;
 import io.moorage.engine.change.LiveChange;
+import io.moorage.engine.change.MadeOffer;
 import io.moorage.engine.state.ClusterState;
 import io.moorage.engine.state.Holdings;
 import io.moorage.engine.state.LiveAgent;
@@ -87,12 +88,16 @@ final class RevocableInvariant {
     }
 
     /** Returns the revocable resources in tasks and offers that count towards a role's limit. */
-    static Resources revocableWithin(ClusterState state, Role role) {
-        var offers = state.live().offers().all().stream()
-                .map(offer -> new ResourceUse(offer.frameworkId(), offer.role(), offer.resources()));
-        return Resources.sum(Stream.concat(state.agents().stream().flatMap(agent -> agent.uses().stream()), offers)
+    private static Resources revocableWithin(ClusterState state, Role role) {
+        var offered = state.live().offers().all().stream()
+                .filter(offer -> offer.role().within(role) && takesIdle(state, offer.frameworkId(), offer.role()))
+                .map(MadeOffer::resources);
+        var used = state.agents().stream()
+                .flatMap(agent -> agent.uses().stream())
                 .filter(use -> use.role().within(role) && takesIdle(state, use.frameworkId(), use.role()))
-                .map(use -> use.resources().revocable().scalars())
+                .map(ResourceUse::resources);
+        return Resources.sum(Stream.concat(offered, used)
+                .map(held -> held.revocable().scalars())
                 .toList());
     }
 
