@@ -43,7 +43,9 @@ public record OfferTerms(
         /** What regular tasks requested but do not use. As in Mesos, it does not count towards quota. */
         RECLAIMED,
         /** Reclaimed and free resources. They count towards the role's limit. */
-        IDLE
+        IDLE,
+        /** As {@link #IDLE}, while only revocable tasks wait. The master preempts no task for such a framework. */
+        IDLE_ONLY
     }
 
     /** Creates terms that leave revocable resources to the framework's capabilities. */
@@ -87,6 +89,15 @@ public record OfferTerms(
      */
     public OfferTerms with(Revocable other) {
         return new OfferTerms(constraints, slice, minAllocatable, holding, Optional.of(other));
+    }
+
+    /**
+     * Returns whether the role takes free resources as revocable ones, which count towards its limit.
+     *
+     * @since 0.3
+     */
+    public boolean takesIdle() {
+        return revocable.filter(kind -> kind != Revocable.RECLAIMED).isPresent();
     }
 
     /** Returns whether offered resources may be offered to other frameworks concurrently. */

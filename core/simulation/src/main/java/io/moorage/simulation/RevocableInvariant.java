@@ -104,7 +104,6 @@ final class RevocableInvariant {
     private static boolean takesIdle(ClusterState state, FrameworkId frameworkId, Role role) {
         return state.live()
                 .framework(frameworkId)
-                .flatMap(framework -> framework.info().offerTerms(role).revocable())
-                .equals(Optional.of(OfferTerms.Revocable.IDLE));
+                .filter(framework -> framework.info().offerTerms(role).takesIdle()).isPresent();
     }
 }

@@ -3,11 +3,14 @@ package io.moorage.batch;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.moorage.api.AgentId;
+import io.moorage.api.OfferTerms.Revocable;
 import io.moorage.api.Resources;
+import io.moorage.api.Role;
 import io.moorage.api.TaskState;
 import io.moorage.api.scheduler.Metric;
 import io.moorage.api.scheduler.SchedulerCall;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -57,6 +60,26 @@ class RevocableTest {
         assertThat(host.world().takeCalls())
                 .filteredOn(SchedulerCall.UpdateFramework.class::isInstance)
                 .hasSize(2);
+    }
+
+    @Test
+    void shouldAllowPreemptionOnlyWhileARegularTaskWaits() {
+        submit("spare", "'array':9,'revocable':true");
+        host.start();
+        assertThat(requestedKinds()).containsExactly(Revocable.IDLE_ONLY);
+
+        submit("regular", "'array':1");
+        host.start();
+
+        assertThat(requestedKinds()).containsExactly(Revocable.IDLE, Revocable.IDLE_ONLY);
+    }
+
+    private List<Revocable> requestedKinds() {
+        return host.world().takeCalls().stream()
+                .flatMap(call -> call instanceof SchedulerCall.UpdateFramework update
+                        ? update.info().offerTerms(Role.DEFAULT).revocable().stream()
+                        : Stream.empty())
+                .toList();
     }
 
     @ParameterizedTest

@@ -45,7 +45,7 @@ final class WantedRoles {
     }
 
     boolean wantsRevocable(Role role) {
-        return terms.getOrDefault(role, OfferTerms.NONE).revocable().equals(Optional.of(OfferTerms.Revocable.IDLE));
+        return terms.getOrDefault(role, OfferTerms.NONE).takesIdle();
     }
 
     boolean none() {

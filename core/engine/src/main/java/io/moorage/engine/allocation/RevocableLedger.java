@@ -44,10 +44,14 @@ final class RevocableLedger {
             return Optional.empty();
         }
         boolean capable = framework.capabilities().contains(FrameworkCapability.REVOCABLE_RESOURCES);
+        if (terms.takesIdle()) {
+            return Optional.of(Revocable.IDLE);
+        }
         return terms.revocable().or(() -> capable ? Optional.of(Revocable.RECLAIMED) : Optional.empty());
     }
 
     void want(int claimant, Optional<Revocable> kind) {
+        limitsUnchecked |= kind.isPresent();
         kind.ifPresentOrElse(known -> wanted.put(claimant, known), () -> wanted.remove(claimant));
         if (kind.isPresent() || leaves.containsKey(claimant)) {
             shares.want(leaf(claimant), kind.isPresent());

@@ -57,9 +57,7 @@ final class LimitEvictions {
                 && task.info().resources().anyRevocable()
                 && view.live()
                         .framework(task.key().frameworkId())
-                        .flatMap(framework ->
-                                framework.info().offerTerms(task.role()).revocable())
-                        .equals(Optional.of(OfferTerms.Revocable.IDLE));
+                        .filter(framework -> framework.info().offerTerms(task.role()).takesIdle()).isPresent();
     }
 
     /** The time of the latest status, which is the start unless a health check has changed since. */

@@ -1,6 +1,7 @@
 package io.moorage.engine.preemption;
 
 import io.moorage.api.AgentId;
+import io.moorage.api.OfferTerms.Revocable;
 import io.moorage.api.Resources;
 import io.moorage.api.Role;
 import io.moorage.api.TaskKey;
@@ -63,6 +64,7 @@ final class ClusterLook {
                 .flatMap(framework -> framework.info().roles().stream()
                         .filter(own ->
                                 own.within(role) && !framework.suppressed().contains(own))
+                        .filter(own -> !framework.info().offerTerms(own).revocable().equals(Optional.of(Revocable.IDLE_ONLY)))
                         .map(own -> new Claim(framework, own)))
                 .toList();
     }

@@ -269,6 +269,37 @@ class RevocableOffersTest {
     }
 
     @Test
+    void shouldCheckTheLimitWhenAFrameworkAsksForIdleResourcesAgain() {
+        // given: a restarted framework subscribes without its terms
+        var batch = batch("eng");
+        var task = launch(batch, Resources.of(2, 64, 0).asRevocable());
+        var info = scene.state().live().framework(batch.id()).orElseThrow().info();
+        batch.call(new SchedulerCall.UpdateFramework(info.with(Map.<Role, OfferTerms>of())));
+        limit("eng", 1);
+        assertThat(agent.heard(ToAgent.Kill.class)).isEmpty();
+
+        // when
+        batch.call(new SchedulerCall.UpdateFramework(info));
+
+        // then
+        assertThat(agent.heard(ToAgent.Kill.class)).extracting(ToAgent.Kill::taskId).containsExactly(task);
+    }
+
+    @Test
+    void shouldKeepRevocableOffersWhenAFrameworkIsUpdated() {
+        // given
+        var batch = batch("eng");
+        var info = scene.state().live().framework(batch.id()).orElseThrow().info();
+
+        // when
+        batch.call(new SchedulerCall.UpdateFramework(info));
+
+        // then
+        assertThat(batch.heard(SchedulerEvent.Rescind.class)).isEmpty();
+        assertThat(revocable(batch).units(Resources.CPUS)).isEqualTo(4);
+    }
+
+    @Test
     void shouldKeepEstimatesOutOfTheRegistryAndAwayFromOlderMasters() {
         // given
         service(4, 1024);

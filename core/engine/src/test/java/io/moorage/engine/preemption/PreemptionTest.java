@@ -3,6 +3,7 @@ package io.moorage.engine.preemption;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.moorage.api.Offer;
+import io.moorage.api.OfferTerms;
 import io.moorage.api.Quota;
 import io.moorage.api.Resources;
 import io.moorage.api.Role;
@@ -362,6 +363,20 @@ class PreemptionTest {
         // then
         assertThat(cpus(prod.offers())).as("the offer was rescinded").containsExactly(3.0);
         assertThat(batch.offers()).doesNotContain(hoarded);
+        assertThat(killed()).isEmpty();
+    }
+
+    @Test
+    void shouldPreemptNothingWhileOnlyRevocableTasksWait() {
+        // given
+        batchMayBePreempted();
+        prod = prod.on(OfferTerms.NONE.with(OfferTerms.Revocable.IDLE_ONLY));
+        starve();
+
+        // when
+        scene.advance(WAIT.multipliedBy(2));
+
+        // then
         assertThat(killed()).isEmpty();
     }
 

@@ -133,9 +133,7 @@ final class QuotaCauses {
                 .filter(use -> use.role().within(role) && use.resources().anyRevocable())
                 .filter(use -> state.live()
                         .framework(use.frameworkId())
-                        .flatMap(framework ->
-                                framework.info().offerTerms(use.role()).revocable())
-                        .equals(Optional.of(OfferTerms.Revocable.IDLE)))
+                        .filter(framework -> framework.info().offerTerms(use.role()).takesIdle()).isPresent())
                 .map(use -> use.resources().revocable().scalars())
                 .toList());
     }

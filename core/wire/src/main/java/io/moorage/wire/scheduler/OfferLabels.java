@@ -15,7 +15,7 @@ final class OfferLabels {
     /** {@code true} where others may be offered the same meanwhile. */
     static final String OPTIMISTIC = "moorage.offers.optimistic";
 
-    /** {@code idle} for free and reclaimed resources as revocable, or {@code reclaimed} for only the latter. */
+    /** {@code idle} or {@code idle-only} for free and reclaimed resources as revocable, or {@code reclaimed} for only the latter. */
     static final String REVOCABLE = "moorage.offers.revocable";
 
     private OfferLabels() {}
@@ -41,8 +41,9 @@ final class OfferLabels {
             changed = changed.with(
                     switch (revocable) {
                         case "idle" -> OfferTerms.Revocable.IDLE;
+                        case "idle-only" -> OfferTerms.Revocable.IDLE_ONLY;
                         case "reclaimed" -> OfferTerms.Revocable.RECLAIMED;
-                        default -> throw wrong(REVOCABLE, revocable, "idle or reclaimed");
+                        default -> throw wrong(REVOCABLE, revocable, "idle, idle-only or reclaimed");
                     });
         }
         var slice = labels.get(SLICE);

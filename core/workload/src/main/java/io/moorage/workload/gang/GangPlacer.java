@@ -138,4 +138,14 @@ public final class GangPlacer {
                 .flatMap(queue -> queue.explain(id, frameworkId).stream())
                 .findFirst();
     }
+
+    /**
+     * Returns whether a waiting gang of the role has a regular member.
+     *
+     * @since 0.3
+     */
+    public boolean regularWaits(Role role) {
+        var queue = queues.get(role);
+        return queue != null && queue.regularWaits();
+    }
 }

@@ -64,6 +64,12 @@ final class GangQueue {
         agents = new KnownAgents(planner);
     }
 
+    boolean regularWaits() {
+        return waiting.values().stream()
+                .flatMap(entry -> entry.gang.members().stream())
+                .anyMatch(member -> !member.spec().claim().revocable());
+    }
+
     boolean isEmpty() {
         return waiting.isEmpty();
     }

@@ -2,6 +2,7 @@ package io.moorage.workload.launch;
 
 import io.moorage.api.Experimental;
 import io.moorage.api.FrameworkInfo;
+import io.moorage.api.OfferTerms.Revocable;
 import io.moorage.api.OfferTerms;
 import io.moorage.api.Role;
 import io.moorage.api.scheduler.SchedulerCall.Revive;
@@ -13,8 +14,10 @@ import java.time.Instant;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 
 /**
  * A controller of a framework's demand for offers. It subscribes to the roles of the framework's workloads, suppresses
@@ -31,10 +34,11 @@ public final class OfferDemand {
 
     private final FrameworkInfo framework;
     private final RoleUse use;
+    private final Predicate<Role> regularWaits;
     private final Set<Role> suppressed = new HashSet<>();
     private final Set<Role> wanted = new HashSet<>();
     private Set<Role> member;
-    private Set<Role> revocable = Set.of();
+    private Map<Role, Revocable> revocable = Map.of();
     private Instant reviveNotBefore = Instant.MIN;
 
     /**
@@ -44,6 +48,17 @@ public final class OfferDemand {
      * @param use the roles that the framework needs
      */
     public OfferDemand(FrameworkInfo framework, RoleUse use) {
+        this(framework, use, role -> true);
+    }
+
+    /**
+     * Creates a controller that keeps the master from preempting tasks for revocable work.
+     *
+     * @param regularWaits whether a regular task is among the ready launches of a role
+     * @since 0.3
+     */
+    public OfferDemand(FrameworkInfo framework, RoleUse use, Predicate<Role> regularWaits) {
+        this.regularWaits = regularWaits;
         this.framework = framework;
         this.use = use;
         member = Set.copyOf(framework.roles());
@@ -52,7 +67,7 @@ public final class OfferDemand {
     /** Resets the state after a subscription, because the master does not retain earlier demand. */
     public void subscribed() {
         member = Set.copyOf(framework.roles());
-        revocable = Set.of();
+        revocable = Map.of();
         suppressed.clear();
         wanted.clear();
         wanted.addAll(use.roles());
@@ -70,7 +85,7 @@ public final class OfferDemand {
      * @param grown the roles whose demand has grown since the previous turn
      */
     public void settle(Turn turn, Set<Role> ready, Set<Role> grown) {
-        join(turn);
+        join(turn, ready);
         wanted.addAll(grown);
         var idle = new HashSet<Role>();
         for (var role : use.roles()) {
@@ -94,23 +109,37 @@ public final class OfferDemand {
         }
     }
 
-    private void join(Turn turn) {
+    private void join(Turn turn, Set<Role> ready) {
         var roles = use.roles();
-        if (!roles.equals(member) || !use.revocableRoles().equals(revocable)) {
+        var kinds = revocableKinds(ready);
+        if (!roles.equals(member) || !kinds.equals(revocable)) {
             var info = framework.in(List.copyOf(roles));
             var terms = new HashMap<>(info.offerTerms());
-            for (var role : use.revocableRoles()) {
-                terms.put(role, info.offerTerms(role).with(OfferTerms.Revocable.IDLE));
-                if (!revocable.contains(role)) {
+            kinds.forEach((role, kind) -> {
+                terms.put(role, info.offerTerms(role).with(kind));
+                if (!revocable.containsKey(role)) {
                     wanted.add(role);
                 }
-            }
-            revocable = Set.copyOf(use.revocableRoles());
+            });
+            revocable = kinds;
             turn.call(new UpdateFramework(info.with(terms)));
             suppressed.retainAll(roles);
             wanted.retainAll(roles);
         }
         member = roles;
+    }
+
+    /** A role without ready launches keeps its terms, because the master stores each update. */
+    private Map<Role, Revocable> revocableKinds(Set<Role> ready) {
+        var kinds = new HashMap<Role, Revocable>();
+        for (var role : use.revocableRoles()) {
+            if (ready.contains(role)) {
+                kinds.put(role, regularWaits.test(role) ? Revocable.IDLE : Revocable.IDLE_ONLY);
+            } else {
+                kinds.put(role, revocable.getOrDefault(role, Revocable.IDLE_ONLY));
+            }
+        }
+        return kinds;
     }
 
     /** Returns the time at which a revive call delayed by the rate limit is due. */

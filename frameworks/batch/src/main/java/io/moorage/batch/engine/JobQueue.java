@@ -39,9 +39,15 @@ final class JobQueue {
 
     JobQueue(BatchState state, FrameworkInfo framework) {
         this.state = state;
-        demand = new OfferDemand(framework, state.roles());
+        demand = new OfferDemand(framework, state.roles(), this::regularWaits);
         gangs = new GangLaunches(state);
         holds = new PriorityHolds(state);
+    }
+
+    private boolean regularWaits(Role role) {
+        return queue.readyKeys()
+                .takeWhile(tasks -> !tasks.revocable())
+                .anyMatch(tasks -> tasks.job().definition().role().equals(role));
     }
 
     void on(Turn turn, SchedulerEvent event) {

@@ -186,6 +186,12 @@ public final class CronState {
         return queue;
     }
 
+    boolean regularWaits(Role role) {
+        return waitingByDemand.keySet().stream()
+                .map(Demand::claim)
+                .anyMatch(claim -> !claim.revocable() && claim.role().equals(role));
+    }
+
     private Role role(Run run) {
         return job(run.job()).map(job -> job.definition().role()).orElse(Role.DEFAULT);
     }

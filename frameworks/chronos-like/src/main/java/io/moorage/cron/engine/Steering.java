@@ -46,7 +46,7 @@ final class Steering implements EventDispatcher.Planner {
         deadlines = new Deadlines(state, runs, attempts, reconciliation);
         backfills = new Backfills(state);
         notifications = new Notifications(state);
-        demand = new OfferDemand(framework, state.roles());
+        demand = new OfferDemand(framework, state.roles(), state::regularWaits);
     }
 
     @Override

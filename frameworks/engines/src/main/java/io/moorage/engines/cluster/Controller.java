@@ -49,7 +49,7 @@ public final class Controller implements EventDispatcher.Planner {
                 new StatusUpdates<>(clusters.tracker(), reconciliation, updates, status -> false),
                 this);
         placer = new GangPlacer(this::launch, clusters.volumes());
-        demand = new OfferDemand(framework, clusters.roles());
+        demand = new OfferDemand(framework, clusters.roles(), placer::regularWaits);
     }
 
     public void on(Turn turn, SchedulerEvent event) {

@@ -55,10 +55,12 @@ final class UpdateFrameworkHandler {
         var terms = call.info().offerTerms(role);
         var rules = OfferRules.of(view.config().allocation());
         Optional<LiveAgent> agent = view.agent(offer.agentId());
+        // Offer terms ask for revocable resources without the capability.
+        var resources = terms.revocable().isPresent() ? offer.resources().nonRevocable() : offer.resources();
         return call.info().roles().contains(role)
                 && terms.slice().equals(sliceOf(view, offer))
                 && (offer.sharers().isEmpty() || terms.optimistic())
-                && offer.resources().knownTo(call.info().capabilities()).equals(offer.resources())
+                && resources.knownTo(call.info().capabilities()).equals(resources)
                 && minimum(view, terms).reachedBy(offer.resources())
                 && agent.filter(of -> rules.mayBeOffered(call.info(), role, of.info()))
                         .isPresent();
