@@ -1,7 +1,6 @@
 package io.moorage.simulation;
 
 import io.moorage.api.FrameworkId;
-import io.moorage.api.OfferTerms;
 import io.moorage.api.Resources;
 import io.moorage.api.Role;
 import io.moorage.engine.change.Claimant;
@@ -104,6 +103,7 @@ final class RevocableInvariant {
     private static boolean takesIdle(ClusterState state, FrameworkId frameworkId, Role role) {
         return state.live()
                 .framework(frameworkId)
-                .filter(framework -> framework.info().offerTerms(role).takesIdle()).isPresent();
+                .filter(framework -> framework.info().offerTerms(role).takesIdle())
+                .isPresent();
     }
 }

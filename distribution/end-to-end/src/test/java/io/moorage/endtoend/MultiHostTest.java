@@ -79,6 +79,9 @@ class MultiHostTest {
                         .contains("rank 0 of 4: the sum is 10", "rank 3 of 4: the sum is 10");
             case "nightly.json" -> checkCronJob(run);
             case "pod.json" -> checkPod(run);
+            case "revocable.json" ->
+                assertThat(team.output(run + "; moor logs spare"))
+                        .contains("task 0 has OOM score 1000", "task 3 has OOM score 1000");
             case "shop.yaml" -> checkShop();
             case "sweep.json" ->
                 assertThat(team.output(run + "; moor batch logs sweep 99")).contains("square of 99: 9801");

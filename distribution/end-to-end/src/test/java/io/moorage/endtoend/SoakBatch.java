@@ -3,6 +3,7 @@ package io.moorage.endtoend;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -11,10 +12,11 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** Submits arrays, gangs and workflows. Each accepted job must succeed, and repeat only what a fault interrupted. */
+/** Submits arrays, revocable arrays, gangs and workflows. Each accepted job must succeed, and repeat only what a fault interrupted. */
 final class SoakBatch implements SoakActivity {
     private static final String PATH = "/moorage/v1/batch";
     private static final int SIZE = 3;
+    private static final List<String> SHAPES = List.of("array", "gang", "workflow", "revocable");
 
     private final ClusterApi api;
     private final RunLog log;
@@ -23,6 +25,7 @@ final class SoakBatch implements SoakActivity {
 
     private final Set<RunLog.Run> interrupted = new HashSet<>();
     private final Set<String> finishedKeys = new HashSet<>();
+    private final Map<String, Integer> evictions = new HashMap<>();
     private int submitted;
     private int finished;
 
@@ -38,7 +41,7 @@ final class SoakBatch implements SoakActivity {
 
     @Override
     public void step() {
-        var shape = List.of("array", "gang", "workflow").get(submitted % 3);
+        var shape = SHAPES.get(submitted % SHAPES.size());
         var id = shape + submitted++;
         var command = log.command("$MOORAGE_JOB/$MOORAGE_INDEX") + "; sleep 2";
         var tasks = shape.equals("workflow")
@@ -48,7 +51,7 @@ final class SoakBatch implements SoakActivity {
                 """.formatted(command, SIZE, command)
                 : "\"array\": %d, \"gang\": %b, \"command\": \"%s\"".formatted(SIZE, shape.equals("gang"), command);
         var job = """
-                {"id": "%s", "cpus": 0.1, "mem": 16, "retry": {"attempts": 3}, %s}""".formatted(id, tasks);
+                {"id": "%s", "cpus": 0.1, "mem": 16, "retry": {"attempts": 3}, "revocable": %b, %s}""".formatted(id, shape.equals("revocable"), tasks);
         if (api.write("POST", PATH, job)) {
             var name = shape.equals("workflow") ? id + "--last" : id;
             var keys = IntStream.range(0, SIZE).mapToObj(index -> name + "/" + index);
@@ -65,11 +68,13 @@ final class SoakBatch implements SoakActivity {
     @Override
     public void verify(SoakFault.Damage damage) {
         var due = Map.copyOf(pending);
-        due.keySet()
-                .forEach(id -> api.await(
-                        PATH + "/" + id,
-                        "succeeded",
-                        job -> job.path("state").asText().equals("succeeded")));
+        for (var id : due.keySet()) {
+            var ended = api.await(
+                    PATH + "/" + id,
+                    "succeeded",
+                    job -> job.path("state").asText().equals("succeeded"));
+            evictions.put(id, ended.path("evictions").asInt());
+        }
         var runs = log.runs();
         var keys = runs.stream().map(RunLog.Run::key).toList();
         due.values().forEach(expected -> assertThat(keys).containsAll(expected));
@@ -81,7 +86,8 @@ final class SoakBatch implements SoakActivity {
                         .anyMatch(host ->
                                 run.key().startsWith("gang") || host.address().equals(run.address())))
                 .forEach(interrupted::add);
-        assertThat(log.repeats(interrupted::contains))
+        // An eviction repeats a task without a fault. A job that is not due yet is checked in the next round.
+        assertThat(log.repeats(run -> interrupted.contains(run) || mayBeEvicted(run)))
                 .as("tasks that ran twice")
                 .isEmpty();
 
@@ -91,6 +97,11 @@ final class SoakBatch implements SoakActivity {
             api.write("DELETE", PATH + "/" + id, "");
         });
         finished += due.size();
+    }
+
+    private boolean mayBeEvicted(RunLog.Run run) {
+        var id = run.key().substring(0, run.key().indexOf('/'));
+        return id.startsWith("revocable") && evictions.getOrDefault(id, 1) > 0;
     }
 
     @Override

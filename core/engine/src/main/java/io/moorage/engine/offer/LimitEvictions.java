@@ -1,6 +1,5 @@
 package io.moorage.engine.offer;
 
-import io.moorage.api.OfferTerms;
 import io.moorage.api.Resources;
 import io.moorage.api.Role;
 import io.moorage.api.TaskStatus;
@@ -57,7 +56,9 @@ final class LimitEvictions {
                 && task.info().resources().anyRevocable()
                 && view.live()
                         .framework(task.key().frameworkId())
-                        .filter(framework -> framework.info().offerTerms(task.role()).takesIdle()).isPresent();
+                        .filter(framework ->
+                                framework.info().offerTerms(task.role()).takesIdle())
+                        .isPresent();
     }
 
     /** The time of the latest status, which is the start unless a health check has changed since. */

@@ -64,7 +64,8 @@ final class ClusterLook {
                 .flatMap(framework -> framework.info().roles().stream()
                         .filter(own ->
                                 own.within(role) && !framework.suppressed().contains(own))
-                        .filter(own -> !framework.info().offerTerms(own).revocable().equals(Optional.of(Revocable.IDLE_ONLY)))
+                        .filter(own ->
+                                !framework.info().offerTerms(own).revocable().equals(Optional.of(Revocable.IDLE_ONLY)))
                         .map(own -> new Claim(framework, own)))
                 .toList();
     }

@@ -282,7 +282,9 @@ class RevocableOffersTest {
         batch.call(new SchedulerCall.UpdateFramework(info));
 
         // then
-        assertThat(agent.heard(ToAgent.Kill.class)).extracting(ToAgent.Kill::taskId).containsExactly(task);
+        assertThat(agent.heard(ToAgent.Kill.class))
+                .extracting(ToAgent.Kill::taskId)
+                .containsExactly(task);
     }
 
     @Test

@@ -1,6 +1,5 @@
 package io.moorage.master.explain;
 
-import io.moorage.api.OfferTerms;
 import io.moorage.api.Quota;
 import io.moorage.api.Resources;
 import io.moorage.api.Role;
@@ -133,7 +132,9 @@ final class QuotaCauses {
                 .filter(use -> use.role().within(role) && use.resources().anyRevocable())
                 .filter(use -> state.live()
                         .framework(use.frameworkId())
-                        .filter(framework -> framework.info().offerTerms(use.role()).takesIdle()).isPresent())
+                        .filter(framework ->
+                                framework.info().offerTerms(use.role()).takesIdle())
+                        .isPresent())
                 .map(use -> use.resources().revocable().scalars())
                 .toList());
     }

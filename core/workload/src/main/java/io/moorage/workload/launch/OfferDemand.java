@@ -3,7 +3,6 @@ package io.moorage.workload.launch;
 import io.moorage.api.Experimental;
 import io.moorage.api.FrameworkInfo;
 import io.moorage.api.OfferTerms.Revocable;
-import io.moorage.api.OfferTerms;
 import io.moorage.api.Role;
 import io.moorage.api.scheduler.SchedulerCall.Revive;
 import io.moorage.api.scheduler.SchedulerCall.Suppress;
