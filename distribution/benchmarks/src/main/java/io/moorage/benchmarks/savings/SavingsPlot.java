@@ -34,7 +34,7 @@ final class SavingsPlot {
         double scale = (double) WIDTH / Math.max(separate, Math.max(pool, reclaim.machines()));
         plot.bar(35, "Separate clusters", separate, scale, "#999");
         plot.bar(60, "One pool", pool, scale, "#999");
-        plot.bar(85, "One pool with reclaim", reclaim.machines(), scale, BLUE);
+        plot.bar(85, "With reclaim", reclaim.machines(), scale, BLUE);
         plot.text(20, 140, "black", "CPUs in the pool with reclaim");
         plot.timeline(reclaim.timeline(), reclaim.machines() * Workload.MACHINE_CPUS);
         plot.add("</svg>");
