@@ -39,7 +39,8 @@ final class Pair {
             RecentDecisions recent,
             Resources wanted,
             Instant now,
-            Optional<Elsewhere> elsewhere) {}
+            Optional<Elsewhere> elsewhere,
+            boolean mastersLend) {}
 
     Pair(Explained explained, ClaimantReview review, LiveAgent agent) {
         this.explained = explained;
@@ -60,6 +61,10 @@ final class Pair {
 
     String agentId() {
         return agent.id().value();
+    }
+
+    boolean mastersLend() {
+        return explained.mastersLend();
     }
 
     boolean clusterOnHold() {

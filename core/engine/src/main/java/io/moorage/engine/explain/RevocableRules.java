@@ -35,11 +35,16 @@ final class RevocableRules {
 
         @Override
         public boolean saysNo(Pair pair) {
-            return !pair.agent().lendsIdleResources() || !pair.review().wantsRevocable();
+            return !pair.mastersLend()
+                    || !pair.agent().lendsIdleResources()
+                    || !pair.review().wantsRevocable();
         }
 
         @Override
         public String sentence(Pair pair) {
+            if (!pair.mastersLend()) {
+                return "a master is older than 0.3, or has not responded since the leader started; upgrade, start or remove it";
+            }
             if (!pair.review().wantsRevocable()) {
                 return "the framework does not ask for revocable resources in this role";
             }

@@ -12,8 +12,10 @@ import io.moorage.engine.state.LiveAgent;
 import io.moorage.engine.state.LiveTask;
 import io.moorage.link.ToAgent;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 
@@ -42,13 +44,30 @@ final class LimitEvictions {
             for (var task : own) {
                 rest = leaving.contains(task.key()) ? rest.minusUpTo(revocable(task)) : rest;
             }
-            for (var task : own) {
-                if (!rest.intersect(revocable(task)).isEmpty() && leaving.add(task.key())) {
-                    rest = rest.minusUpTo(revocable(task));
-                    kill(view, draft, task, role);
-                }
+            var staying =
+                    own.stream().filter(task -> !leaving.contains(task.key())).toList();
+            for (var task : victims(staying, rest)) {
+                leaving.add(task.key());
+                kill(view, draft, task, role);
             }
         });
+    }
+
+    /** Returns the youngest tasks that free the needed amounts, or as much of them as possible. None can be spared. */
+    private static List<LiveTask> victims(List<LiveTask> youngestFirst, Resources needed) {
+        var freed = Resources.sum(
+                youngestFirst.stream().map(LimitEvictions::revocable).toList());
+        var possible = needed.intersect(freed);
+        var victims = new ArrayList<LiveTask>();
+        for (var task : youngestFirst.reversed()) {
+            var without = freed.minusUpTo(revocable(task));
+            if (without.contains(possible)) {
+                freed = without;
+            } else {
+                victims.add(task);
+            }
+        }
+        return victims;
     }
 
     private static boolean countsTowardsLimit(View view, LiveTask task) {

@@ -302,6 +302,23 @@ class RevocableOffersTest {
     }
 
     @Test
+    void shouldSpareAYoungTaskIfAnOlderOneMustGoAnyway() {
+        // given
+        var batch = batch("eng");
+        var large = launch(batch, Resources.of(2, 64, 0).asRevocable());
+        scene.advance(Duration.ofSeconds(1));
+        launch(batch, Resources.of(0.5, 64, 0).asRevocable());
+
+        // when
+        limit("eng", 1);
+
+        // then
+        assertThat(agent.heard(ToAgent.Kill.class))
+                .extracting(ToAgent.Kill::taskId)
+                .containsExactly(large);
+    }
+
+    @Test
     void shouldKeepEstimatesOutOfTheRegistryAndAwayFromOlderMasters() {
         // given
         service(4, 1024);
@@ -316,7 +333,9 @@ class RevocableOffersTest {
 
         // then
         assertThat(scene.live(agent.id()).estimate()).isEqualTo(ReclaimEstimate.UNREPORTED);
-        assertThat(revocable(batch("batch"))).isEqualTo(Resources.NONE);
+        var batch = batch("batch");
+        assertThat(revocable(batch)).isEqualTo(Resources.NONE);
+        assertThat(blockingRule(batch)).containsExactly("no-revocable");
     }
 
     @Test

@@ -7,7 +7,7 @@ import io.moorage.engine.command.View;
 import io.moorage.engine.effect.Effect;
 import io.moorage.engine.effect.RefusalCode;
 import io.moorage.engine.explain.Explainer;
-import io.moorage.engine.state.ClusterState;
+import io.moorage.link.Capabilities;
 import java.time.Instant;
 import java.util.List;
 
@@ -25,12 +25,14 @@ public final class ExplainHandler implements Handler<Explain> {
         var effect = explainer
                 .unknown(state, command.question())
                 .<Effect>map(sentence -> new Effect.Refuse(command.ticket(), RefusalCode.CALLER_NOT_FOUND, sentence))
-                .orElseGet(() -> explained(state, command, now));
+                .orElseGet(() -> explained(view, command, now));
         return new Outcome(List.of(), List.of(effect));
     }
 
-    private Effect explained(ClusterState state, Explain command, Instant now) {
-        var explanation = explainer.explain(state, command.question(), now);
+    private Effect explained(View view, Explain command, Instant now) {
+        var state = view.state();
+        boolean mastersLend = view.capabilities().allMastersHave(Capabilities.RECLAIM);
+        var explanation = explainer.explain(state, command.question(), mastersLend, now);
         return new Effect.Explain(command.ticket(), explanation, explainer.left(state, explanation));
     }
 }
