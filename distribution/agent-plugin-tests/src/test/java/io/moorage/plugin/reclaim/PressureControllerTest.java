@@ -138,6 +138,30 @@ class PressureControllerTest {
         assertThat(run(60)).containsExactly("young");
     }
 
+    @Test
+    void shouldEvictAStarvedTaskOnceItHasWaitedAsLongAsItRan() {
+        service.cpus = 8;
+        host.tasks.values().stream().filter(task -> task != service).forEach(task -> {
+            task.cpus = 0.01;
+            task.cpuWait = 1;
+        });
+
+        assertThat(run(600)).isEmpty();
+        assertThat(run(100)).containsExactly("young");
+        assertThat(run(500)).containsExactly("middle");
+    }
+
+    @Test
+    void shouldNotTakeASleepingTaskForAStarvedOne() {
+        var young = host.tasks.get("young");
+        young.cpus = 0;
+        young.cpuWait = 1;
+        run(5);
+        young.cpuWait = 0;
+
+        assertThat(run(2000)).isEmpty();
+    }
+
     /** Returns the evicted containers, with an exclamation mark if immediate. They stay, as terminating. */
     private List<String> run(int seconds) {
         var evicted = new ArrayList<String>();

@@ -14,10 +14,12 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.stream.Stream;
 import org.pf4j.Extension;
 
 /**
- * The default QoS controller. It evicts before memory runs short, and when a regular task waits longer than usual.
+ * The default QoS controller. It evicts before memory runs short, when a regular task waits longer than usual, and when
+ * a revocable task starves.
  *
  * <p>It acts on measured use and not on the estimate, which drops to zero whenever the agent restarts.
  */
@@ -29,6 +31,7 @@ public final class PressureController implements QosController, Configurable {
 
     private final PressureWatch cpuPressure = new PressureWatch(PressureWatch.Kind.CPU);
     private final PressureWatch memPressure = new PressureWatch(PressureWatch.Kind.MEMORY);
+    private final StarvationWatch starvation = new StarvationWatch();
     private ReclaimSettings settings = ReclaimSettings.DEFAULTS;
     /** From the newest reading that is {@link #TREND_SPAN} old to the previous one. */
     private final List<Reading> readings = new ArrayList<>();
@@ -53,8 +56,12 @@ public final class PressureController implements QosController, Configurable {
         var forMemory = forMemory(sample);
         var forMemWait = graceful(memPressure.victims(sample), "A regular task was waiting for memory.");
         var forCpuWait = graceful(cpuPressure.victims(sample), "A regular task was waiting for CPU.");
-        // One eviction may relieve all three, so only the most urgent cause acts.
-        return !forMemory.isEmpty() ? forMemory : !forMemWait.isEmpty() ? forMemWait : forCpuWait;
+        var starved = graceful(starvation.victims(sample), "The task got almost no CPU on this agent.");
+        // One eviction may relieve several causes, so only the most urgent one acts.
+        return Stream.of(forMemory, forMemWait, forCpuWait, starved)
+                .filter(some -> !some.isEmpty())
+                .findFirst()
+                .orElse(List.of());
     }
 
     private List<Eviction> forMemory(HostSample sample) {
