@@ -67,7 +67,7 @@ final class ApplicationConfig {
                     .getLabelsBuilder()
                     .addLabelsBuilder()
                     .setKey("moorage.offers.revocable")
-                    .setValue("idle");
+                    .setValue("idle-only");
         }
         if (webUi.isDefined()) {
             framework.setWebuiUrl(webUi.get());
