@@ -9,6 +9,7 @@ import io.moorage.api.ExecutorId;
 import io.moorage.api.ExecutorInfo;
 import io.moorage.api.ExecutorKey;
 import io.moorage.api.ExitStatus;
+import io.moorage.api.FrameworkCapability;
 import io.moorage.api.PluginId;
 import io.moorage.api.Resources;
 import io.moorage.api.TaskId;
@@ -22,6 +23,8 @@ import io.moorage.engine.change.LiveChange;
 import io.moorage.engine.command.Command;
 import io.moorage.engine.effect.Ticket;
 import io.moorage.engine.scene.CborChanges;
+import io.moorage.engine.scene.FakeAgent;
+import io.moorage.engine.scene.FakeFramework;
 import io.moorage.engine.scene.PreemptionPlay;
 import io.moorage.engine.scene.RandomPlay;
 import io.moorage.engine.scene.Scene;
@@ -32,6 +35,8 @@ import io.moorage.engine.state.PageAppliers;
 import io.moorage.engine.state.RestoreHold;
 import io.moorage.engine.turn.BackupCommands;
 import io.moorage.engine.turn.Turn;
+import io.moorage.link.Capabilities;
+import io.moorage.link.ReclaimEstimate;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -75,6 +80,7 @@ class RandomTurnsTest {
         new Play(SEEDS, reached).runExecutor();
         new Play(SEEDS, reached).restore();
         new Play(SEEDS, reached).exempt();
+        new Play(SEEDS, reached).reclaim();
         TestTier.runSeeds(
                 CHOSEN_SEEDS,
                 SEEDS + SEEDS_WITH_IDENTITY,
@@ -97,6 +103,18 @@ class RandomTurnsTest {
             this.seed = seed;
             this.reached = reached;
             scene.observe(released -> check(released.turn()));
+        }
+
+        void reclaim() {
+            var agent =
+                    new FakeAgent(scene, "a").advertises(Capabilities.RECLAIM).register();
+            var framework = new FakeFramework(scene, "f")
+                    .capableOf(FrameworkCapability.REVOCABLE_RESOURCES)
+                    .subscribe();
+            var requested = framework.runs("regular", agent).resources();
+            scene.submit(new Command.AgentEstimated(
+                    agent.id(), agent.session(), new ReclaimEstimate(requested, requested, Optional.empty())));
+            assertThat(framework.offers()).anyMatch(offer -> offer.resources().anyRevocable());
         }
 
         void act() {
