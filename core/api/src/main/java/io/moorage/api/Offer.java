@@ -15,6 +15,8 @@ import java.util.TreeMap;
  * @param missingRuntimes the runtimes that the agent reports as unavailable, such as {@link RuntimeStatus#DOCKER}
  * @param agentResources all resources of the agent, whether free or not, if the master reports them
  * @param quotaLimits the lowest quota limit of each resource among the role and its ancestors, whether used or not
+ * @param heldFor the ID of the {@link io.moorage.api.demand.Demand} for which the master set these resources aside. Launch only that
+ *     workload on the offer, or decline it; since 0.3
  */
 public record Offer(
         OfferId id,
@@ -38,8 +40,12 @@ public record Offer(
         Optional<Resources> agentResources,
 
         @Compatible("Without it, a scheduler assumes that the role has no limits.")
-        SortedMap<String, Value.Scalar> quotaLimits) {
+        SortedMap<String, Value.Scalar> quotaLimits,
+
+        @Compatible("Only set for frameworks that report demand.")
+        Optional<String> heldFor) {
     public Offer {
+        heldFor = heldFor == null ? Optional.empty() : heldFor;
         quotaLimits = quotaLimits == null || quotaLimits.isEmpty()
                 ? Collections.emptySortedMap()
                 : Collections.unmodifiableSortedMap(new TreeMap<>(quotaLimits));
@@ -50,6 +56,40 @@ public record Offer(
         domain = domain == null ? Optional.empty() : domain;
         unavailability = unavailability == null ? Optional.empty() : unavailability;
         executorIds = executorIds == null ? List.of() : List.copyOf(executorIds);
+    }
+
+    /** Creates an offer that any workload may use. */
+    public Offer(
+            OfferId id,
+            FrameworkId frameworkId,
+            AgentId agentId,
+            String hostname,
+            String ip,
+            Role role,
+            Resources resources,
+            SortedMap<String, Value> attributes,
+            Optional<FaultDomain> domain,
+            Optional<Unavailability> unavailability,
+            List<String> missingRuntimes,
+            List<ExecutorId> executorIds,
+            Optional<Resources> agentResources,
+            SortedMap<String, Value.Scalar> quotaLimits) {
+        this(
+                id,
+                frameworkId,
+                agentId,
+                hostname,
+                ip,
+                role,
+                resources,
+                attributes,
+                domain,
+                unavailability,
+                missingRuntimes,
+                executorIds,
+                agentResources,
+                quotaLimits,
+                Optional.empty());
     }
 
     /** Creates an offer to a role without quota limits. */

@@ -15,6 +15,7 @@ import java.util.Optional;
  * @param decisionsKept of each framework, for who asks what became of its offers lately
  * @param preemptAfter how long a role is starved before tasks of lower priority are ended for it; absent: none ever is
  * @param launchPolicy the limits on the tasks of each role
+ * @param fairShareAfter how long a role waits below its fair share before tasks are preempted for it; absent: never
  */
 public record EngineConfig(
         Duration agentReregisterTimeout,
@@ -24,7 +25,8 @@ public record EngineConfig(
         AllocationConfig allocation,
         int decisionsKept,
         Optional<Duration> preemptAfter,
-        LaunchPolicy launchPolicy) {
+        LaunchPolicy launchPolicy,
+        Optional<Duration> fairShareAfter) {
     public static final int DECISIONS_KEPT = 20;
 
     public static final Duration UNREACHABLE_AGENT_AGE = Duration.ofDays(14);
@@ -40,7 +42,8 @@ public record EngineConfig(
                 AllocationConfig.DEFAULT,
                 DECISIONS_KEPT,
                 Optional.empty(),
-                LaunchPolicy.NONE);
+                LaunchPolicy.NONE,
+                Optional.empty());
     }
 
     public EngineConfig with(AllocationConfig other) {
@@ -52,7 +55,8 @@ public record EngineConfig(
                 other,
                 decisionsKept,
                 preemptAfter,
-                launchPolicy);
+                launchPolicy,
+                fairShareAfter);
     }
 
     /** The same, with agents that have so long to return after a takeover. */
@@ -65,7 +69,8 @@ public record EngineConfig(
                 allocation,
                 decisionsKept,
                 preemptAfter,
-                launchPolicy);
+                launchPolicy,
+                fairShareAfter);
     }
 
     public EngineConfig preemptingAfter(Duration starved) {
@@ -77,7 +82,8 @@ public record EngineConfig(
                 allocation,
                 decisionsKept,
                 Optional.of(starved),
-                launchPolicy);
+                launchPolicy,
+                fairShareAfter);
     }
 
     public EngineConfig enforcing(LaunchPolicy policy) {
@@ -89,6 +95,20 @@ public record EngineConfig(
                 allocation,
                 decisionsKept,
                 preemptAfter,
-                policy);
+                policy,
+                fairShareAfter);
+    }
+
+    public EngineConfig sharingFairlyAfter(Duration waited) {
+        return new EngineConfig(
+                agentReregisterTimeout,
+                agentAwayMax,
+                unreachableAgentAge,
+                offerTimeout,
+                allocation,
+                decisionsKept,
+                preemptAfter,
+                launchPolicy,
+                Optional.of(waited));
     }
 }

@@ -605,6 +605,8 @@ public final class SchedulerHost {
             case SchedulerCall.CancelTimer timer -> clock.cancelTimer(timer.name());
             case SchedulerCall.Respond respond -> responses.put(respond.requestId(), respond.response());
             case SchedulerCall.DeclareStored stored -> {}
+            case SchedulerCall.ReportDemand demand -> {}
+            case SchedulerCall.ReportElastic elastic -> {}
             case SchedulerCall.Io wrapped -> perform(wrapped.call());
             case Put durable -> {}
             case SchedulerCall.Delete durable -> {}

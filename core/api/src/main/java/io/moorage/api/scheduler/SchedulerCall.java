@@ -14,6 +14,8 @@ import io.moorage.api.Role;
 import io.moorage.api.StatusUuid;
 import io.moorage.api.TaskId;
 import io.moorage.api.TaskInfo;
+import io.moorage.api.demand.Demand;
+import io.moorage.api.demand.ElasticTasks;
 import io.moorage.api.format.Compatible;
 import io.moorage.api.format.TypeName;
 import java.time.Duration;
@@ -191,6 +193,38 @@ public sealed interface SchedulerCall {
                 throw new IllegalArgumentException("Cannot declare %d settings of stored workloads (limit %d)."
                         .formatted(access.size(), ACCESS_MAX));
             }
+        }
+    }
+
+    /**
+     * Tells the master what the framework is waiting for. The master forgets it when the subscription ends. After the first such call, even
+     * an empty one, the master preempts tasks only for reported demand. Report a lower count in the same batch as the launch.
+     *
+     * @param changed new and changed demands
+     * @param ended the IDs of demands that no longer wait
+     * @param complete whether all demands that are not in {@code changed} have ended. Those that have not shrunk keep their place in line
+     * @since 0.3
+     */
+    @TypeName("ReportDemand")
+    @Compatible("Only sent by plugins that are built for this call.")
+    record ReportDemand(List<Demand> changed, List<String> ended, boolean complete) implements SchedulerCall {
+        public ReportDemand {
+            changed = List.copyOf(changed);
+            ended = List.copyOf(ended);
+        }
+    }
+
+    /**
+     * Sets the elastic tasks of one workload, which opts in to {@link SchedulerEvent.ReleaseRequested}. The master forgets them when the
+     * subscription ends.
+     *
+     * @since 0.3
+     */
+    @TypeName("ReportElastic")
+    @Compatible("Only sent by plugins that are built for this call.")
+    record ReportElastic(ElasticTasks workload) implements SchedulerCall {
+        public ReportElastic {
+            Objects.requireNonNull(workload);
         }
     }
 

@@ -11,6 +11,7 @@ import io.moorage.api.Offer;
 import io.moorage.api.OfferId;
 import io.moorage.api.OperationStatus;
 import io.moorage.api.TaskStatus;
+import io.moorage.api.demand.ReleaseRequest;
 import io.moorage.api.format.Compatible;
 import io.moorage.api.format.TypeName;
 import java.util.List;
@@ -60,6 +61,20 @@ public sealed interface SchedulerEvent {
      */
     @TypeName("RescindInverseOffer")
     record RescindInverseOffer(OfferId inverseOfferId) implements SchedulerEvent {}
+
+    /**
+     * Requests to stop elastic tasks. Answer with {@link SchedulerCall.AcceptInverseOffers} or {@link SchedulerCall.DeclineInverseOffers}.
+     * An unanswered request expires at its deadline.
+     *
+     * @since 0.3
+     */
+    @TypeName("ReleaseRequested")
+    @Compatible("Only sent to frameworks that have declared elastic tasks.")
+    record ReleaseRequested(List<ReleaseRequest> requests) implements SchedulerEvent {
+        public ReleaseRequested {
+            requests = List.copyOf(requests);
+        }
+    }
 
     /** A task status update. An update with a UUID is resent until acknowledged. */
     @TypeName("Update")

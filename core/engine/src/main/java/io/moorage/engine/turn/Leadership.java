@@ -6,6 +6,7 @@ import io.moorage.engine.command.CapabilityGate;
 import io.moorage.engine.command.Command;
 import io.moorage.engine.offer.Allocators;
 import io.moorage.engine.registry.AppendResult;
+import io.moorage.engine.sharing.status.SharingStatus;
 import io.moorage.engine.state.ClusterState;
 import io.moorage.engine.state.Decided;
 import java.time.Duration;
@@ -223,6 +224,11 @@ public final class Leadership {
     /** What readers may see. */
     public ClusterState released() {
         return released;
+    }
+
+    /** Returns the current demand and remedies. The result is immutable, so any thread may read it. */
+    public SharingStatus sharing() {
+        return SharingStatus.EMPTY;
     }
 
     /** Mistakes in what offer cycles are decided on, as the newest state shows them; slow, for tests and the simulation. */

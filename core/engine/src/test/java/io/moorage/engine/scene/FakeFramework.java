@@ -133,6 +133,7 @@ public final class FakeFramework {
             case SchedulerEvent.UpdateRefused refused -> {}
             case SchedulerEvent.ExecutorMessage message -> {}
             case SchedulerEvent.ExecutorExited exited -> {}
+            case SchedulerEvent.ReleaseRequested release -> {}
             case SchedulerEvent.Failure failure -> {}
             case SchedulerEvent.AgentRecovered recovered -> {}
             case SchedulerEvent.Recovered recovered -> {}

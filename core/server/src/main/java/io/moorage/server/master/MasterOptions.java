@@ -123,6 +123,13 @@ public final class MasterOptions {
     private Optional<Integer> preemptAfter = Optional.empty();
 
     @Option(
+            names = "--fair-share-after",
+            paramLabel = "SECONDS",
+            description =
+                    "how long a role's work can wait below its fair share before preemptible tasks of roles above theirs are killed (default: never)")
+    private Optional<Integer> fairShareAfter = Optional.empty();
+
+    @Option(
             names = "--decisions-kept",
             paramLabel = "COUNT",
             description =
@@ -227,7 +234,8 @@ public final class MasterOptions {
                                 new Sorters(roleSorter.sorter, frameworkSorter.sorter, new SecureRandom().nextLong())),
                         Math.clamp(decisionsKept, 0, 1_000),
                         preemptAfter.map(said -> HostVerb.seconds("--preempt-after", said)),
-                        LaunchPolicy.NONE),
+                        LaunchPolicy.NONE,
+                        fairShareAfter.map(seconds -> HostVerb.seconds("--fair-share-after", seconds))),
                 new AgentLinkConfig(
                         patience.pingTimeout(),
                         patience.pingsMissedMax(),

@@ -66,6 +66,7 @@ final class EventMessages {
                                         .set("data", message.data())
                                         .build())
                         .build());
+            case SchedulerEvent.ReleaseRequested release -> List.of();
             case SchedulerEvent.ExecutorExited exited ->
                 List.of(event("FAILURE")
                         .set(

@@ -58,6 +58,8 @@ final class EventText {
             case SchedulerEvent.Recovered recovered -> "Recovered";
             case SchedulerEvent.ExecutorMessage message ->
                 "ExecutorMessage: " + message.executorId().value();
+            case SchedulerEvent.ReleaseRequested release ->
+                "ReleaseRequested: " + release.requests().size();
             case SchedulerEvent.ExecutorExited exited ->
                 "ExecutorExited: " + exited.executorId().value();
             case SchedulerEvent.TimerFired fired -> "TimerFired: " + fired.name();
@@ -122,6 +124,9 @@ final class EventText {
                 "MessageExecutor " + message.executorId().value();
             case SchedulerCall.CancelTimer timer -> "CancelTimer " + timer.name();
             case SchedulerCall.DeclareStored stored -> "DeclareStored";
+            case SchedulerCall.ReportDemand demand -> "ReportDemand";
+            case SchedulerCall.ReportElastic elastic ->
+                "ReportElastic " + elastic.workload().id();
             case SchedulerCall.Io io -> io.call().getClass().getSimpleName();
             case SchedulerCall.Respond respond ->
                 "Respond with " + respond.response().status();

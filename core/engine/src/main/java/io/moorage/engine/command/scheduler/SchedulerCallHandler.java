@@ -94,6 +94,8 @@ public final class SchedulerCallHandler {
             case AcknowledgeOperationStatus c -> OperationStatuses.acknowledge(view, frameworkId, c);
             case ReconcileOperations c -> OperationStatuses.reconcile(view, frameworkId, c);
             case Reconcile c -> reconcile.handle(view, frameworkId, c, now);
+            case SchedulerCall.ReportDemand c -> Result.Outcome.NOTHING;
+            case SchedulerCall.ReportElastic c -> Result.Outcome.NOTHING;
             case Put c -> Result.Outcome.NOTHING; // PluginPuts has all of a batch
             case Delete c -> Result.Outcome.NOTHING;
             case SetTimer c ->

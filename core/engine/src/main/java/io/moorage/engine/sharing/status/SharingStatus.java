@@ -1,0 +1,26 @@
+package io.moorage.engine.sharing.status;
+
+import io.moorage.api.FrameworkId;
+import io.moorage.api.demand.Demand;
+import java.util.List;
+import java.util.Map;
+import org.pcollections.HashTreePMap;
+import org.pcollections.PMap;
+
+/**
+ * What frameworks wait for, and what the leader is doing about it.
+ *
+ * @param demands by framework and ID; a framework that reports demand has an entry even if nothing waits
+ * @param remedies the planner's latest decision for each demand that it has considered
+ */
+public record SharingStatus(
+        PMap<FrameworkId, PMap<String, Demand>> demands,
+        Map<DemandKey, Remedy> remedies,
+        List<Hold> holds,
+        Counts counts) {
+    public static final SharingStatus EMPTY =
+            new SharingStatus(HashTreePMap.empty(), Map.of(), List.of(), new Counts(0, 0, 0, 0));
+
+    /** Totals since this master became the leader. */
+    public record Counts(long heldOffers, long backfillOffers, long tasksAskedToRelease, long tasksPreempted) {}
+}
