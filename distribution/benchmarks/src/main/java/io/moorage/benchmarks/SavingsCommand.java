@@ -10,7 +10,13 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -45,6 +51,13 @@ final class SavingsCommand extends BenchCommand {
     @Option(names = "--plot", paramLabel = "FILE", description = "write a plot as SVG")
     private Optional<Path> plot = Optional.empty();
 
+    @Option(
+            names = "--part",
+            paramLabel = "NAME",
+            split = ",",
+            description = "parts to run: ${COMPLETION-CANDIDATES} (default: each part that has traces)")
+    private List<Part> parts = new ArrayList<>();
+
     @Override
     void measure(Report report) throws IOException {
         Optional<SnapshotAllocator> plugin = switch (allocator) {
@@ -57,13 +70,54 @@ final class SavingsCommand extends BenchCommand {
                 .isPresent()) {
             throw invalid("--plot must name a file in an existing directory; got '%s'.".formatted(plot.get()));
         }
-        var workload = traces.map(TraceFiles::read)
-                .orElseGet(() -> new WorkloadGenerator(seed, Duration.ofDays(2)).generate(150, 3000));
+        var selected = selected();
+        if (plot.isPresent() && !selected.contains(Part.MACHINES)) {
+            throw invalid("--plot needs the part 'machines'.");
+        }
         report.put("workload", traces.map(Path::toString).orElse("generated with seed " + seed));
         report.put("allocator", allocator);
+        for (var part : selected) {
+            switch (part) {
+                case MACHINES -> measureMachines(report, plugin);
+            }
+        }
+    }
+
+    /** Without any traces, the part 'machines' generates its workload or reports the missing file. */
+    private Set<Part> selected() {
+        var selected = EnumSet.noneOf(Part.class);
+        selected.addAll(parts);
+        if (parts.isEmpty() && traces.isPresent()) {
+            Stream.of(Part.values())
+                    .filter(part ->
+                            !TraceFiles.matching(traces.get(), part.files).isEmpty())
+                    .forEach(selected::add);
+        }
+        return selected.isEmpty() ? EnumSet.of(Part.MACHINES) : selected;
+    }
+
+    private void measureMachines(Report report, Optional<SnapshotAllocator> plugin) throws IOException {
+        var workload = traces.map(TraceFiles::read)
+                .orElseGet(() -> new WorkloadGenerator(seed, Duration.ofDays(2)).generate(150, 3000));
         var svg = new SavingsBenchmark(report, workload, plugin).measure();
         if (plot.isPresent()) {
             Files.writeString(plot.get(), svg);
+        }
+    }
+
+    /** An independent measurement, with the glob of its trace files. */
+    private enum Part {
+        MACHINES("{services,batch}.csv{,.gz}");
+
+        private final String files;
+
+        Part(String files) {
+            this.files = files;
+        }
+
+        @Override
+        public String toString() {
+            return name().toLowerCase(Locale.ROOT);
         }
     }
 }

@@ -2,8 +2,11 @@ package io.moorage.benchmarks.savings;
 
 import io.moorage.benchmarks.savings.Workload.BatchTask;
 import io.moorage.benchmarks.savings.Workload.Service;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.Locale;
 
 /** The reader of a directory of traces. */
 public final class TraceFiles {
@@ -30,6 +33,19 @@ public final class TraceFiles {
                                 row.number("used_cpus", 0, Workload.MACHINE_CPUS)))
                         .toList();
         return new Workload(services, tasks);
+    }
+
+    /** Returns the files whose lower-case name matches the glob, sorted by name. */
+    public static List<Path> matching(Path directory, String glob) {
+        var matcher = directory.getFileSystem().getPathMatcher("glob:" + glob);
+        try (var files = Files.list(directory)) {
+            return files.filter(file -> matcher.matches(
+                            Path.of(file.getFileName().toString().toLowerCase(Locale.ROOT))))
+                    .sorted()
+                    .toList();
+        } catch (IOException e) {
+            throw TraceTable.invalid(directory, "It is not a readable directory.");
+        }
     }
 
     private static Path find(Path directory, String name, String alternative) {
