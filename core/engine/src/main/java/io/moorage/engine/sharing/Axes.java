@@ -1,0 +1,77 @@
+package io.moorage.engine.sharing;
+
+import io.moorage.api.Resources;
+import io.moorage.api.Value.Scalar;
+import io.moorage.engine.state.LiveAgent;
+import java.util.List;
+import java.util.TreeMap;
+
+/** Converts scalar resources to vectors of thousandths, with one element for each resource that some agent has. */
+final class Axes {
+    private final List<String> names;
+    private final long[] total;
+
+    Axes(List<LiveAgent> agents) {
+        var sums = new TreeMap<String, Long>();
+        for (var agent : agents) {
+            agent.info().resources().nonRevocable().flattened().byName().forEach((name, value) -> {
+                if (value instanceof Scalar amount) {
+                    sums.merge(name, amount.thousandths(), Long::sum);
+                }
+            });
+        }
+        names = List.copyOf(sums.keySet());
+        total = sums.values().stream().mapToLong(Long::longValue).toArray();
+    }
+
+    List<String> names() {
+        return names;
+    }
+
+    long[] total() {
+        return total.clone();
+    }
+
+    long[] zero() {
+        return new long[total.length];
+    }
+
+    /** Returns the unreserved, regular amounts. */
+    long[] plain(Resources some) {
+        var vector = zero();
+        for (int i = 0; i < vector.length; i++) {
+            vector[i] = some.thousandths(names.get(i));
+        }
+        return vector;
+    }
+
+    /** Returns the regular amounts, whether reserved or not. */
+    long[] regular(Resources some) {
+        return plain(some.special().isEmpty() ? some : some.nonRevocable().flattened());
+    }
+
+    /** Returns whether some agent has each of the scalars. */
+    boolean knows(Resources some) {
+        return some.byName().entrySet().stream()
+                .allMatch(entry -> !(entry.getValue() instanceof Scalar) || names.contains(entry.getKey()));
+    }
+
+    Resources resources(long[] vector) {
+        var amounts = new TreeMap<String, Scalar>();
+        for (int i = 0; i < vector.length; i++) {
+            if (vector[i] > 0) {
+                amounts.put(names.get(i), new Scalar(vector[i]));
+            }
+        }
+        return Resources.of(amounts);
+    }
+
+    /** Returns the largest fraction of the cluster among the amounts. */
+    double dominant(long[] vector) {
+        double most = 0;
+        for (int i = 0; i < vector.length; i++) {
+            most = Math.max(most, vector[i] / (double) total[i]);
+        }
+        return most;
+    }
+}
