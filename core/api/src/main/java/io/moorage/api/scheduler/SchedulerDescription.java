@@ -2,6 +2,7 @@ package io.moorage.api.scheduler;
 
 import io.moorage.api.Experimental;
 import io.moorage.api.FrameworkInfo;
+import io.moorage.api.demand.SharingLabels;
 import io.moorage.api.format.Compatible;
 import io.moorage.api.tenancy.Tenancy;
 import java.util.List;
@@ -73,5 +74,14 @@ public record SchedulerDescription(
      */
     public SchedulerDescription withTenancy() {
         return new SchedulerDescription(Tenancy.declare(framework), pathPrefixes, kinds, page);
+    }
+
+    /**
+     * Returns a copy whose framework has a label, such as one of the {@link SharingLabels}.
+     *
+     * @since 0.3
+     */
+    public SchedulerDescription withLabel(String name, String value) {
+        return new SchedulerDescription(SharingLabels.with(framework, name, value), pathPrefixes, kinds, page);
     }
 }

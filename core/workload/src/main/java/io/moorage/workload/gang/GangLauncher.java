@@ -15,4 +15,13 @@ public interface GangLauncher {
      * must then kill the others and submit the gang again.
      */
     List<TaskInfo> launch(Turn turn, Gang gang, List<Assignment> assignments);
+
+    /**
+     * Returns whether the framework can launch another gang in this turn.
+     *
+     * @since 0.3
+     */
+    default boolean hasRoom() {
+        return true;
+    }
 }

@@ -4,8 +4,10 @@ import io.moorage.api.Experimental;
 import io.moorage.api.FrameworkId;
 import io.moorage.api.Offer;
 import io.moorage.api.Role;
+import io.moorage.api.demand.Demand;
 import io.moorage.api.scheduler.SchedulerEvent;
 import io.moorage.workload.Turn;
+import io.moorage.workload.demand.DemandReporter;
 import io.moorage.workload.launch.OfferDemand;
 import io.moorage.workload.launch.RoleUse;
 import io.moorage.workload.offer.WaitingWork;
@@ -23,11 +25,15 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 
 /**
  * All-or-nothing placement. In each role, one gang at a time may hold offers while it collects enough of them, for at
  * most {@link #HOLD_MAX}. A gang that would not fit the known agents even if they were idle, or that exceeds its
  * role's quota limit, holds nothing. Nor does a gang with a revocable member, which is placed after the other gangs.
+ *
+ * <p>After {@link #reportTo}, the master collects the resources instead, and offers them in one event.
  *
  * <p>Pass every event to {@link #on} and offers to {@link #offered}. End each turn with {@link #settle}, and set a timer
  * for {@link #wakeAt}. Waiting gangs are not stored, so submit them again after a restart.
@@ -41,6 +47,7 @@ public final class GangPlacer {
     private final boolean storesVolumes;
     private final SortedMap<Role, GangQueue> queues = new TreeMap<>(Role.BY_TREE);
     private Optional<FrameworkId> frameworkId = Optional.empty();
+    private Optional<DemandReporter> reporter = Optional.empty();
 
     /** Creates a placer for members without volumes. */
     public GangPlacer(GangLauncher launcher) {
@@ -58,19 +65,42 @@ public final class GangPlacer {
         this.storesVolumes = storesVolumes;
     }
 
+    /**
+     * Reports waiting gangs as demand, under their IDs. Call it before the first submission, and settle the reporter
+     * after the placer. Only gangs with requirements that the master cannot check then hold offers and set timers.
+     *
+     * @since 0.3
+     */
+    public void reportTo(DemandReporter demands) {
+        if (!queues.isEmpty()) {
+            throw new IllegalStateException("Call reportTo before the first gang is submitted.");
+        }
+        reporter = Optional.of(demands);
+    }
+
     /** Queues a gang until it is launched or cancelled. It replaces a waiting gang with the same ID, and takes its position. */
     public void submit(Turn turn, Gang gang) {
+        submit(turn, gang, UnaryOperator.identity());
+    }
+
+    /**
+     * Queues a gang whose demand has further properties.
+     *
+     * @param details adds them, for example with {@link Demand#withTimeLimit} or {@link Demand#replacing}
+     * @since 0.3
+     */
+    public void submit(Turn turn, Gang gang, UnaryOperator<Demand> details) {
         if (!storesVolumes
                 && gang.members().stream().anyMatch(member -> member.volumes().isPresent())) {
             throw new IllegalArgumentException(
                     "Gang '%s' has volumes. Create the placer with PersistentVolumes.".formatted(gang.id()));
         }
         gang.members().forEach(member -> member.volumes().ifPresent(volumes.detached()::adopt));
-        var queue = queues.computeIfAbsent(gang.role(), role -> new GangQueue(volumes, launcher));
+        var queue = queues.computeIfAbsent(gang.role(), role -> new GangQueue(volumes, launcher, reporter));
         if (!queue.contains(gang.id())) {
             cancel(turn, gang.id()); // It may be waiting in another role.
         }
-        queue.submit(turn, gang);
+        queue.submit(turn, gang, details);
     }
 
     /** Removes a gang if it is waiting, and releases its offers. */
@@ -91,6 +121,15 @@ public final class GangPlacer {
 
     /** Launches the gangs that fit. Returns the offers that are neither used nor held, which the caller must use or decline. */
     public List<Offer> offered(Turn turn, List<Offer> offers) {
+        return offered(turn, offers, gang -> true);
+    }
+
+    /**
+     * Does the same, but gangs that are not eligible use only the offers that the master held for them.
+     *
+     * @since 0.3
+     */
+    public List<Offer> offered(Turn turn, List<Offer> offers, Predicate<Gang> eligible) {
         var rest = new ArrayList<Offer>();
         var byQueue = new LinkedHashMap<GangQueue, List<Offer>>();
         for (var offer : storesVolumes ? volumes.cleanUp(turn, offers) : offers) {
@@ -99,7 +138,7 @@ public final class GangPlacer {
         }
         int room = Gang.MEMBERS_MAX;
         for (var entry : byQueue.entrySet()) {
-            room = entry.getKey().offered(turn, entry.getValue(), room, rest);
+            room = entry.getKey().offered(turn, entry.getValue(), eligible, room, rest);
         }
         return rest;
     }

@@ -6,15 +6,16 @@ import io.moorage.api.FrameworkId;
 import io.moorage.api.Offer;
 import io.moorage.api.Resources;
 import io.moorage.api.Value.Scalar;
+import io.moorage.api.demand.Demand;
 import io.moorage.api.scheduler.SchedulerCall.Accept;
+import io.moorage.api.scheduler.SchedulerCall.Decline;
 import io.moorage.api.scheduler.SchedulerEvent;
+import io.moorage.workload.Entropy;
 import io.moorage.workload.Turn;
+import io.moorage.workload.demand.DemandReporter;
 import io.moorage.workload.offer.AgentOffer;
-import io.moorage.workload.offer.PlacementNeeds;
-import io.moorage.workload.offer.Sizes;
 import io.moorage.workload.offer.WaitingWork;
 import io.moorage.workload.volume.PersistentVolumes;
-import io.moorage.workload.volume.VolumeBinding;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -23,14 +24,19 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
-/** The waiting gangs of one role. They take turns at holding offers. */
+/** The waiting gangs of one role. Those that the master cannot place take turns at holding offers. */
 final class GangQueue {
     /** Clearing all filters at once brings the free agents in one event, so a gang can fit without a hold. */
     private static final Duration REVIVE_EVERY = Duration.ofSeconds(5);
@@ -41,25 +47,41 @@ final class GangQueue {
     private final KnownAgents agents;
     private final OfferHold hold = new OfferHold();
     private final Map<String, Waiting> waiting = new LinkedHashMap<>();
+    private final SortedSet<Waiting> ordered = new TreeSet<>(Comparator.comparing((Waiting entry) -> entry.revocable)
+            .thenComparingLong(entry -> -(long) entry.gang.priority())
+            .thenComparingLong(entry -> entry.number));
+
+    /** The gangs that cannot rely on the master to collect their resources. */
+    private final Set<Waiting> collecting = new LinkedHashSet<>();
+
+    private final Optional<DemandReporter> reporter;
+    private long submitted;
     private Instant reviveAt = Instant.MIN;
     /** The role's limits as of its latest offer. */
     private Map<String, Scalar> quotaLimits = Map.of();
 
     private static final class Waiting {
+        final long number;
         Gang gang;
+        boolean revocable;
+        Resources total = Resources.NONE;
+        UnaryOperator<Demand> details = UnaryOperator.identity();
         Instant lastHold;
         int holds;
-        Optional<GangPlan> lastPlan = Optional.empty();
+        boolean rejectedHeldOffers;
+        Optional<Supplier<GangPlan>> lastPlan = Optional.empty();
 
-        Waiting(Gang gang, Instant now) {
+        Waiting(Gang gang, long number, Instant now) {
             this.gang = gang;
+            this.number = number;
             lastHold = now;
         }
     }
 
-    GangQueue(PersistentVolumes volumes, GangLauncher launcher) {
+    GangQueue(PersistentVolumes volumes, GangLauncher launcher, Optional<DemandReporter> reporter) {
         this.volumes = volumes;
         this.launcher = launcher;
+        this.reporter = reporter;
         planner = new GangPlanner(volumes);
         agents = new KnownAgents(planner);
     }
@@ -78,24 +100,50 @@ final class GangQueue {
         return waiting.containsKey(id);
     }
 
-    void submit(Turn turn, Gang gang) {
+    void submit(Turn turn, Gang gang, UnaryOperator<Demand> details) {
         var known = waiting.get(gang.id());
-        if (known == null) {
-            waiting.put(gang.id(), new Waiting(gang, turn.now()));
-        } else if (known.gang.equals(gang)) {
-            return;
-        } else {
-            known.gang = gang;
-            known.lastPlan = Optional.empty();
+        var entry = known == null ? new Waiting(gang, submitted++, turn.now()) : known;
+        entry.details = details;
+        if (known == null || !known.gang.equals(gang)) {
+            ordered.remove(entry);
+            entry.gang = gang;
+            entry.revocable = gang.revocable();
+            entry.total = gang.total();
+            entry.lastPlan = Optional.empty();
+            waiting.put(gang.id(), entry);
+            ordered.add(entry);
             if (hold.heldBy(gang.id())) {
                 hold.release(turn);
             }
+            reviveAt = turn.now();
         }
-        reviveAt = turn.now();
+        report(turn, entry);
+    }
+
+    private void report(Turn turn, Waiting entry) {
+        var gang = entry.gang;
+        var shapes = reporter.map(demands -> new GangShapes(gang, volumes, demands.agents()));
+        if (!entry.rejectedHeldOffers && shapes.filter(GangShapes::exact).isPresent()) {
+            collecting.remove(entry);
+        } else {
+            collecting.add(entry);
+        }
+        reporter.ifPresent(demands -> demands.set(
+                turn,
+                gang.id(),
+                since -> shapes.orElseThrow()
+                        .shapes(agents)
+                        .map(all -> entry.details.apply(
+                                Demand.gang(gang.id(), gang.role(), all, since).withPriority(gang.priority())))));
     }
 
     void remove(Turn turn, String id) {
-        waiting.remove(id);
+        var entry = waiting.remove(id);
+        if (entry != null) {
+            ordered.remove(entry);
+            collecting.remove(entry);
+            reporter.ifPresent(demands -> demands.remove(id));
+        }
         if (hold.heldBy(id)) {
             hold.release(turn);
         }
@@ -112,16 +160,64 @@ final class GangQueue {
     }
 
     /** Launches up to {@code room} members, adds the offers that it neither uses nor holds to {@code rest}, and returns the room left. */
-    int offered(Turn turn, List<Offer> fresh, int room, List<Offer> rest) {
-        for (var offer : fresh) {
+    int offered(Turn turn, List<Offer> given, Predicate<Gang> eligible, int room, List<Offer> rest) {
+        var fresh = new ArrayList<Offer>();
+        var direct = new LinkedHashMap<String, List<Offer>>();
+        for (var offer : given) {
             agents.observe(offer, turn.now());
             quotaLimits = offer.quotaLimits();
+            offer.heldFor()
+                    .map(id -> contains(id) ? direct.computeIfAbsent(id, absent -> new ArrayList<>()) : rest)
+                    .orElse(fresh)
+                    .add(offer);
         }
+        int left = room;
+        for (var entry : direct.entrySet()) {
+            left -= launchOnHeld(turn, entry.getKey(), entry.getValue(), left);
+        }
+        return fresh.isEmpty() ? left : offeredToAll(turn, fresh, eligible, left, rest);
+    }
+
+    /** Responds to the offers that the master held for a gang, and returns the number of members launched. */
+    private int launchOnHeld(Turn turn, String id, List<Offer> offers, int room) {
+        var combined = AgentOffer.combine(offers, turn.now());
+        var entry = waiting.get(id);
+        if (entry != null && hasRoom(turn, entry.gang, room)) {
+            var plan = planner.plan(entry.gang, combined, turn.entropy());
+            if (plan.complete()) {
+                launch(turn, entry.gang, plan, combined);
+            } else {
+                // The master's placement is not one that the planner finds, so the gang must look for itself.
+                entry.lastPlan = Optional.of(() -> plan);
+                entry.rejectedHeldOffers = true;
+                collecting.add(entry);
+                reviveAt = turn.now();
+            }
+        }
+        for (var offer : combined) {
+            turn.call(
+                    offer.launches().isEmpty()
+                            ? new Decline(offer.ids(), Filters.NONE)
+                            : new Accept(offer.ids(), offer.operations(), Filters.NONE));
+        }
+        return combined.stream().mapToInt(offer -> offer.launches().size()).sum();
+    }
+
+    /** Requests the offers again if this batch is full. */
+    private boolean hasRoom(Turn turn, Gang gang, int room) {
+        boolean fits = gang.members().size() <= room && launcher.hasRoom();
+        if (!fits) {
+            reviveAt = turn.now();
+        }
+        return fits;
+    }
+
+    private int offeredToAll(Turn turn, List<Offer> fresh, Predicate<Gang> eligible, int room, List<Offer> rest) {
         var all = Stream.concat(hold.takeOffers().stream(), fresh.stream()).toList();
         var combined = AgentOffer.combine(all, turn.now());
         var available = new ArrayList<>(combined);
         var held = new HashSet<AgentId>();
-        int left = place(turn, available, held, room);
+        int left = place(turn, available, eligible, held, room);
         var used = new HashSet<AgentId>();
         for (var offer : combined) {
             if (!offer.launches().isEmpty()) {
@@ -142,24 +238,27 @@ final class GangQueue {
         return left;
     }
 
-    private int place(Turn turn, List<AgentOffer> available, Set<AgentId> held, int room) {
-        var nextHolder = hold.active() ? Optional.<Waiting>empty() : nextHolder(turn.now());
+    private int place(Turn turn, List<AgentOffer> available, Predicate<Gang> eligible, Set<AgentId> held, int room) {
+        var nextHolder = hold.active() ? Optional.<Waiting>empty() : nextHolder(turn.now(), eligible);
         var failed = new HashMap<List<?>, GangPlan>();
+        var free = free(available);
         int left = room;
-        for (var entry : waiting.values().stream()
-                .sorted(Comparator.comparing((Waiting next) -> next.gang.revocable())
-                        .thenComparingLong(next -> -(long) next.gang.priority()))
-                .toList()) {
+        for (var entry : List.copyOf(ordered)) {
             var gang = entry.gang;
-            if (!contains(gang.id())) {
-                continue; // The launcher cancelled it.
+            if (!collecting.contains(entry) && !free.contains(entry.total)) {
+                // Most gangs of a long queue end here. Their plan is needed only for an explanation.
+                entry.lastPlan = Optional.of(() -> planner.plan(gang, available, new Entropy(0)));
+                continue;
+            }
+            if (!contains(gang.id()) || !eligible.test(gang)) {
+                continue; // The launcher may have cancelled it.
             }
             var shape = GangPlanner.shape(gang);
             var plan = Optional.ofNullable(failed.get(shape))
                     .orElseGet(() -> planner.plan(gang, available, turn.entropy()));
             if (!plan.complete()) {
                 failed.put(shape, plan);
-                entry.lastPlan = Optional.of(plan);
+                entry.lastPlan = Optional.of(() -> plan);
                 if (nextHolder.equals(Optional.of(entry))) {
                     hold.begin(turn, gang.id(), entry.holds++);
                     entry.lastHold = turn.now();
@@ -172,21 +271,28 @@ final class GangQueue {
                             .forEach(held::add);
                     available.removeIf(offer -> held.contains(offer.agentId()));
                 }
-            } else if (gang.members().size() <= left) {
+            } else if (hasRoom(turn, gang, left)) {
                 left -= gang.members().size();
                 launch(turn, gang, plan, available);
                 Collections.rotate(available, -gang.members().size());
+                free = free(available);
             } else {
-                reviveAt = turn.now();
                 break;
             }
         }
         return left;
     }
 
+    private static Resources free(List<AgentOffer> offers) {
+        return Resources.sum(offers.stream()
+                .map(offer -> offer.remaining().flattened().scalars())
+                .toList());
+    }
+
     /** A gang's first hold is short and may start during a pause, so that a blocked gang does not delay a new one. */
-    private Optional<Waiting> nextHolder(Instant now) {
-        return waiting.values().stream()
+    private Optional<Waiting> nextHolder(Instant now, Predicate<Gang> eligible) {
+        return collecting.stream()
+                .filter(entry -> eligible.test(entry.gang))
                 .filter(entry -> entry.gang.members().size() > 1 && (entry.holds == 0 || !hold.paused(now)))
                 // An offer also contains regular resources, which revocable work must not keep from others.
                 .filter(entry -> !entry.gang.revocable())
@@ -229,8 +335,12 @@ final class GangQueue {
         if (turn.now().isBefore(reviveAt)) {
             return false;
         }
-        reviveAt = turn.now().plus(REVIVE_EVERY);
         agents.expire(turn.now());
+        if (reporter.isPresent()) {
+            // Their shapes depend on volumes and on the known agents.
+            List.copyOf(collecting).forEach(entry -> report(turn, entry));
+        }
+        reviveAt = collecting.isEmpty() ? Instant.MAX : turn.now().plus(REVIVE_EVERY);
         return true;
     }
 
@@ -239,72 +349,11 @@ final class GangQueue {
     }
 
     Optional<WaitingWork> explain(String id, Optional<FrameworkId> frameworkId) {
-        return Optional.ofNullable(waiting.get(id)).map(entry -> {
-            var members = entry.gang.members();
-            var plan = entry.lastPlan.map(last -> agents.plan(entry.gang).complete() ? last : agents.plan(entry.gang));
-            var spec =
-                    plan.flatMap(GangPlan::unplaced).orElse(members.getFirst()).spec();
-            var message = limitMessage(entry.gang)
-                    .or(() -> plan.map(failed -> message(entry.gang, failed)))
-                    .orElse("Waiting for offers.");
-            return new WaitingWork(
-                    id,
-                    frameworkId,
-                    members.size(),
-                    spec.claim(),
-                    spec.sizes(),
-                    Optional.empty(),
-                    List.of(message),
-                    spec.secrets().names(),
-                    new PlacementNeeds(
-                            spec.placementNeeds().constraints(), volumeAgents(entry.gang), together(entry.gang)));
-        });
-    }
-
-    private List<AgentId> volumeAgents(Gang gang) {
-        return gang.members().stream()
-                .flatMap(member -> member.volumes().flatMap(request -> volumes.find(request.key())).stream())
-                .map(VolumeBinding::agentId)
-                .toList();
-    }
-
-    private static Optional<Sizes> together(Gang gang) {
-        var total = gang.total();
-        var others = new TreeMap<String, Scalar>();
-        gang.members().stream()
-                .flatMap(member -> member.spec().sizes().others().keySet().stream())
-                .forEach(name -> others.put(name, new Scalar(total.thousandths(name))));
-        return Optional.of(new Sizes(
-                        total.units(Resources.CPUS), total.units(Resources.MEM), total.units(Resources.DISK), others))
-                .filter(sum -> !sum.equals(gang.members().getFirst().spec().sizes()));
-    }
-
-    private Optional<String> limitMessage(Gang gang) {
-        var subject = gang.members().size() == 1
-                ? "Cannot place '%s': it needs"
-                        .formatted(gang.members().getFirst().name())
-                : "Cannot start the %d members together: they need"
-                        .formatted(gang.members().size());
-        return gang.exceededLimit(quotaLimits)
-                .map(name -> "%s %s %s, but the quota limit for role '%s' is %s. Raise the limit or request less."
-                        .formatted(
-                                subject,
-                                new Scalar(gang.total().thousandths(name)),
-                                name,
-                                gang.role().value(),
-                                quotaLimits.get(name)));
-    }
-
-    private String message(Gang gang, GangPlan plan) {
-        var cause =
-                "Cannot place '%s': %s.".formatted(plan.unplaced().orElseThrow().name(), plan.cause());
-        if (gang.members().size() == 1) {
-            return cause;
-        }
-        var scope = agents.plan(gang).complete()
-                ? gang.revocable() ? "the free and reclaimed resources" : "the free resources"
-                : "the %d known agent%s even when idle".formatted(agents.size(), agents.size() == 1 ? "" : "s");
-        return "The %d members must start together, but do not fit %s (%d placed). %s"
-                .formatted(gang.members().size(), scope, plan.placed().size(), cause);
+        return Optional.ofNullable(waiting.get(id))
+                .map(entry -> new GangExplanation(volumes, agents, quotaLimits)
+                        .of(
+                                entry.gang,
+                                entry.lastPlan.map(Supplier::get).filter(plan -> !plan.complete()),
+                                frameworkId));
     }
 }

@@ -80,13 +80,15 @@ public final class AgentOffer {
         left = remaining;
     }
 
-    private record AgentRole(AgentId agentId, Role role) {}
+    private record AgentRole(AgentId agentId, Role role, Optional<String> heldFor) {}
 
-    /** Combines offers by agent and role. They keep their order, except that leaving agents come last. */
+    /** Combines offers by agent, role and {@link #heldFor}. They keep their order, except that leaving agents come last. */
     public static List<AgentOffer> combine(List<Offer> given, Instant now) {
         var byAgent = new LinkedHashMap<AgentRole, AgentOffer>();
         for (var offer : given) {
-            byAgent.computeIfAbsent(new AgentRole(offer.agentId(), offer.role()), agent -> new AgentOffer(offer, now))
+            byAgent.computeIfAbsent(
+                            new AgentRole(offer.agentId(), offer.role(), offer.heldFor()),
+                            agent -> new AgentOffer(offer, now))
                     .add(offer);
         }
         return byAgent.values().stream()
@@ -214,6 +216,15 @@ public final class AgentOffer {
 
     public Role role() {
         return first.role();
+    }
+
+    /**
+     * Returns the ID of the only workload that may use these resources, if the master held them for one.
+     *
+     * @since 0.3
+     */
+    public Optional<String> heldFor() {
+        return first.heldFor();
     }
 
     /** Returns the remaining resources that the claim can use, summed by name. */

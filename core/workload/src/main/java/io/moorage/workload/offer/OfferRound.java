@@ -12,9 +12,11 @@ import io.moorage.workload.Turn;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.BiPredicate;
 import java.util.function.Predicate;
@@ -24,7 +26,7 @@ import java.util.function.Predicate;
  * large app nor the first agent gets every launch. Each offer is accepted or declined in the same batch.
  *
  * <p>Revocable workloads are placed after regular ones, on the agent with the most revocable resources left, where an
- * eviction is least likely.
+ * eviction is least likely. An offer that the master held for a workload is used only for that workload.
  */
 @Experimental(since = "0.1")
 public final class OfferRound<K, G, W> {
@@ -45,7 +47,9 @@ public final class OfferRound<K, G, W> {
     private final OfferLedgers<G> ledgers;
     private final Placement<K, G, W> placement;
     private final Turn turn;
+    private final List<AgentOffer> all;
     private final List<AgentOffer> offers;
+    private final Map<String, List<AgentOffer>> held = new HashMap<>();
     private final Set<Pair<G>> refused = new HashSet<>();
     private final Set<G> hopeless = new HashSet<>();
     private final Set<Role> waiting = new HashSet<>();
@@ -67,14 +71,18 @@ public final class OfferRound<K, G, W> {
         this.ledgers = ledgers;
         this.placement = placement;
         this.turn = turn;
-        offers = AgentOffer.combine(given, turn.now());
+        all = AgentOffer.combine(given, turn.now());
+        offers = all.stream().filter(offer -> offer.heldFor().isEmpty()).toList();
+        all.forEach(offer -> offer.heldFor()
+                .ifPresent(id ->
+                        held.computeIfAbsent(id, absent -> new ArrayList<>()).add(offer)));
         staying =
                 (int) offers.stream().filter(offer -> offer.leaving().isEmpty()).count();
     }
 
     /** Returns all offers of this round, including those that are used up. */
     public List<AgentOffer> offers() {
-        return offers;
+        return all;
     }
 
     /** Launches the tasks that fit, starting with the first of {@code wanted}, and responds to every offer. */
@@ -89,7 +97,7 @@ public final class OfferRound<K, G, W> {
      */
     public void place(List<Launchable<K>> wanted) {
         var revocable = new ArrayList<Launchable<K>>();
-        placeInTurn(wanted, (next, work) -> {
+        placeInTurn(held.isEmpty() ? wanted : placeOnHeld(wanted), (next, work) -> {
             if (placement.claim(work).revocable()) {
                 revocable.add(next);
                 return false;
@@ -100,6 +108,33 @@ public final class OfferRound<K, G, W> {
             var ranking = new RevocableRanking(offers.subList(0, staying));
             placeInTurn(revocable, (next, work) -> placeOne(next.key(), work, ranking::launchOnFirst));
         }
+    }
+
+    /** Launches workloads on the offers that are held for them, and returns what is left to place. */
+    private List<Launchable<K>> placeOnHeld(List<Launchable<K>> wanted) {
+        var rest = new ArrayList<Launchable<K>>();
+        for (var next : wanted) {
+            int count = next.count();
+            for (var offer : held.getOrDefault(placement.demandId(next.key()), List.of())) {
+                while (count > 0 && !full() && tryLaunch(next.key(), placement.work(next.key()), offer)) {
+                    count--;
+                }
+            }
+            if (count > 0 && !offers.isEmpty()) {
+                rest.add(new Launchable<>(next.key(), count));
+            }
+        }
+        return rest;
+    }
+
+    private boolean tryLaunch(K key, W work, AgentOffer offer) {
+        var kind = placement.kind(key);
+        var claim = placement.claim(work);
+        boolean fits = offer.role().equals(claim.role()) && fits(work, kind, offer);
+        if (fits) {
+            launch(key, kind, claim, offer);
+        }
+        return fits;
     }
 
     private void placeInTurn(List<Launchable<K>> wanted, BiPredicate<Launchable<K>, W> placeOne) {
@@ -130,21 +165,13 @@ public final class OfferRound<K, G, W> {
 
     /** Launches on the first agent that fits, and on a leaving agent only if no other fits. */
     private boolean placeOne(K key, W work, AgentOrder order) {
-        var kind = placement.kind(key);
-        var claim = placement.claim(work);
-        Predicate<AgentOffer> launch = offer -> {
-            boolean fits = offer.role().equals(claim.role()) && fits(work, kind, offer);
-            if (fits) {
-                launch(key, kind, claim, offer);
-            }
-            return fits;
-        };
+        Predicate<AgentOffer> launch = offer -> tryLaunch(key, work, offer);
         if (order.launchOnFirst(launch)
                 || offers.subList(staying, offers.size()).stream().anyMatch(launch)) {
             return true;
         }
-        hopeless.add(kind);
-        waiting.add(claim.role());
+        hopeless.add(placement.kind(key));
+        waiting.add(placement.claim(work).role());
         return false;
     }
 
@@ -193,8 +220,9 @@ public final class OfferRound<K, G, W> {
     /** Accepts or declines every offer. Call it once. */
     public void answer() {
         var declined = new LinkedHashMap<Filters, List<OfferId>>();
-        for (var offer : offers) {
-            var filters = filters(offer.role());
+        for (var offer : all) {
+            // Other workloads have not seen what is left of a held offer.
+            var filters = offer.heldFor().isPresent() ? Filters.NONE : filters(offer.role());
             if (offer.operations().isEmpty()) {
                 declined.computeIfAbsent(filters, same -> new ArrayList<>()).addAll(offer.ids());
             } else {

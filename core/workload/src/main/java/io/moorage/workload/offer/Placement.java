@@ -32,6 +32,15 @@ public interface Placement<K, G, W> {
         return Optional.empty();
     }
 
+    /**
+     * Returns the ID under which the key's demand is reported. Only such a key uses an offer that is held for that ID.
+     *
+     * @since 0.3
+     */
+    default String demandId(K key) {
+        return String.valueOf(key);
+    }
+
     /** Returns whether the framework can launch another task. */
     default boolean hasRoom() {
         return true;

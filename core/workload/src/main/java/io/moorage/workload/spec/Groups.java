@@ -1,6 +1,7 @@
 package io.moorage.workload.spec;
 
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -22,6 +23,11 @@ final class Groups {
 
     int size(String value) {
         return sizes.getOrDefault(value, 0);
+    }
+
+    /** Returns the values that have tasks, sorted. */
+    List<String> values() {
+        return sizes.keySet().stream().sorted().toList();
     }
 
     int tasks() {

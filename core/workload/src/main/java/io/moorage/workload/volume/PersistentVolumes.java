@@ -173,6 +173,7 @@ public final class PersistentVolumes {
         var rest = new ArrayList<Offer>();
         for (var offer : offers) {
             if (offer.resources().special().isEmpty()
+                    || offer.heldFor().isPresent()
                     || !cleanUpOffer(
                             turn, AgentOffer.combine(List.of(offer), turn.now()).getFirst())) {
                 rest.add(offer);
@@ -256,6 +257,16 @@ public final class PersistentVolumes {
                 Verdict.Reason.DISK,
                 "agent %s offers no suitable %s disk with %d MiB for volume '%s'"
                         .formatted(offer.label(), missing.type(), missing.sizeMib(), missing.containerPath()));
+    }
+
+    /**
+     * Returns whether the offer has a suitable disk for each new volume.
+     *
+     * @since 0.3
+     */
+    public static boolean hasDisks(VolumeRequest request, AgentOffer offer) {
+        return Reservations.chooseDisks(request, offer).size()
+                == request.volumes().size();
     }
 
     private static String unavailable(VolumeBinding binding) {
