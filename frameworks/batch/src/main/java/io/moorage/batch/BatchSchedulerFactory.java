@@ -1,6 +1,7 @@
 package io.moorage.batch;
 
 import io.moorage.api.FrameworkCapability;
+import io.moorage.api.demand.SharingLabels;
 import io.moorage.api.scheduler.Scheduler;
 import io.moorage.api.scheduler.SchedulerDescription;
 import io.moorage.api.scheduler.SchedulerFactory;
@@ -18,6 +19,7 @@ public final class BatchSchedulerFactory implements SchedulerFactory {
     public SchedulerDescription describe() {
         return TurnScheduler.describe("batch", List.of(Api.PATH), Set.of(FrameworkCapability.GPU_RESOURCES))
                 .withKinds("batch")
+                .withLabel(SharingLabels.FINITE, "true")
                 .withTenancy();
     }
 

@@ -46,6 +46,7 @@ public final class BatchState {
     private final RoleUse roles = new RoleUse();
     private final Evictions evictions = new Evictions();
     private long tasks;
+    private long jobsAdded;
     private Optional<ClusterId> restoredCluster = Optional.empty();
 
     private record ChunkName(String jobId, int number) {}
@@ -287,7 +288,10 @@ public final class BatchState {
 
     /** The jobs that may have ended, or may launch more or less, since the last call. */
     List<Job> takeTouched() {
-        var taken = touched.stream().flatMap(id -> job(id).stream()).toList();
+        var taken = touched.stream()
+                .flatMap(id -> job(id).stream())
+                .sorted(Job.SUBMITTED)
+                .toList();
         touched.clear();
         return taken;
     }
@@ -330,6 +334,7 @@ public final class BatchState {
     // ---- from stored records: nothing is written
 
     void restore(Job job) {
+        job.number(jobsAdded++);
         jobs.put(job.id(), job);
         job.definition()
                 .step()

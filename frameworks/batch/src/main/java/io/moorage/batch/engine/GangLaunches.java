@@ -6,8 +6,10 @@ import io.moorage.batch.model.JobDefinition;
 import io.moorage.batch.model.JobLimits;
 import io.moorage.batch.model.JobWriter;
 import io.moorage.workload.Turn;
+import io.moorage.workload.demand.DemandReporter;
 import io.moorage.workload.gang.Assignment;
 import io.moorage.workload.gang.Gang;
+import io.moorage.workload.gang.GangLauncher;
 import io.moorage.workload.gang.GangPlacer;
 import io.moorage.workload.gang.Member;
 import io.moorage.workload.offer.TaskSize;
@@ -16,17 +18,19 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
 /** The gang jobs that are ready to start. */
-final class GangLaunches {
+final class GangLaunches implements GangLauncher {
     private final BatchState state;
-    private final GangPlacer placer = new GangPlacer(this::launch);
+    private final GangPlacer placer = new GangPlacer(this);
     private final Set<Job> ready = new LinkedHashSet<>();
     private long launchedChars;
 
-    GangLaunches(BatchState state) {
+    GangLaunches(BatchState state, DemandReporter demands) {
         this.state = state;
+        placer.reportTo(demands);
     }
 
     /** Estimates the size of the task descriptions of all members. */
@@ -44,23 +48,19 @@ final class GangLaunches {
         return ready.isEmpty();
     }
 
-    /** Sets whether a gang takes part in the next offers. */
+    /** Sets whether a gang waits for offers. */
     void set(Turn turn, Job job, boolean wanted) {
         if (wanted && ready.add(job)) {
-            placer.submit(turn, gang(job));
+            placer.submit(turn, gang(job), demand -> JobDemand.withDetails(job, demand));
         } else if (!wanted && ready.remove(job)) {
             placer.cancel(turn, job.id());
         }
     }
 
-    void clear(Turn turn) {
-        List.copyOf(ready).forEach(job -> set(turn, job, false));
-    }
-
     /** Launches the gangs that fit, and returns the other offers. */
-    List<Offer> offered(Turn turn, List<Offer> offers) {
+    List<Offer> offered(Turn turn, List<Offer> offers, Predicate<Gang> eligible) {
         launchedChars = 0;
-        return state.liveCount() < JobLimits.LIVE_MAX ? placer.offered(turn, offers) : offers;
+        return placer.offered(turn, offers, eligible);
     }
 
     static Gang gang(Job job) {
@@ -71,7 +71,13 @@ final class GangLaunches {
         return new Gang(job.id(), job.definition().priority(), members, Map.of());
     }
 
-    private List<TaskInfo> launch(Turn turn, Gang gang, List<Assignment> members) {
+    @Override
+    public boolean hasRoom() {
+        return launchedChars <= JobLimits.GANG_CHARS_MAX && state.liveCount() < JobLimits.LIVE_MAX;
+    }
+
+    @Override
+    public List<TaskInfo> launch(Turn turn, Gang gang, List<Assignment> members) {
         var job = state.job(gang.id()).orElseThrow();
         ready.remove(job);
         var launches = new Launches(state, turn);
@@ -83,9 +89,6 @@ final class GangLaunches {
             }));
         }
         launchedChars += tasks.stream().mapToLong(TaskSize::of).sum();
-        if (launchedChars > JobLimits.GANG_CHARS_MAX) {
-            clear(turn); // The others go into the next batch.
-        }
         return tasks;
     }
 }

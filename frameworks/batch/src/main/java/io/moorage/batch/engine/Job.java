@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Collection;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.HexFormat;
@@ -35,6 +36,10 @@ public final class Job {
 
     private static final int FAILURES_MAX = 10;
 
+    /** The order of submission. After a restart, jobs of the same millisecond are ordered by ID. */
+    static final Comparator<Job> SUBMITTED =
+            Comparator.comparing(Job::createdAt).thenComparingLong(job -> job.number);
+
     private final JobDefinition definition;
     private final String tag;
     private final Instant createdAt;
@@ -50,6 +55,7 @@ public final class Job {
     private final Map<AgentId, Integer> agentNumbers = new HashMap<>();
     private final Throughput throughput = new Throughput();
     private final Deque<Failure> failures = new ArrayDeque<>();
+    private long number;
     private int waitingCount;
     private int cursor;
     private int evictions;
@@ -314,6 +320,10 @@ public final class Job {
     }
 
     // ---- what changes, by BatchState
+
+    void number(long inSequence) {
+        number = inSequence;
+    }
 
     void launched(LiveTask task) {
         setWaiting(task.ordinal(), false);

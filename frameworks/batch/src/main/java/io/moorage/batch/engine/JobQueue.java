@@ -6,6 +6,8 @@ import io.moorage.api.Role;
 import io.moorage.api.scheduler.SchedulerEvent;
 import io.moorage.batch.model.JobLimits;
 import io.moorage.workload.Turn;
+import io.moorage.workload.demand.DemandReporter;
+import io.moorage.workload.launch.Alarms;
 import io.moorage.workload.launch.Backoff;
 import io.moorage.workload.launch.LaunchQueue;
 import io.moorage.workload.launch.OfferDemand;
@@ -15,32 +17,31 @@ import io.moorage.workload.offer.OfferLedger;
 import io.moorage.workload.offer.OfferLedgers;
 import io.moorage.workload.offer.PlacementNeeds;
 import io.moorage.workload.offer.WaitingWork;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/** The jobs that wait for offers, in the order of {@link TaskClass#RANK}. */
+/** The jobs that wait for offers, in {@link TaskClass#ORDER}. It reports them to the master as demand. */
 final class JobQueue {
-    private static final Duration REVIVE_AFTER = Duration.ofSeconds(5);
-
     private final BatchState state;
-    private final LaunchQueue<TaskClass> queue = new LaunchQueue<>(
-            TaskClass.RANK.thenComparing(tasks -> tasks.job().id()),
-            tasks -> tasks.job().definition().role());
+    private final LaunchQueue<TaskClass> queue =
+            new LaunchQueue<>(TaskClass.ORDER, tasks -> tasks.job().definition().role());
     private final OfferLedgers<TaskClass> ledgers = new OfferLedgers<>();
     private final OfferDemand demand;
+    private final DemandReporter demands = new DemandReporter();
     private final GangLaunches gangs;
+    private final Alarms<Job> pausedGangs = new Alarms<>();
     private final PriorityHolds holds;
-    /** When to clear the filters again, for gangs that were left out of the last offers. */
-    private Optional<Instant> reviveAt = Optional.empty();
+
+    /** Whether the framework was below its limit of live tasks at the end of the last turn. */
+    private boolean room = true;
 
     JobQueue(BatchState state, FrameworkInfo framework) {
         this.state = state;
         demand = new OfferDemand(framework, state.roles(), this::regularWaits);
-        gangs = new GangLaunches(state);
+        gangs = new GangLaunches(state, demands);
         holds = new PriorityHolds(state);
     }
 
@@ -51,6 +52,7 @@ final class JobQueue {
     }
 
     void on(Turn turn, SchedulerEvent event) {
+        demands.on(turn, event);
         gangs.placer().on(turn, event);
     }
 
@@ -73,66 +75,65 @@ final class JobQueue {
                 ledgers.close(tasks);
             }
         }
-        if (job.definition().gang() && queue.count(TaskClass.of(job)) == 0) {
-            gangs.set(turn, job, false);
+        boolean waits = TaskClass.all(job).stream().anyMatch(tasks -> queue.count(tasks) > 0);
+        if (job.definition().gang()) {
+            boolean paused = notBefore.isAfter(turn.now());
+            pausedGangs.set(job, Optional.of(notBefore).filter(at -> waits && paused));
+            gangs.set(turn, job, waits && !paused && room);
+        } else if (waits) {
+            demands.set(turn, job.id(), since -> JobDemand.ofArray(job, demands.agents(), since));
+        } else {
+            demands.remove(job.id());
         }
     }
 
     void offered(Turn turn, List<Offer> offers) {
         queue.ripen(turn.now());
         var ready = queue.ready();
-        boolean anyGang = ready.stream().anyMatch(entry -> entry.key().gang());
-
-        if (!anyGang) {
+        if (gangs.isEmpty()) {
             holds.clear();
         }
-        var rest = anyGang ? offerToGangs(turn, ready, offers) : offers;
-        new TaskPlacement(state, ledgers, turn, rest).run(ready, holds);
+        var rest = gangs.isEmpty() ? offers : offerToGangs(turn, ready, offers);
+        new TaskPlacement(state, ledgers, demands, turn, rest).run(ready, holds);
     }
 
-    /** A gang skips these offers if an array of a higher rank can use one of them. */
+    /** A gang skips these offers if an array that is ahead of it can use one of them. */
     private List<Offer> offerToGangs(Turn turn, List<Launchable<TaskClass>> ready, List<Offer> offers) {
-        var combined = AgentOffer.combine(offers, turn.now());
+        var combined = AgentOffer.combine(
+                offers.stream().filter(offer -> offer.heldFor().isEmpty()).toList(), turn.now());
         holds.observe(combined, turn.now());
-        var highest = new HashMap<Role, TaskClass>();
+        var first = new HashMap<Role, TaskClass>();
         for (var entry : ready) {
             var definition = entry.key().job().definition();
-            if (definition.gang()) {
-                gangs.set(
-                        turn,
-                        entry.key().job(),
-                        TaskClass.RANK.compare(entry.key(), highest.getOrDefault(definition.role(), entry.key())) <= 0);
-            } else if (!highest.containsKey(definition.role())) {
+            if (!definition.gang() && !first.containsKey(definition.role())) {
                 var candidate = TaskPlacement.candidate(entry.key(), combined);
                 if (combined.stream().anyMatch(offer -> TaskPlacement.fits(candidate, offer))) {
-                    highest.put(definition.role(), entry.key());
+                    first.put(definition.role(), entry.key());
                 }
             }
         }
-        reviveAt = Optional.of(reviveAt.orElse(turn.now().plus(REVIVE_AFTER)));
-        return gangs.offered(turn, offers);
+        return gangs.offered(turn, offers, gang -> {
+            var tasks = TaskClass.of(state.job(gang.id()).orElseThrow());
+            return TaskClass.ORDER.compare(tasks, first.getOrDefault(gang.role(), tasks)) <= 0;
+        });
     }
 
-    /** Revives or suppresses offers, and returns the time at which to call this again. */
+    /** Revives or suppresses offers, reports demand, and returns the time at which to call this again. */
     Instant settle(Turn turn) {
         queue.ripen(turn.now());
-        var grown = queue.takeGrown();
-        if (reviveAt.isPresent() && !turn.now().isBefore(reviveAt.get())) {
-            reviveAt = Optional.empty();
-            grown = queue.readyRoles();
+        for (var job = pausedGangs.due(turn.now()); job.isPresent(); job = pausedGangs.due(turn.now())) {
+            update(turn, job.get());
         }
-        boolean room = state.liveCount() < JobLimits.LIVE_MAX;
-        if (!room) {
-            gangs.clear(turn);
+        if (room != (state.liveCount() < JobLimits.LIVE_MAX)) {
+            room = !room;
+            queue.ready().stream()
+                    .map(Launchable::key)
+                    .filter(TaskClass::gang)
+                    .forEach(gang -> update(turn, gang.job()));
         }
-        if (gangs.isEmpty()) {
-            demand.settle(turn, room ? queue.readyRoles() : Set.of(), grown);
-        } else {
-            gangs.placer().settle(turn, demand, queue.readyRoles(), grown);
-        }
-        var wakeAt =
-                Steering.earlier(gangs.isEmpty() ? Instant.MAX : gangs.placer().wakeAt(), reviveAt);
-        return Steering.earlier(Steering.earlier(wakeAt, demand.nextRevival()), queue.nextReady());
+        gangs.placer().settle(turn, demand, room ? queue.readyRoles() : Set.of(), queue.takeGrown());
+        demands.settle(turn);
+        return Steering.earlier(Steering.earlier(gangs.placer().wakeAt(), demand.nextRevival()), queue.nextReady());
     }
 
     Optional<OfferLedger> ledger(Job job) {

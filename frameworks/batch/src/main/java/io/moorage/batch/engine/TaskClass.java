@@ -10,6 +10,9 @@ record TaskClass(Job job, boolean revocable) {
     static final Comparator<TaskClass> RANK = Comparator.comparing(TaskClass::revocable)
             .thenComparingInt(tasks -> -tasks.job().definition().priority());
 
+    /** The rank, and then the order of submission. */
+    static final Comparator<TaskClass> ORDER = RANK.thenComparing(TaskClass::job, Job.SUBMITTED);
+
     /** Returns the classes that the job's tasks can have. */
     static List<TaskClass> all(Job job) {
         var regular = new TaskClass(job, false);

@@ -3,6 +3,7 @@ package io.moorage.batch.engine;
 import io.moorage.api.Offer;
 import io.moorage.api.TaskInfo;
 import io.moorage.workload.Turn;
+import io.moorage.workload.demand.DemandReporter;
 import io.moorage.workload.offer.AgentOffer;
 import io.moorage.workload.offer.Decider;
 import io.moorage.workload.offer.Launchable;
@@ -28,11 +29,14 @@ final class TaskPlacement implements Placement<TaskClass, TaskClass, TaskCandida
 
     private final Turn turn;
     private final Launches launches;
+    private final DemandReporter demands;
     private final OfferRound<TaskClass, TaskClass, TaskCandidate> round;
     private final Map<TaskClass, TaskCandidate> candidates = new HashMap<>();
     private final Map<PriorityHolds.Place, Job> held = new HashMap<>();
 
-    TaskPlacement(BatchState state, OfferLedgers<TaskClass> ledgers, Turn turn, List<Offer> offers) {
+    TaskPlacement(
+            BatchState state, OfferLedgers<TaskClass> ledgers, DemandReporter demands, Turn turn, List<Offer> offers) {
+        this.demands = demands;
         this.turn = turn;
         launches = new Launches(state, turn);
         var deciders = new ArrayList<>(DECIDERS);
@@ -109,12 +113,18 @@ final class TaskPlacement implements Placement<TaskClass, TaskClass, TaskCandida
     @Override
     public TaskInfo launch(TaskClass tasks, AgentOffer offer) {
         var job = tasks.job();
+        demands.started(turn, job.id());
         return launches.launch(
                 job,
                 job.nextWaiting(tasks.revocable()),
                 offer.agentId(),
                 work(tasks).place(offer),
                 variables -> new TaskBuilder(job.definition().spec(), variables));
+    }
+
+    @Override
+    public String demandId(TaskClass tasks) {
+        return tasks.revocable() ? "" : tasks.job().id();
     }
 
     @Override
