@@ -53,3 +53,6 @@ export const humanize = (constant: string): string => constant.replace(/^TASK_/,
 /** Shortens the quoted agent and task IDs in a message to the forms that the command line accepts. */
 export const shortenIds = (message = ''): string =>
   message.replace(/'[0-9a-f-]{36}-(A\d+)'/g, "'$1'").replace(/'([^'\s]+)'/g, (_, id: string) => `'${shortTaskId(id)}'`);
+
+/** Rewrites the timestamps in a message in the browser's time zone. */
+export const localizeTimes = (text: string): string => text.replace(/\d{4}-\d\d-\d\dT[\d:.]+Z/g, formatTime);

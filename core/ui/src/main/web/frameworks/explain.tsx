@@ -3,6 +3,7 @@ import { Badge, Card, Dialog, DialogButton, Facts, Loaded, Notice, Time, describ
 import { apiPath, withQuery } from '../data/http';
 import { useData } from '../data/use-data';
 import { formatTime, humanize, plural, shortenIds } from '../format';
+import { Remedy } from '../roles/shares';
 import type { Claimant, OfferExplanation, WaitingWork } from '../schema';
 
 const POLLING = { intervalMillis: 10_000 };
@@ -26,7 +27,7 @@ function Rule({ refusal, agents }: { refusal: Claimant['refusals'][number]; agen
   );
 }
 
-function RoleOffers({ claimant: { role, starved, offered, refusals, agents, lately } }: { claimant: Claimant }) {
+function RoleOffers({ claimant: { role, starved, offered, refusals, agents, lately, waiting } }: { claimant: Claimant }) {
   return (
     <Card title={`Offers to role ${role}`}>
       {starved && (
@@ -34,6 +35,14 @@ function RoleOffers({ claimant: { role, starved, offered, refusals, agents, late
           Starved since {formatTime(starved.since)}, with {plural(starved.preempted, 'task')} preempted for role {starved.role}: {starved.sentence}
         </Notice>
       )}
+      {waiting?.map((demand) => (
+        <div key={demand.id}>
+          <strong>
+            {demand.id}: {plural(demand.tasks, 'task')} waiting
+          </strong>
+          <Remedy demand={demand} />
+        </div>
+      ))}
       {offered.count > 0 && <p>{plural(offered.count, 'agent')} will be offered next.</p>}
       {refusals.map((refusal) => (
         <Rule key={refusal.rule} refusal={refusal} agents={agents} />

@@ -17,6 +17,7 @@ import { PluginPage } from '../plugins/frame';
 import { PluginsPage } from '../plugins/list';
 import { RolesPage } from '../roles/list';
 import { RolePage } from '../roles/page';
+import { SharesPage } from '../roles/shares';
 import { SecretsPage } from '../secrets/list';
 import { ServicesPage } from '../services/list';
 import { ServicePage } from '../services/page';
@@ -60,6 +61,8 @@ export function Page({ parts: [area, id, child] }: { parts: string[] }) {
       return id ? <AgentPage id={id} /> : <AgentsPage />;
     case 'roles':
       return id ? <RolePage name={id} /> : <RolesPage />;
+    case 'shares':
+      return <SharesPage />;
     case 'frameworks':
       return id ? <FrameworkPage id={id} /> : <FrameworksPage />;
     case 'volumes':

@@ -10,7 +10,7 @@ interface Props extends ChartProps {
   onSelect: (index: number | undefined) => void;
 }
 
-const COLORS = { allocated: '--chart-1', used: '--chart-2', revocable: '--chart-3', reclaimed: '--chart-4', capacity: '--chart-6' };
+const COLORS: Record<string, string> = { allocated: '--chart-1', used: '--chart-2', revocable: '--chart-3', reclaimed: '--chart-4', capacity: '--chart-6' };
 const POWERS_OF_TWO = Array.from({ length: 44 }, (_, power) => 2 ** (power - 2));
 const SPAN_SECONDS_MIN = 60;
 
@@ -28,7 +28,7 @@ function isolatedPoints(plot: uPlot, series: number): number[] {
 }
 
 function series({ tone }: Line): uPlot.Series {
-  const stroke = cssToken(COLORS[tone]);
+  const stroke = cssToken(COLORS[tone] ?? tone.replace('series', '--chart'));
   const points = { show: false, filter: isolatedPoints, fill: stroke };
   return tone === 'capacity' || tone === 'reclaimed' ? { stroke, points, dash: [5, 5] } : { stroke, points, width: 2, fill: `${stroke}24` };
 }

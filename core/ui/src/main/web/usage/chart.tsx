@@ -7,7 +7,7 @@ export interface Line {
   label: string;
   /** One value per time; null leaves a gap. */
   values: (number | null)[];
-  tone: 'allocated' | 'used' | 'revocable' | 'reclaimed' | 'capacity';
+  tone: 'allocated' | 'used' | 'revocable' | 'reclaimed' | 'capacity' | `series-${1 | 2 | 3 | 4 | 5 | 6}`;
 }
 
 export interface ChartProps {

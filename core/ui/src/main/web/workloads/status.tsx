@@ -3,7 +3,7 @@ import type { ComponentChildren } from 'preact';
 import { Notice, StatusBadge, type Tone } from '../components';
 import { apiPath, withQuery } from '../data/http';
 import { useData } from '../data/use-data';
-import { formatTime, shortenIds } from '../format';
+import { localizeTimes, shortenIds } from '../format';
 import type { WorkloadExplanation, WorkloadPage } from '../schema';
 
 /** The status that the lists show for a workload. */
@@ -25,7 +25,7 @@ export function Reasons({ tone, sentences, children }: { tone: Tone; sentences: 
       <div class="row" data-testid="why">
         <div class="spacer">
           {sentences.map((sentence) => (
-            <p>{shortenIds(sentence).replace(/\d{4}-\d\d-\d\dT[\d:.]+Z/g, formatTime)}</p>
+            <p>{localizeTimes(shortenIds(sentence))}</p>
           ))}
         </div>
         {children}

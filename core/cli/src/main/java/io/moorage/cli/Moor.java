@@ -17,6 +17,7 @@ import io.moorage.cli.membership.MastersVerb;
 import io.moorage.cli.roles.PriorityVerb;
 import io.moorage.cli.roles.QuotaVerb;
 import io.moorage.cli.roles.ReserveVerb;
+import io.moorage.cli.roles.SharesVerb;
 import io.moorage.cli.roles.WeightVerb;
 import io.moorage.cli.secrets.SecretVerb;
 import io.moorage.cli.tasks.ExecVerb;
@@ -217,6 +218,7 @@ public final class Moor {
         verbs.put("volume", VolumeVerb::new);
         verbs.put("quota", QuotaVerb::new);
         verbs.put("weight", WeightVerb::new);
+        verbs.put("shares", SharesVerb::new);
         verbs.put("priority", PriorityVerb::new);
         verbs.put("token", new ExternalCommand("io.moorage.server.tokens.TokenVerb"));
         verbs.put("secret", SecretVerb::new);

@@ -43,6 +43,7 @@ import io.moorage.master.plugins.http.PendingResponses;
 import io.moorage.master.plugins.http.PluginFeature;
 import io.moorage.master.plugins.replication.PluginReplication;
 import io.moorage.master.roles.RoleRoutes;
+import io.moorage.master.roles.SharesRoute;
 import io.moorage.master.secrets.KeyExchange;
 import io.moorage.master.secrets.SecretRoutes;
 import io.moorage.master.secrets.Secrets;
@@ -197,7 +198,7 @@ final class MasterFeatures {
         var volumes = new VolumeIndex(vertx, loop, plugins.host(), plugins.responses()::ask);
         volumes.start();
         var sources = new Lists.Sources(
-                () -> loop.published().state(),
+                loop,
                 chronicle,
                 replication.changes(),
                 workloads,
@@ -217,6 +218,7 @@ final class MasterFeatures {
                 new EventRoutes(context, replication.events(), replication.grid()),
                 new FrameworkRoutes(),
                 new RoleRoutes(),
+                new SharesRoute(),
                 new MaintenanceRoutes(),
                 new ReservationRoutes(),
                 new VolumeRoutes(context, volumes),

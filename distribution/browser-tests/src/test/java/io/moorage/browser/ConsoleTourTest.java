@@ -38,6 +38,7 @@ class ConsoleTourTest extends PageTest {
             "usage-recent-evictions",
             "engine-events",
             "plugins",
+            "shares",
             "service-recent-exits",
             "autoscaled-recent-exits",
             "pod-recent-exits",

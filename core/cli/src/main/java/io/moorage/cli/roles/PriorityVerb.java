@@ -15,10 +15,11 @@ import picocli.CommandLine.Parameters;
         footer = {
             "",
             "list                    list configured priorities; other roles inherit from their parent, or use 0",
-            "set ROLE PRIORITY       set a priority from -1000 to 1000; --preemptible lets higher priorities preempt",
+            "set ROLE PRIORITY       set a priority from -1000 to 1000; --preemptible allows preemption",
             "remove ROLE             remove a role's priority",
             "",
-            "Tasks are preempted only if the master runs with --preempt-after."
+            "Tasks are preempted only if the master runs with --preempt-after (for guarantees)",
+            "or --fair-share-after (for fair shares)."
         })
 public final class PriorityVerb extends RoleVerb {
     enum Action {
@@ -35,7 +36,7 @@ public final class PriorityVerb extends RoleVerb {
 
     @Option(
             names = "--preemptible",
-            description = "allow starved roles with a higher priority to preempt this role's tasks")
+            description = "allow this role's tasks to be preempted for another role's guarantee or fair share")
     private boolean preemptible;
 
     public PriorityVerb(Surroundings surroundings) {
@@ -73,6 +74,12 @@ public final class PriorityVerb extends RoleVerb {
         set(RoleApi.SET_PRIORITY, role, new RoleApi.PriorityRequest(wanted, Optional.of(preemptible)));
         say("Role '%s' now has priority %d%s."
                 .formatted(role, wanted, preemptible ? ", and its tasks are preemptible" : ""));
+        if (preemptible
+                && PreemptionCheck.flags(master())
+                        .filter(flags -> !flags.enabled())
+                        .isPresent()) {
+            warn(PreemptionCheck.OFF);
+        }
         return ExitCode.OK;
     }
 

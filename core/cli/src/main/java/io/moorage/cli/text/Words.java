@@ -5,7 +5,9 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.OffsetDateTime;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /** Times and amounts as a person says them. */
 public final class Words {
@@ -82,5 +84,12 @@ public final class Words {
     /** "1 instance", "2 instances". */
     public static String count(long count, String noun) {
         return count + " " + noun + (count == 1 ? "" : "s");
+    }
+
+    /** Returns amounts as the flags take them: "cpus=2,mem=512". */
+    public static String amounts(Map<String, Double> amounts) {
+        return amounts.entrySet().stream()
+                .map(entry -> entry.getKey() + "=" + number(entry.getValue()))
+                .collect(Collectors.joining(","));
     }
 }

@@ -104,18 +104,17 @@ public sealed interface Advice {
                             agentId.value(),
                             holders.isEmpty()
                                     ? ""
-                                    : holders.stream()
-                                            .map(holder -> "task '%s' holds %s"
-                                                    .formatted(
-                                                            holder.task()
-                                                                    .taskId()
-                                                                    .value(),
-                                                            Amounts.text(holder.amounts())))
-                                            .collect(Collectors.joining(", ", ": ", "")));
+                                    : holders.stream().map(Holder::text).collect(Collectors.joining(", ", ": ", "")));
         }
     }
 
-    record Holder(TaskKey task, Resources amounts) {}
+    /** A task in the way, with the name of its framework. */
+    record Holder(TaskKey task, String framework, Resources amounts) {
+        String text() {
+            return "task '%s' of framework '%s' holds %s"
+                    .formatted(task.taskId().value(), framework, Amounts.text(amounts));
+        }
+    }
 
     /** The offer is to be answered; if nobody does, it is rescinded in time. */
     record AnswerOffer(OfferId offerId, FrameworkId frameworkId) implements Advice {

@@ -7,10 +7,10 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /** Scalars as sentences have them, of all kinds together. */
-final class Amounts {
+public final class Amounts {
     private Amounts() {}
 
-    static String text(Resources some) {
+    public static String text(Resources some) {
         var scalars = some.flattened().byName().entrySet().stream()
                 .filter(entry -> entry.getValue() instanceof Scalar)
                 .map(entry -> text(entry.getKey(), (Scalar) entry.getValue()))
@@ -27,7 +27,7 @@ final class Amounts {
     }
 
     /** What is missing of {@code wanted}. */
-    static Resources lack(Resources wanted, Resources has) {
+    public static Resources lack(Resources wanted, Resources has) {
         var held = has.flattened();
         var lack = new TreeMap<String, Scalar>();
         wanted.byName().forEach((name, value) -> {

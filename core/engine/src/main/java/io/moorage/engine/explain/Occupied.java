@@ -16,9 +16,10 @@ final class Occupied {
     static String byWhom(Pair pair) {
         var holders = new ArrayList<String>();
         pair.holders()
-                .forEach(task -> holders.add("task '%s' holds %s"
+                .forEach(task -> holders.add("task '%s' of framework '%s' holds %s"
                         .formatted(
                                 task.key().taskId().value(),
+                                pair.frameworkName(task),
                                 Amounts.text(task.info().resources()))));
         pair.offers()
                 .forEach(offer -> holders.add("%s is offered to framework '%s' in role '%s'"
@@ -56,7 +57,7 @@ final class Occupied {
                     pair.review().usable(task.info().resources()).flattened().scalars();
             var less = Amounts.lack(rest, holds);
             if (!less.equals(rest)) {
-                holders.add(new Advice.Holder(task.key(), holds));
+                holders.add(new Advice.Holder(task.key(), pair.frameworkName(task), holds));
                 rest = less;
             }
         }

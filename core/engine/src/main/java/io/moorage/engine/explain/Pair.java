@@ -154,6 +154,16 @@ final class Pair {
                 .map(LiveFramework::info);
     }
 
+    String frameworkName(LiveTask task) {
+        var id = task.key().frameworkId();
+        return explained
+                .state()
+                .decided()
+                .framework(id)
+                .map(framework -> framework.info().name())
+                .orElse(id.value());
+    }
+
     /** Those that the framework has not answered, of any agent. */
     List<MadeOffer> unanswered() {
         return explained.state().live().offers().of(review.claimant().frameworkId());

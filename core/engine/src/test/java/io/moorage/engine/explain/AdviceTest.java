@@ -123,13 +123,13 @@ class AdviceTest {
         // then
         assertThat(answer.sentence())
                 .contains("0.5 cpus", "60 MiB of memory", "short by 1.5 cpus, 452 MiB of memory")
-                .contains("task 'large' holds 3 cpus, 900 MiB of memory");
+                .contains("task 'large' of framework 'web' holds 3 cpus, 900 MiB of memory");
         assertThat(answer.advice())
                 .containsExactly(new Advice.FreeOnAgent(
                         agent.id(),
                         Resources.of(1.5, 452, 0),
                         List.of(new Advice.Holder(
-                                new TaskKey(framework.id(), new TaskId("large")), Resources.of(3, 900, 0)))));
+                                new TaskKey(framework.id(), new TaskId("large")), "web", Resources.of(3, 900, 0)))));
 
         // when
         act(answer);

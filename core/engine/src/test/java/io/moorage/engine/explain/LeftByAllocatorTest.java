@@ -156,7 +156,10 @@ class LeftByAllocatorTest {
         var tooLittle = refusal(scene, web, agent);
         assertThat(tooLittle.rule()).isEqualTo("below-minimum");
         assertThat(answer(tooLittle).sentence())
-                .contains("24 MiB of memory free", "the minimum offer size is", "task 't' holds 4 cpus");
+                .contains(
+                        "24 MiB of memory free",
+                        "the minimum offer size is",
+                        "task 't' of framework 'web' holds 4 cpus");
     }
 
     /** Its rules are written twice: those of a {@link PlanDraft} and those that explain. */

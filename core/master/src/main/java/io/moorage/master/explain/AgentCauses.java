@@ -55,14 +55,14 @@ final class AgentCauses {
     }
 
     /** Explains the agents that could take a waiting task if they were in service. */
-    Optional<Cause> ofCapacity(Demand demand) {
+    Optional<Cause> ofCapacity(WaitingTasks waiting) {
         if (outOfService.size() == state.decided().agents().size()
                 && outOfService.values().stream().allMatch(AdmittedAgent::gone)) {
             return Optional.of(
                     new Cause(Cause.Type.AGENT, "The cluster has no agents.", "Start one with 'moor agent'."));
         }
         var suitable = outOfService.values().stream()
-                .filter(agent -> !agent.gone() && suits(agent, demand))
+                .filter(agent -> !agent.gone() && suits(agent, waiting))
                 .toList();
         int others = suitable.size() - 1;
         return suitable.stream()
@@ -79,13 +79,13 @@ final class AgentCauses {
     }
 
     /** The master does not store the attributes of an absent agent, so only its hostname can meet a constraint. */
-    private boolean suits(AdmittedAgent agent, Demand demand) {
+    private boolean suits(AdmittedAgent agent, WaitingTasks waiting) {
         var live = state.live().agent(agent);
-        Resources free = live.map(known -> demand.claim().withRevocable(false).usable(known.unused()))
+        Resources free = live.map(known -> waiting.claim().withRevocable(false).usable(known.unused()))
                 .orElseGet(agent::resources)
                 .flattened();
-        return demand.task().entrySet().stream().allMatch(need -> free.thousandths(need.getKey()) >= need.getValue())
-                && demand.constraints().stream()
+        return waiting.task().entrySet().stream().allMatch(need -> free.thousandths(need.getKey()) >= need.getValue())
+                && waiting.constraints().stream()
                         .allMatch(constraint -> constraint.holds(
                                 constraint.attribute().equals(AgentOffer.HOSTNAME)
                                         ? Optional.of(agent.hostname())

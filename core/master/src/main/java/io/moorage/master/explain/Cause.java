@@ -12,6 +12,8 @@ public record Cause(Type type, String message, String fix) {
         QUOTA,
         /** An agent that is out of service. */
         AGENT,
+        /** Other work, and what the master does to make room. */
+        SHARING,
         /** The scheduler's reason for rejecting its offers. */
         OFFERS,
         /** Any other message of the scheduler, such as a failed check. */

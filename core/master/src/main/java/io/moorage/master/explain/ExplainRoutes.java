@@ -19,6 +19,7 @@ import io.moorage.master.server.MasterContext;
 import io.moorage.master.server.Routes;
 import io.moorage.protocol.api.ExplainApi;
 import io.vertx.ext.web.RoutingContext;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -60,7 +61,17 @@ public record ExplainRoutes(MasterContext master) implements Feature {
             master.vertx()
                     .executeBlocking(
                             () -> Redaction.of(
-                                    new ExplanationJson(new AgentNames(state)).of(explanation), state, sight),
+                                    new ExplanationJson(
+                                                    new AgentNames(state),
+                                                    new Remedies(
+                                                            state,
+                                                            master.loop().sharing(),
+                                                            master.loop().config(),
+                                                            sight,
+                                                            Instant.now()))
+                                            .of(explanation),
+                                    state,
+                                    sight),
                             false)
                     .onSuccess(json -> Answers.json(request, 200, json))
                     .onFailure(request::fail);

@@ -3,7 +3,9 @@ package io.moorage.master.explain;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.moorage.api.FrameworkId;
 import io.moorage.api.Resources;
+import io.moorage.api.Role;
 import io.moorage.api.Value;
 import io.moorage.api.Value.Scalar;
 import io.moorage.engine.allocation.QuotaStanding;
@@ -14,13 +16,17 @@ import io.moorage.engine.explain.Decision;
 import io.moorage.engine.explain.Explanation;
 import io.moorage.protocol.api.ExplainApi;
 import io.moorage.protocol.api.RoleApi;
+import io.moorage.protocol.api.SharingApi;
 import io.moorage.protocol.json.RecordWriter;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /** Builds the response for an explanation, with agents named by hostname. Memory and disk are in MiB. */
-record ExplanationJson(AgentNames names) {
+record ExplanationJson(AgentNames names, Remedies remedies) {
+    private static final int DEMANDS_MAX = 3;
+
     ObjectNode of(Explanation explanation) {
         var response = new ExplainApi.OfferExplanation(
                 explanation.at(),
@@ -55,7 +61,19 @@ record ExplanationJson(AgentNames names) {
                                 note.preempted(),
                                 note.at(),
                                 names.rewrite(note.sentence()))),
-                explained.lately().stream().map(this::of).toList());
+                explained.lately().stream().map(this::of).toList(),
+                waiting(explained.claimant().frameworkId(), explained.claimant().role()));
+    }
+
+    private Optional<List<SharingApi.WaitingDemand>> waiting(FrameworkId frameworkId, Role role) {
+        return Optional.of(frameworkId)
+                .filter(remedies::reports)
+                .map(id -> remedies.demands(id)
+                        .filter(work -> work.demand().role().equals(role))
+                        .sorted(Remedies.Reported.OLDEST_FIRST)
+                        .limit(DEMANDS_MAX)
+                        .map(remedies::describe)
+                        .toList());
     }
 
     private ExplainApi.AgentVerdicts of(Answers answers) {

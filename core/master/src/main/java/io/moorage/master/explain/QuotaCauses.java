@@ -45,51 +45,53 @@ final class QuotaCauses {
     }
 
     /** Returns the first resource that a quota denies. {@code otherFix} is the workload's own way out, or empty. */
-    Optional<Cause> find(Demand demand, String otherFix) {
-        if (roles.isEmpty() || demand.claim().reserved() == RoleClaim.Reserved.ONLY) {
+    Optional<Cause> find(WaitingTasks waiting, String otherFix) {
+        if (roles.isEmpty() || waiting.claim().reserved() == RoleClaim.Reserved.ONLY) {
             return Optional.empty();
         }
         var or = otherFix.isEmpty() ? "." : ", or " + otherFix + ".";
-        if (demand.claim().revocable()) {
-            return demand.launch().entrySet().stream()
-                    .flatMap(wanted -> checkRevocable(demand, wanted.getKey(), wanted.getValue(), or).stream())
+        if (waiting.claim().revocable()) {
+            return waiting.launch().entrySet().stream()
+                    .flatMap(wanted -> checkRevocable(waiting, wanted.getKey(), wanted.getValue(), or).stream())
                     .findFirst();
         }
-        var reserved = freeReservations(demand);
-        return demand.launch().entrySet().stream()
+        var reserved = freeReservations(waiting);
+        return waiting.launch().entrySet().stream()
                 .flatMap(wanted -> {
                     var credits = reserved.stream().mapToLong(free -> free.thousandths(wanted.getKey()));
                     long need = wanted.getValue()
-                            - (demand.together() ? credits.sum() : credits.max().orElse(0));
-                    return need > 0 ? check(demand, wanted.getKey(), need, or).stream() : Stream.empty();
+                            - (waiting.together()
+                                    ? credits.sum()
+                                    : credits.max().orElse(0));
+                    return need > 0 ? check(waiting, wanted.getKey(), need, or).stream() : Stream.empty();
                 })
                 .findFirst();
     }
 
     /** Reservations count against a quota whether or not they are used, so a task that fits into one needs no more. */
-    private List<Resources> freeReservations(Demand demand) {
-        var claim = demand.claim();
-        var volumeAgents = demand.volumeAgents();
+    private List<Resources> freeReservations(WaitingTasks waiting) {
+        var claim = waiting.claim();
+        var volumeAgents = waiting.volumeAgents();
         return state.offerableAgents().stream()
                 .filter(agent -> !agent.info().resources().special().isEmpty())
                 .map(agent -> volumeAgents.contains(agent.id().value())
-                        ? agent.unused().reserved(demand.role())
+                        ? agent.unused().reserved(waiting.role())
                         : claim.usable(agent.unused()).filter(kind -> !Holdings.counts(kind)))
                 .map(Resources::flattened)
                 .toList();
     }
 
-    private Optional<Cause> check(Demand demand, String resource, long need, String or) {
+    private Optional<Cause> check(WaitingTasks waiting, String resource, long need, String or) {
         // What is owed to the roles between the task's role and the one being checked is the task's to take.
         long own = 0;
         for (var role : roles) {
-            if (!demand.role().within(role)) {
+            if (!waiting.role().within(role)) {
                 continue;
             }
             long limit = quota(role).limit(resource);
             long owedBelow = owedBelow(Optional.of(role), resource);
             if (limit != Long.MAX_VALUE && need > Math.max(0, limit - consumed(role, resource) - owedBelow) + own) {
-                return Optional.of(limited(demand, role, resource, need, Math.max(0, owedBelow - own), or));
+                return Optional.of(limited(waiting, role, resource, need, Math.max(0, owedBelow - own), or));
             }
             own += owed(role, resource) - owedBelow;
         }
@@ -105,23 +107,23 @@ final class QuotaCauses {
                                 .formatted(
                                         new Scalar(Math.min(free, owed - own)),
                                         text(resource, free),
-                                        needs(demand, need)),
+                                        needs(waiting, need)),
                         "Lower those guarantees or add capacity" + or))
                 : Optional.empty();
     }
 
     /** Revocable tasks count only against limits, together with the role's regular tasks. */
-    private Optional<Cause> checkRevocable(Demand demand, String resource, long need, String or) {
+    private Optional<Cause> checkRevocable(WaitingTasks waiting, String resource, long need, String or) {
         return roles.stream()
-                .filter(role -> demand.role().within(role))
-                .filter(role -> need > quota(role).limit(resource) - used(demand, role, resource))
+                .filter(role -> waiting.role().within(role))
+                .filter(role -> need > quota(role).limit(resource) - used(waiting, role, resource))
                 .findFirst()
-                .map(role -> limited(demand, role, resource, need, 0, or));
+                .map(role -> limited(waiting, role, resource, need, 0, or));
     }
 
-    private long used(Demand demand, Role role, String resource) {
+    private long used(WaitingTasks waiting, Role role, String resource) {
         return consumed(role, resource)
-                + (demand.claim().revocable()
+                + (waiting.claim().revocable()
                         ? revocable.computeIfAbsent(role, this::revocableWithin).thousandths(resource)
                         : 0);
     }
@@ -139,19 +141,19 @@ final class QuotaCauses {
                 .toList());
     }
 
-    private Cause limited(Demand demand, Role role, String resource, long need, long heldBack, String or) {
+    private Cause limited(WaitingTasks waiting, Role role, String resource, long need, long heldBack, String or) {
         if (!sight.role(role) || !sight.quota(role)) {
             return new Cause(
                     Cause.Type.QUOTA,
                     "A quota limit on %s leaves too little of '%s': %s."
                             .formatted(
-                                    (role.equals(demand.role()) ? "role '%s'" : "a parent of role '%s'")
-                                            .formatted(demand.role().value()),
+                                    (role.equals(waiting.role()) ? "role '%s'" : "a parent of role '%s'")
+                                            .formatted(waiting.role().value()),
                                     resource,
-                                    needs(demand, need)),
+                                    needs(waiting, need)),
                     "Ask an operator to raise the limit" + or);
         }
-        long used = used(demand, role, resource);
+        long used = used(waiting, role, resource);
         return new Cause(
                 Cause.Type.QUOTA,
                 "Role '%s' has a quota limit of %s and is using %s%s; %s."
@@ -163,14 +165,14 @@ final class QuotaCauses {
                                         ? ""
                                         : ", with %s held back for the guarantees of its child roles"
                                                 .formatted(new Scalar(heldBack)),
-                                needs(demand, need)),
+                                needs(waiting, need)),
                 "Raise the limit to at least %s with 'moor quota set'%s"
                         .formatted(new Scalar(used + heldBack + need), or.equals(".") ? ", or request less." : or));
     }
 
-    private static String needs(Demand demand, long need) {
-        var kind = demand.claim().revocable() ? "revocable " : "";
-        return (demand.together() ? "the %slaunch needs %s" : "the next %stask needs %s")
+    private static String needs(WaitingTasks waiting, long need) {
+        var kind = waiting.claim().revocable() ? "revocable " : "";
+        return (waiting.together() ? "the %slaunch needs %s" : "the next %stask needs %s")
                 .formatted(kind, new Scalar(need));
     }
 

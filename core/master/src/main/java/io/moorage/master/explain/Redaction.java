@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
 import io.moorage.api.Role;
 import io.moorage.engine.state.ClusterState;
+import io.moorage.engine.state.RoleLineage;
 import io.moorage.engine.state.Sight;
 import java.util.HashSet;
 import java.util.NavigableSet;
@@ -62,7 +63,8 @@ final class Redaction {
                                 .flatMap(resource -> resource.kind().reservations().stream())
                                 .map(reservation -> reservation.role()))
                 .flatMap(roles -> roles)
-                .flatMap(Redaction::withAncestors)
+                // Shares are compared between parent roles, which need not appear anywhere else in the state.
+                .flatMap(RoleLineage::of)
                 .distinct()
                 .filter(role -> !sight.role(role))
                 .map(Role::value)
@@ -142,15 +144,5 @@ final class Redaction {
             }
         }
         return found;
-    }
-
-    /** Shares are compared between parent roles, which need not appear anywhere else in the state. */
-    private static Stream<Role> withAncestors(Role role) {
-        int slash = role.value().lastIndexOf('/');
-        if (slash < 0) {
-            return Stream.of(role);
-        }
-        var parent = new Role(role.value().substring(0, slash));
-        return Stream.concat(Stream.of(role), withAncestors(parent));
     }
 }

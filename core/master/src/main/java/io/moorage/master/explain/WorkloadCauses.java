@@ -13,7 +13,7 @@ import java.util.Optional;
 
 /**
  * Composes the explanation of a workload that every client shows. A scheduler sees only its offers, so the causes that
- * only the master knows come first: agents that are out of service, and quotas. One instance serves one request.
+ * only the master knows come first: agents that are out of service, quotas, and other work in the way. One instance serves one request.
  */
 public final class WorkloadCauses {
     private static final int AGENTS_MAX = 3;
@@ -22,17 +22,26 @@ public final class WorkloadCauses {
     private final AgentNames names;
     private final AgentCauses agents;
     private final QuotaCauses quotas;
+    private final Remedies remedies;
 
     /**
      * A scheduler's report on a workload.
      *
      * @param row the JSON of its {@link io.moorage.workload.kind.ListEntry}
      * @param disconnected the disconnected agents with tasks of the workload, and whether such a task has a volume
+     * @param demands what its framework reported for it, the oldest first
      */
-    public record Report(Role role, String status, String message, JsonNode row, Map<String, Boolean> disconnected) {}
+    public record Report(
+            Role role,
+            String status,
+            String message,
+            JsonNode row,
+            Map<String, Boolean> disconnected,
+            List<Remedies.Reported> demands) {}
 
-    public WorkloadCauses(ClusterState state, Sight sight) {
+    public WorkloadCauses(ClusterState state, Sight sight, Remedies remedies) {
         this.state = state;
+        this.remedies = remedies;
         names = new AgentNames(state);
         agents = new AgentCauses(state, names);
         quotas = new QuotaCauses(state, sight);
@@ -40,16 +49,22 @@ public final class WorkloadCauses {
 
     /** Returns the causes, the most important first. A workload that is fine has none. */
     public List<Cause> of(Report report) {
-        var demand = report.row().optional("waiting").map(json -> new Demand(report.role(), json));
-        var placement = demand.map(known -> placement(known, report)).orElse(List.of());
+        var waiting = report.row().optional("waiting").map(json -> new WaitingTasks(report.role(), json));
+        var placement = waiting.map(known -> placement(known, report)).orElse(List.of());
         var tasks = tasks(report);
-        var own = own(report, demand, placement);
+        var sharing = placement.isEmpty()
+                ? report.demands().stream()
+                        .flatMap(work -> remedies.cause(work).stream())
+                        .findFirst()
+                : Optional.<Cause>empty();
+        var own = own(report, waiting, placement);
         var causes = new ArrayList<Cause>();
         // A crash loop matters more than a task that is missing besides.
         boolean failing = report.status().equals("crashing");
         own.filter(cause -> failing).ifPresent(causes::add);
         causes.addAll(placement);
         causes.addAll(tasks);
+        sharing.ifPresent(causes::add);
         own.filter(cause -> !failing).ifPresent(causes::add);
         return causes;
     }
@@ -62,27 +77,27 @@ public final class WorkloadCauses {
                 .toList());
     }
 
-    private List<Cause> placement(Demand demand, Report report) {
+    private List<Cause> placement(WaitingTasks waiting, Report report) {
         if (state.decided().held()) {
             return List.of(new Cause(Cause.Type.AGENT, RestoreHold.MESSAGE, ""));
         }
-        var volumes = demand.volumeAgents().stream()
+        var volumes = waiting.volumeAgents().stream()
                 .flatMap(agent -> agents.ofVolume(agent).stream())
                 .toList();
         if (!volumes.isEmpty()) {
             return limited(volumes);
         }
         return quotas
-                .find(demand, report.row().path("alternativeFix").asText())
-                .or(() -> demand.overdue() && demand.volumeAgents().isEmpty()
-                        ? agents.ofCapacity(demand)
+                .find(waiting, report.row().path("alternativeFix").asText())
+                .or(() -> waiting.overdue() && waiting.volumeAgents().isEmpty()
+                        ? agents.ofCapacity(waiting)
                         : Optional.empty())
                 .stream()
                 .toList();
     }
 
     /** Returns the scheduler's message, unless it only describes the symptom of another cause. */
-    private Optional<Cause> own(Report report, Optional<Demand> demand, List<Cause> placement) {
+    private Optional<Cause> own(Report report, Optional<WaitingTasks> waiting, List<Cause> placement) {
         var message = names.rewrite(report.message());
         if (message.isBlank()) {
             return Optional.empty();
@@ -91,7 +106,7 @@ public final class WorkloadCauses {
             return Optional.of(new Cause(Cause.Type.STATUS, message, ""));
         }
         if (!placement.isEmpty()
-                && demand.filter(known -> addsInformation(known, placement.getFirst()))
+                && waiting.filter(known -> addsInformation(known, placement.getFirst()))
                         .isEmpty()) {
             return Optional.empty();
         }
@@ -99,16 +114,18 @@ public final class WorkloadCauses {
         return Optional.of(new Cause(
                 Cause.Type.OFFERS,
                 Character.toUpperCase(message.charAt(0)) + message.substring(1) + (message.endsWith(".") ? "" : "."),
-                otherFix.isEmpty() || demand.filter(Demand::missesOtherNeed).isPresent() || !placement.isEmpty()
+                otherFix.isEmpty()
+                                || waiting.filter(WaitingTasks::missesOtherNeed).isPresent()
+                                || !placement.isEmpty()
                         ? ""
                         : "Add capacity, or %s.".formatted(otherFix)));
     }
 
-    private boolean addsInformation(Demand demand, Cause first) {
-        return !demand.missAgent().isEmpty()
-                && !agents.outOfService(demand.missAgent())
-                && demand.volumeAgents().isEmpty()
-                && (first.type() == Cause.Type.AGENT || demand.missesOtherNeed());
+    private boolean addsInformation(WaitingTasks waiting, Cause first) {
+        return !waiting.missAgent().isEmpty()
+                && !agents.outOfService(waiting.missAgent())
+                && waiting.volumeAgents().isEmpty()
+                && (first.type() == Cause.Type.AGENT || waiting.missesOtherNeed());
     }
 
     private static List<Cause> limited(List<Cause> causes) {

@@ -4,9 +4,11 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.moorage.api.TaskKey;
 import io.moorage.engine.state.ClusterState;
 import io.moorage.master.changes.RecentChanges;
+import io.moorage.master.explain.Remedies;
 import io.moorage.master.history.Chronicle;
 import io.moorage.master.identity.Authority;
 import io.moorage.master.identity.Caller;
+import io.moorage.master.loop.MasterLoop;
 import io.moorage.master.plugins.PluginHost;
 import io.moorage.protocol.api.MembershipApi;
 import io.vertx.core.Future;
@@ -31,7 +33,7 @@ public final class Lists {
 
     /** The inputs of the lists. {@code excluded} names the resources that count in no share. */
     public record Sources(
-            Supplier<ClusterState> state,
+            MasterLoop loop,
             Chronicle history,
             RecentChanges changes,
             WorkloadIndex workloads,
@@ -141,7 +143,10 @@ public final class Lists {
     }
 
     private RowExplainer explainer(Read read) {
-        return new RowExplainer(read.viewer, taskSource(read.viewer.state()));
+        var state = read.viewer.state();
+        var remedies =
+                new Remedies(state, sources.loop.sharing(), sources.loop.config(), read.viewer.sight(), Instant.now());
+        return new RowExplainer(read.viewer, taskSource(state), remedies);
     }
 
     private List<Problem> findProblems(Read read, WorkloadIndex.Result workloads, UnaryOperator<WorkloadRow> explain) {
@@ -157,7 +162,7 @@ public final class Lists {
     }
 
     private TaskSnapshot loadTasks() {
-        return new TaskSnapshot(taskSource(sources.state.get()), tasks.latest());
+        return new TaskSnapshot(taskSource(sources.loop.published().state()), tasks.latest());
     }
 
     private TaskSource taskSource(ClusterState state) {

@@ -6,6 +6,7 @@ import io.moorage.api.Resources;
 import io.moorage.api.Role;
 import io.moorage.engine.state.DecidedRole;
 import io.moorage.engine.state.Holdings;
+import io.moorage.engine.state.RoleLineage;
 import io.moorage.workload.json.JsonText;
 import io.moorage.workload.list.Listing;
 import java.util.Comparator;
@@ -14,7 +15,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /** A role together with its sub-roles. The quota is empty if the viewer may not see it. */
 record RoleRow(DecidedRole settings, Quota quota, Allocation allocation, int frameworks, double share) {
@@ -34,14 +34,14 @@ record RoleRow(DecidedRole settings, Quota quota, Allocation allocation, int fra
         var allocations = new HashMap<Role, Allocation>();
         tasks.forEachAllocation(
                 viewer,
-                (holder, part) -> lineage(holder.role())
+                (holder, part) -> RoleLineage.of(holder.role())
                         .forEach(role -> allocations
                                 .computeIfAbsent(role, key -> new Allocation())
                                 .add(part)));
         var frameworks = viewer.frameworks()
                 .filter(framework -> framework.tornDownAt().isEmpty())
                 .flatMap(framework -> viewer.roles(framework).stream()
-                        .flatMap(RoleRow::lineage)
+                        .flatMap(RoleLineage::of)
                         .distinct())
                 .collect(Collectors.toMap(role -> role, role -> 1, Integer::sum));
         var roles = new HashSet<>(allocations.keySet());
@@ -53,7 +53,7 @@ record RoleRow(DecidedRole settings, Quota quota, Allocation allocation, int fra
                         roles.addAll(Holdings.reserved(agent.info().resources()).keySet()));
         var capacity = viewer.capacity();
         return roles.stream()
-                .flatMap(RoleRow::lineage)
+                .flatMap(RoleLineage::of)
                 .distinct()
                 .filter(viewer.sight()::role)
                 .map(role -> {
@@ -67,13 +67,6 @@ record RoleRow(DecidedRole settings, Quota quota, Allocation allocation, int fra
                             allocation.resources.dominantShare(capacity, excluded));
                 })
                 .toList();
-    }
-
-    private static Stream<Role> lineage(Role role) {
-        int slash = role.value().lastIndexOf('/');
-        return slash < 0
-                ? Stream.of(role)
-                : Stream.concat(Stream.of(role), lineage(new Role(role.value().substring(0, slash))));
     }
 
     private Role role() {

@@ -2,10 +2,12 @@ package io.moorage.master.lists;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.moorage.master.explain.Cause;
+import io.moorage.master.explain.Remedies;
 import io.moorage.master.explain.WorkloadCauses;
 import io.moorage.protocol.api.ExplainApi.WorkloadCause;
 import io.moorage.protocol.api.ExplainApi.WorkloadExplanation;
 import io.moorage.protocol.json.RecordWriter;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
@@ -19,8 +21,17 @@ final class RowExplainer {
     /** By kind and workload ID. Schedulers do not learn that an agent is disconnected until it is unreachable. */
     private final Map<List<String>, Map<String, Boolean>> disconnected = new HashMap<>();
 
-    RowExplainer(Viewer viewer, TaskSource tasks) {
-        causes = new WorkloadCauses(viewer.state(), viewer.sight());
+    /** By kind and workload ID. */
+    private final Map<List<String>, List<Remedies.Reported>> demands = new HashMap<>();
+
+    RowExplainer(Viewer viewer, TaskSource tasks, Remedies remedies) {
+        causes = new WorkloadCauses(viewer.state(), viewer.sight(), remedies);
+        remedies.demands()
+                .sorted(Remedies.Reported.OLDEST_FIRST)
+                .forEach(work -> tasks.kindsAndWorkloads(
+                                work.frameworkId(), work.demand().id())
+                        .forEach(key -> demands.computeIfAbsent(key, absent -> new ArrayList<>())
+                                .add(work)));
         viewer.state().agents().stream()
                 .filter(agent -> !agent.connected())
                 .forEach(agent -> agent.tasks().values().stream()
@@ -49,6 +60,7 @@ final class RowExplainer {
                 row.status(),
                 row.message(),
                 row.obstacles(),
-                disconnected.getOrDefault(List.of(row.kind(), row.id()), Map.of())));
+                disconnected.getOrDefault(List.of(row.kind(), row.id()), Map.of()),
+                demands.getOrDefault(List.of(row.kind(), row.id()), List.of())));
     }
 }

@@ -154,6 +154,12 @@ final class TaskSource {
         return List.of(kind(owner, task.info()), workload(owner, task.info()));
     }
 
+    /** Returns the kind and the ID of each workload that a demand may belong to. */
+    List<List<String>> kindsAndWorkloads(FrameworkId frameworkId, String demandId) {
+        var owner = owners.getOrDefault(frameworkId, new Owner("", "", ""));
+        return List.of(List.of(owner.kind, demandId));
+    }
+
     private static String kind(Owner owner, TaskInfo task) {
         if (owner.plugin.equals("service")) {
             return task.group().isEmpty() ? "service" : "pod";

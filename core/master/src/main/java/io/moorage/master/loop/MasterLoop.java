@@ -10,6 +10,7 @@ import io.moorage.engine.offer.Allocators;
 import io.moorage.engine.registry.AppendResult;
 import io.moorage.engine.registry.Registry;
 import io.moorage.engine.registry.RegistryListener;
+import io.moorage.engine.sharing.status.SharingStatus;
 import io.moorage.engine.state.Decided;
 import io.moorage.engine.turn.ChangeCodec;
 import io.moorage.engine.turn.DecidedImage;
@@ -62,6 +63,7 @@ public final class MasterLoop implements AutoCloseable {
     private final StandbyState standby = new StandbyState();
     private volatile Published published = Published.NOTHING;
     private volatile LeaderPosition position = LeaderPosition.NONE;
+    private volatile SharingStatus sharing = SharingStatus.EMPTY;
 
     // The loop's own from here on.
     private @Nullable Leadership leadership;
@@ -122,6 +124,15 @@ public final class MasterLoop implements AutoCloseable {
     /** What readers see now. */
     public Published published() {
         return published;
+    }
+
+    /** Returns the leader's demand and remedies. They may be a turn ahead of {@link #published}, and are empty on a standby. */
+    public SharingStatus sharing() {
+        return sharing;
+    }
+
+    public EngineConfig config() {
+        return config;
     }
 
     /** Returns the leader's state, or else a standby's current copy. */
@@ -364,6 +375,7 @@ public final class MasterLoop implements AutoCloseable {
                 offersMadeNanos = System.nanoTime();
                 statistics.offerCycles().record(offersMadeNanos - begun);
             }
+            sharing = leading.sharing();
             checkEnded(leading);
         } else if (newTermDeadline.filter(clock.instant()::isAfter).isPresent() && stillLeadsInEndedTerm()) {
             newTermDeadline = Optional.empty();
@@ -407,6 +419,7 @@ public final class MasterLoop implements AutoCloseable {
         }
         leadership = null;
         published = Published.NOTHING;
+        sharing = SharingStatus.EMPTY;
         ending.end(reason);
         LOG.info("Leadership ended for term {}: {}", ending.epoch().term(), reason);
         outlet.ended(ending.epoch(), reason);

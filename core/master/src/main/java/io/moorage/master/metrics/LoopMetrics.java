@@ -43,7 +43,9 @@ public final class LoopMetrics {
                 loop.standby().current().leads());
         scrape.counter("moorage_turns_total", "Turns (batches of state changes) published.", statistics.turns());
         scrape.counter(
-                "moorage_preempted_tasks_total", "Tasks preempted to meet a role's guarantee.", statistics.preempted());
+                "moorage_preempted_tasks_total",
+                "Tasks preempted for a role's guarantee or fair share.",
+                statistics.preempted());
         scrape.counter("moorage_commits_total", "Commands committed.", commits.count());
         scrape.summary(
                 "moorage_commit_seconds", "Time from registry append to commit.", commits.count(), commits::quantile);

@@ -83,6 +83,7 @@ public record MetricsRoutes(
         var sight = authority.sight(caller);
         var visible = published.seenBy(sight).state();
         AllocationMetrics.collect(scrape, visible, chronicle);
+        SharingMetrics.collect(scrape, published.state(), master.loop(), sight);
         ReclaimMetrics.collectCluster(scrape, published.state(), usage);
         ReclaimMetrics.collectRoles(scrape, visible, usage);
         ReclaimMetrics.collectEvictions(scrape, chronicle.evictions(), sight);

@@ -91,7 +91,7 @@ public final class RoleRoutes implements Feature {
                                 .toList()))));
     }
 
-    private static Map<String, Double> amounts(Resources scalars) {
+    static Map<String, Double> amounts(Resources scalars) {
         var amounts = new TreeMap<String, Double>();
         scalars.byName().keySet().forEach(name -> amounts.put(name, scalars.units(name)));
         return amounts;

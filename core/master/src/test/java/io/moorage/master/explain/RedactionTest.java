@@ -25,6 +25,7 @@ import io.moorage.engine.scene.FakeFramework;
 import io.moorage.engine.scene.OneAtATime;
 import io.moorage.engine.scene.RandomPlay;
 import io.moorage.engine.scene.Scene;
+import io.moorage.engine.sharing.status.SharingStatus;
 import io.moorage.engine.state.Sight;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -115,8 +116,7 @@ class RedactionTest {
                 new Question.Subject.OfFramework(waiting.id(), Optional.of(ENG)),
                 Optional.empty(),
                 Resources.of(4, 0, 0));
-        var json = new ExplanationJson(new AgentNames(scene.state()))
-                .of(scene.explain(question).orElseThrow());
+        var json = explanationJson(scene).of(scene.explain(question).orElseThrow());
 
         assertThat(json.toString()).contains("payroll");
         assertThat(Redaction.of(json, scene.state(), new OnlyRole("eng")).toString())
@@ -234,10 +234,7 @@ class RedactionTest {
     }
 
     private void assertNamesHidden(Scene scene, Explanation explanation, String when) {
-        var json = Redaction.of(
-                        new ExplanationJson(new AgentNames(scene.state())).of(explanation),
-                        scene.state(),
-                        new OnlyRole("*"))
+        var json = Redaction.of(explanationJson(scene).of(explanation), scene.state(), new OnlyRole("*"))
                 .toString();
         assertThat(json).as(when).doesNotContainPattern(NAMES);
         for (var id : scene.state().live().frameworks().keySet()) {
@@ -277,5 +274,10 @@ class RedactionTest {
         public boolean flags() {
             return false;
         }
+    }
+
+    private static ExplanationJson explanationJson(Scene scene) {
+        var remedies = new Remedies(scene.state(), SharingStatus.EMPTY, EngineConfig.DEFAULT, Sight.ALL, scene.now());
+        return new ExplanationJson(new AgentNames(scene.state()), remedies);
     }
 }

@@ -8,17 +8,20 @@ import io.moorage.api.Quota;
 import io.moorage.api.Resources;
 import io.moorage.api.Role;
 import io.moorage.api.Value.Scalar;
+import io.moorage.engine.EngineConfig;
 import io.moorage.engine.change.DurableChange;
 import io.moorage.engine.command.Command;
 import io.moorage.engine.effect.Ticket;
 import io.moorage.engine.scene.FakeAgent;
 import io.moorage.engine.scene.FakeFramework;
 import io.moorage.engine.scene.Scene;
+import io.moorage.engine.sharing.status.SharingStatus;
 import io.moorage.engine.state.ClusterAppliers;
 import io.moorage.engine.state.ClusterState;
 import io.moorage.engine.state.Sight;
 import java.io.IOException;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -192,8 +195,11 @@ class WorkloadCausesTest {
             throws IOException {
         var row = new ObjectMapper().readTree(("{" + fields + "}").replace('\'', '"'));
         var message = status.equals("unschedulable") ? SHORTAGE : "";
-        return new WorkloadCauses(state, Sight.ALL)
-                .of(new WorkloadCauses.Report(new Role(role), status, message, row, Map.of())).stream()
+        return new WorkloadCauses(
+                        state,
+                        Sight.ALL,
+                        new Remedies(state, SharingStatus.EMPTY, EngineConfig.DEFAULT, Sight.ALL, Instant.EPOCH))
+                .of(new WorkloadCauses.Report(new Role(role), status, message, row, Map.of(), List.of())).stream()
                         .map(Cause::text)
                         .toList();
     }

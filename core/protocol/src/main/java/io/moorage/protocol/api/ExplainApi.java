@@ -63,7 +63,10 @@ public final class ExplainApi {
             List<RuleVerdicts> refusals,
             List<RoleApi.QuotaUse> quotas,
             @Field(nullable = true) Optional<Starvation> starved,
-            @Field("Recent offers.") List<OfferDecision> lately) {}
+            @Field("Recent offers.") List<OfferDecision> lately,
+
+            @Field("The demands that have waited longest. Absent if the framework reports none.")
+            Optional<List<SharingApi.WaitingDemand>> waiting) {}
 
     public record AgentVerdicts(int count, List<AgentVerdict> examples) {}
 
@@ -90,7 +93,7 @@ public final class ExplainApi {
             List<WorkloadCause> causes) {}
 
     public record WorkloadCause(
-            @Field(oneOf = {"quota", "agent", "offers", "status"})
+            @Field(oneOf = {"quota", "agent", "sharing", "offers", "status"})
             String type,
 
             String message,

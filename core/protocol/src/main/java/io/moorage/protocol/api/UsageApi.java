@@ -16,10 +16,9 @@ public final class UsageApi {
             Parameter.text("kind", "The ID of a scheduler plugin, or `mesos` for external frameworks.");
     private static final Parameter WORKLOAD =
             Parameter.text("workload", "A workload ID. A workflow includes its steps.");
-    private static final Parameter FROM = Parameter.text(
+    static final Parameter FROM = Parameter.text(
             "from", "An age (90m, 24h, 7d), a UTC date or an ISO time. The default is 24 hours before `to`.");
-    private static final Parameter TO =
-            Parameter.text("to", "The exclusive end, written like `from`. The default is now.");
+    static final Parameter TO = Parameter.text("to", "The exclusive end, written like `from`. The default is now.");
     private static final Parameter PRICES = Parameter.text(
             "prices", "Replaces the master's prices, as in `cpus=0.04,mem=0.005,disk=0.0001,gpus=1.2,currency=USD`.");
     private static final Parameter FORMAT =

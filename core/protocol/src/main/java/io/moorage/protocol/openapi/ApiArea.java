@@ -14,6 +14,7 @@ import io.moorage.protocol.api.PeerApi;
 import io.moorage.protocol.api.PluginApi;
 import io.moorage.protocol.api.RoleApi;
 import io.moorage.protocol.api.SecretApi;
+import io.moorage.protocol.api.SharingApi;
 import io.moorage.protocol.api.StateApi;
 import io.moorage.protocol.api.StatusApi;
 import io.moorage.protocol.api.TaskApi;
@@ -40,7 +41,8 @@ public record ApiArea(String tag, String description, List<Class<?>> declaration
             new ApiArea("monitoring", "Prometheus targets and agent metrics", List.of(MetricsApi.class)),
             new ApiArea("reservations", "Reservations and persistent volumes", List.of(VolumeApi.class)),
             new ApiArea("maintenance", "Maintenance windows", List.of(MaintenanceApi.class)),
-            new ApiArea("roles", "Quotas, weights and priorities", List.of(RoleApi.class)),
+            new ApiArea(
+                    "roles", "Quotas, weights, priorities and fair shares", List.of(RoleApi.class, SharingApi.class)),
             new ApiArea("tasks", "Sandbox files, exec and measured usage", List.of(TaskApi.class)),
             new ApiArea("explanations", "Why work is waiting", List.of(ExplainApi.class)),
             new ApiArea("plugins", "Plugins of the master and agents", List.of(PluginApi.class)),

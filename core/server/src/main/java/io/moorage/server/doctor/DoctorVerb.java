@@ -11,6 +11,7 @@ import io.moorage.cli.client.MasterClient;
 import io.moorage.cli.client.Surroundings;
 import io.moorage.cli.command.AskingVerb;
 import io.moorage.cli.command.HostVersion;
+import io.moorage.cli.roles.PreemptionCheck;
 import io.moorage.cli.text.Words;
 import io.moorage.engine.state.RestoreHold;
 import io.moorage.protocol.api.PluginApi;
@@ -93,6 +94,10 @@ public final class DoctorVerb extends AskingVerb {
                 master.get("/moorage/v1/state?partial=true").json().path("agents"));
         agents();
         grid(master.get("/moorage/v1/grid").json());
+        if (ready.ok()) {
+            PreemptionCheck.warning(master)
+                    .ifPresent(warning -> findings.add(new Finding(true, true, "sharing", warning)));
+        }
         JsonNode plugins = master.get("/moorage/v1/plugins").json();
         for (JsonNode plugin : Json.elements(plugins.isArray() ? plugins : plugins.path("plugins"))) {
             String state = plugin.path("state").asText("").toLowerCase(Locale.ROOT);

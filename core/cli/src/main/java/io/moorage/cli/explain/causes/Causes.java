@@ -57,7 +57,7 @@ public record Causes(List<JsonNode> all) {
 
     /** Returns whether tasks cannot be placed or reached. The causes then replace the scheduler's own sentences. */
     public boolean blocked() {
-        return has(Set.of("quota", "agent", "offers"));
+        return has(Set.of("quota", "agent", "sharing", "offers"));
     }
 
     /** Returns whether a quota or an agent is the cause, so that the offers would only mislead. */

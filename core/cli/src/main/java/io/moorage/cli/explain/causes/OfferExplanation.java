@@ -10,7 +10,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.stream.Collectors;
 
 /** Describes why a framework is not offered more. {@code json} is the response as the master sent it. */
 public record OfferExplanation(ExplainApi.OfferExplanation response, JsonNode json) {
@@ -54,6 +53,11 @@ public record OfferExplanation(ExplainApi.OfferExplanation response, JsonNode js
         lines.add("Framework '%s' in role '%s':%s"
                 .formatted(claimant.frameworkId(), claimant.role(), details ? share(claimant) : ""));
         quotas(lines, claimant.quotas());
+        claimant.waiting()
+                .orElse(List.of())
+                .forEach(demand -> lines.add("  '%s' waits with %s. %s %s"
+                        .formatted(demand.id(), Words.count(demand.tasks(), "task"), demand.message(), demand.fix())
+                        .stripTrailing()));
         claimant.starved()
                 .ifPresent(note ->
                         lines.add("  starved: '%s' has been below its guarantee since %s; preempted for it: %s; %s"
@@ -97,10 +101,6 @@ public record OfferExplanation(ExplainApi.OfferExplanation response, JsonNode js
     }
 
     private static String amounts(Map<String, Double> amounts) {
-        return amounts.isEmpty()
-                ? "nothing"
-                : amounts.entrySet().stream()
-                        .map(entry -> entry.getKey() + "=" + Words.number(entry.getValue()))
-                        .collect(Collectors.joining(","));
+        return amounts.isEmpty() ? "nothing" : Words.amounts(amounts);
     }
 }

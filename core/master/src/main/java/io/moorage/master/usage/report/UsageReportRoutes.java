@@ -8,11 +8,14 @@ import io.moorage.master.server.Routes;
 import io.moorage.master.usage.EvictionLog;
 import io.moorage.master.usage.UsageTable;
 import io.moorage.master.usage.history.UsageStore;
+import io.moorage.protocol.api.SharingApi;
 import io.moorage.protocol.api.TaskApi;
 import io.moorage.protocol.api.UsageApi;
+import io.moorage.protocol.json.RecordWriter;
 import io.vertx.core.WorkerExecutor;
 import io.vertx.ext.web.RoutingContext;
 import java.time.Instant;
+import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
@@ -25,6 +28,7 @@ public final class UsageReportRoutes implements Feature {
     private final EvictionLog evictions;
     private final UsageStore store;
     private final UsageReports reports;
+    private final Set<String> excluded;
     /** Its own threads, so that long reports delay no other request. */
     private final WorkerExecutor workers;
 
@@ -34,6 +38,7 @@ public final class UsageReportRoutes implements Feature {
 
     public UsageReportRoutes(
             MasterContext master, UsageTable table, EvictionLog evictions, UsageStore store, UsageReports reports) {
+        excluded = master.loop().config().allocation().fairShareExcluded();
         this.master = master;
         this.table = table;
         this.evictions = evictions;
@@ -48,6 +53,7 @@ public final class UsageReportRoutes implements Feature {
         routes.add(UsageApi.LIST_EVICTIONS, this::evictions);
         routes.add(UsageApi.GET_SAVINGS, this::savings);
         routes.add(UsageApi.GET_USAGE_SERIES, this::series);
+        routes.add(SharingApi.GET_SHARE_HISTORY, this::shares);
         routes.add(UsageApi.GET_USAGE_REPORT, context -> report(context, reports::hours));
         routes.add(UsageApi.LIST_OVERSIZED_REQUESTS, context -> report(context, reports::oversized));
         routes.read(TaskApi.LIST_TASK_USAGE, new UsageRoute(table)::read);
@@ -82,6 +88,11 @@ public final class UsageReportRoutes implements Feature {
         } else {
             Answers.refuse(context, 403, "The usage history of an agent requires permission to view all tasks.");
         }
+    }
+
+    private void shares(RoutingContext context) {
+        var series = new ShareSeries(parameters(context), master.visible().sight(context), excluded, Instant.now());
+        respond(context, Answers.JSON, () -> RecordWriter.write(series.read(store)));
     }
 
     private void report(RoutingContext context, ReportQuery query) {

@@ -13,7 +13,7 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /** The needs of a workload's waiting tasks, as {@link io.moorage.workload.kind.ListEntry#waiting} writes them. */
-record Demand(Role role, JsonNode json) {
+record WaitingTasks(Role role, JsonNode json) {
     private static final Set<String> SHORTAGES = Set.of("CPUS", "MEMORY", "DISK", "GPUS", "OTHER");
 
     boolean overdue() {

@@ -1,0 +1,308 @@
+package io.moorage.master.explain;
+
+import io.moorage.api.AgentId;
+import io.moorage.api.FrameworkId;
+import io.moorage.api.Resources;
+import io.moorage.api.Role;
+import io.moorage.api.demand.Demand;
+import io.moorage.engine.EngineConfig;
+import io.moorage.engine.explain.Amounts;
+import io.moorage.engine.preemption.RolePriorities;
+import io.moorage.engine.sharing.FairShares;
+import io.moorage.engine.sharing.status.DemandKey;
+import io.moorage.engine.sharing.status.Hold;
+import io.moorage.engine.sharing.status.Remedy;
+import io.moorage.engine.sharing.status.SharingStatus;
+import io.moorage.engine.state.ClusterState;
+import io.moorage.engine.state.LiveTask;
+import io.moorage.engine.state.Sight;
+import io.moorage.protocol.api.SharingApi.WaitingDemand;
+import io.moorage.workload.kind.ListEntry;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Explains what the master does for reported demand, or why it does nothing. The messages name only what the viewer may
+ * see. One instance serves one request.
+ */
+public final class Remedies {
+    private static final int AGENTS_NAMED_MAX = 3;
+
+    private final ClusterState state;
+    private final SharingStatus status;
+    private final EngineConfig config;
+    private final Sight sight;
+    private final Instant now;
+    private final Obstacles obstacles;
+    private @Nullable AgentNames names;
+    private @Nullable FairShares shares;
+
+    /** A demand with the framework that reported it. */
+    public record Reported(FrameworkId frameworkId, Demand demand) {
+        public static final Comparator<Reported> OLDEST_FIRST = Comparator.<Reported, Instant>comparing(
+                        one -> one.demand().since())
+                .thenComparing(one -> one.demand().id());
+
+        DemandKey key() {
+            return new DemandKey(frameworkId, demand.id());
+        }
+
+        /** Returns the scalars of all its tasks. */
+        public SortedMap<String, Double> total() {
+            var total = new TreeMap<String, Double>();
+            for (var shape : demand.shapes()) {
+                var task = shape.resources().flattened().scalars();
+                task.byName()
+                        .keySet()
+                        .forEach(name ->
+                                total.merge(name, (double) task.thousandths(name) * shape.count(), Double::sum));
+            }
+            total.replaceAll((name, thousandths) -> thousandths / 1000);
+            return total;
+        }
+    }
+
+    /** {@code state} is unfiltered. */
+    public Remedies(ClusterState state, SharingStatus status, EngineConfig config, Sight sight, Instant now) {
+        this.state = state;
+        this.status = status;
+        this.config = config;
+        this.sight = sight;
+        this.now = now;
+        obstacles = new Obstacles(state, status.holds(), sight);
+    }
+
+    /** Returns the demands that the viewer may see. */
+    public Stream<Reported> demands() {
+        return status.demands().keySet().stream().flatMap(this::demands);
+    }
+
+    public Stream<Reported> demands(FrameworkId frameworkId) {
+        return Stream.ofNullable(status.demands().get(frameworkId))
+                .flatMap(demands -> demands.values().stream())
+                .filter(demand -> obstacles.visible(frameworkId, demand.role()))
+                .map(demand -> new Reported(frameworkId, demand));
+    }
+
+    boolean reports(FrameworkId frameworkId) {
+        return status.demands().containsKey(frameworkId);
+    }
+
+    /** Returns the holds that the viewer may see. */
+    public Stream<Hold> holds() {
+        return status.holds().stream().filter(hold -> obstacles.visible(hold.frameworkId(), hold.role()));
+    }
+
+    /** Returns the shares of all roles, including hidden ones. */
+    public FairShares shares() {
+        if (shares == null) {
+            shares = FairShares.of(state, config.allocation(), status.demands(), now);
+        }
+        return shares;
+    }
+
+    /** Returns the name of the remedy in the API and in metrics. */
+    public String label(Reported work) {
+        return remedy(work)
+                .map(remedy -> remedy.kind().name().toLowerCase(Locale.ROOT).replace('_', '-'))
+                .orElse("none");
+    }
+
+    public WaitingDemand describe(Reported work) {
+        var demand = work.demand();
+        var cause = explain(work);
+        return new WaitingDemand(
+                work.frameworkId().value(),
+                obstacles.frameworkName(work.frameworkId()),
+                demand.id(),
+                demand.role().value(),
+                demand.count(),
+                demand.together(),
+                work.total(),
+                demand.since(),
+                label(work),
+                remedy(work).flatMap(Remedy::expectedStart),
+                cause.message(),
+                cause.fix());
+    }
+
+    /** Returns the cause of a wait that other work is responsible for, once it has lasted long enough to mention. */
+    Optional<Cause> cause(Reported work) {
+        return remedy(work)
+                .filter(remedy -> ListEntry.overdue(work.demand().since(), now))
+                .filter(remedy -> switch (remedy.kind()) {
+                    case HOLDING, RELEASING, PREEMPTING, BLOCKED, AT_FAIR_SHARE -> true;
+                    case FITS, TOO_LARGE, OVER_QUOTA -> false;
+                })
+                .map(remedy -> explain(work));
+    }
+
+    private Optional<Remedy> remedy(Reported work) {
+        return Optional.ofNullable(status.remedies().get(work.key()));
+    }
+
+    private Cause explain(Reported work) {
+        var demand = work.demand();
+        var remedy = remedy(work);
+        if (remedy.isEmpty()) {
+            return cause(undecided(demand), "");
+        }
+        return switch (remedy.get().kind()) {
+            case FITS -> cause("Free resources suffice, so the master is offering them.", "");
+            case HOLDING -> cause(held(work) + start(remedy.get()), "");
+            case RELEASING ->
+                cause("Elastic tasks were asked to make room, or are already stopping. " + held(work), "");
+            case PREEMPTING -> cause("Tasks are being preempted to make room. " + held(work), "");
+            case TOO_LARGE ->
+                cause(
+                        demand.together()
+                                ? "The suitable agents could not run these tasks together even if they were empty."
+                                : "No suitable agent could run a task even if it were empty.",
+                        "Request less, relax the constraints, or add agents.");
+            case OVER_QUOTA ->
+                cause(
+                        "A quota limit, or another role's guarantee, leaves too little for role '%s'."
+                                .formatted(demand.role().value()),
+                        "See 'moor quota list'.");
+            case BLOCKED -> blocked(work);
+            case AT_FAIR_SHARE ->
+                cause(
+                        "Role '%s' has its fair share, %s of the cluster, and work of other roles is waiting too. %s"
+                                .formatted(
+                                        demand.role().value(),
+                                        percent(shares().fair(demand.role())),
+                                        foreignHold(work).orElse("")),
+                        "Raise its weight with 'moor weight set', or add capacity.");
+        };
+    }
+
+    private String undecided(Demand demand) {
+        if (demand.since().isAfter(now)) {
+            return "The tasks are delayed until %s.".formatted(seconds(demand.since()));
+        }
+        return demand.revocable()
+                ? "The tasks wait for idle resources. Nothing is held or stopped for revocable work."
+                : "The tasks wait for an offer.";
+    }
+
+    private String held(Reported work) {
+        var own = status.holds().stream()
+                .filter(hold -> Obstacles.isFor(hold, work.key(), work.demand()))
+                .toList();
+        if (own.isEmpty()) {
+            return "";
+        }
+        var awaited = obstacles.awaited(own);
+        var agents = own.stream().map(Hold::agentId).distinct().toList();
+        return "The master is holding %s for this work on %s%s%s. "
+                .formatted(
+                        Amounts.text(Resources.sum(own.stream()
+                                .map(hold -> hold.resources().flattened().scalars())
+                                .toList())),
+                        agents.stream().limit(AGENTS_NAMED_MAX).map(this::agent).collect(Collectors.joining(", ")),
+                        agents.size() > AGENTS_NAMED_MAX
+                                ? " and %d more".formatted(agents.size() - AGENTS_NAMED_MAX)
+                                : "",
+                        awaited.isEmpty() ? "" : ", and waits for the end of " + obstacles.name(awaited));
+    }
+
+    private static String start(Remedy remedy) {
+        return remedy.expectedStart()
+                .map(at -> "The work is expected to start by %s.".formatted(seconds(at)))
+                .orElse("The start is unknown, because a task in the way has no time limit.");
+    }
+
+    private Optional<String> foreignHold(Reported work) {
+        return obstacles
+                .closest(work.demand())
+                .flatMap(agent -> obstacles.foreignHold(work.key(), work.demand(), agent))
+                .map(hold -> "Resources of %s are held for %s.".formatted(agent(hold.agentId()), obstacles.name(hold)));
+    }
+
+    private Cause blocked(Reported work) {
+        var demand = work.demand();
+        var hold = foreignHold(work);
+        if (hold.isPresent()) {
+            return cause(
+                    hold.get(), "A job whose 'timeoutSeconds' ends before that work can start may use them meanwhile.");
+        }
+        var agent = obstacles.closest(demand);
+        var tasks = agent.map(found -> obstacles.tasks(demand, found)).orElse(List.of());
+        return cause(
+                "%sNo tasks that would make room are expected to end, or may be stopped now."
+                        .formatted(
+                                tasks.isEmpty()
+                                        ? ""
+                                        : "In the way on %s: %s. "
+                                                .formatted(
+                                                        agent(agent.orElseThrow()
+                                                                .id()),
+                                                        obstacles.name(tasks))),
+                fix(demand, tasks));
+    }
+
+    /** Names the setting that would let the master take resources back from these tasks. */
+    private String fix(Demand demand, List<LiveTask> tasks) {
+        var others = tasks.stream()
+                .filter(task -> !task.role().equals(demand.role()))
+                .toList();
+        if (others.isEmpty()) {
+            return "Add capacity, or scale other work down.";
+        }
+        if (!sight.flags() || !others.stream().allMatch(task -> sight.role(task.role()))) {
+            return "Ask an operator for more capacity, a guarantee or preemption.";
+        }
+        var above = others.stream()
+                .filter(task -> shares().used(task.role()) > shares().fair(task.role()) + 1e-6)
+                .sorted(Comparator.comparing(LiveTask::role, Role.BY_TREE))
+                .toList();
+        if (above.isEmpty()) {
+            return "Their roles are within their fair shares. Raise the weight of role '%s', or add capacity."
+                    .formatted(demand.role().value());
+        }
+        var priorities = new RolePriorities(state.decided().roles());
+        var steps = new ArrayList<String>();
+        if (config.fairShareAfter().isEmpty()) {
+            steps.add("start the master with --fair-share-after");
+        }
+        if (above.stream().noneMatch(task -> priorities.preemptible(task.role(), task.info()))) {
+            var role = above.getFirst().role();
+            steps.add("run 'moor priority set %s %d --preemptible'"
+                    .formatted(role.value(), priorities.of(role).value()));
+        }
+        if (!steps.isEmpty()) {
+            return "To take back resources above a fair share, %s.".formatted(String.join(" and ", steps));
+        }
+        return "The master preempts tasks after a wait of %d s, if that makes room and leaves the shares fairer."
+                .formatted(config.fairShareAfter().orElseThrow().toSeconds());
+    }
+
+    private String agent(AgentId id) {
+        if (names == null) {
+            names = new AgentNames(state);
+        }
+        return "agent " + state.decided().agent(id).map(names::label).orElse("'" + id.value() + "'");
+    }
+
+    private static Cause cause(String message, String fix) {
+        return new Cause(Cause.Type.SHARING, message.strip(), fix);
+    }
+
+    private static String percent(double share) {
+        return Math.round(share * 100) + "%";
+    }
+
+    private static Instant seconds(Instant at) {
+        return at.plusMillis(999).truncatedTo(ChronoUnit.SECONDS);
+    }
+}
