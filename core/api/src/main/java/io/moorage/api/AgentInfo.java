@@ -23,6 +23,7 @@ import java.util.TreeSet;
  * @param capabilities the features that the agent supports; empty for an agent of the first release
  * @param runtimes the state of the agent's runtimes; one that is not listed is assumed to be available
  * @param plugins the state of the agent's plugins
+ * @param units the resources that plugins divide into units, by name; since 0.3
  */
 public record AgentInfo(
         String hostname,
@@ -39,8 +40,12 @@ public record AgentInfo(
         @Compatible("An older master offers the agent for every runtime.")
         List<RuntimeStatus> runtimes,
 
-        @Compatible("Only shown to operators.") List<AgentPluginStatus> plugins) {
+        @Compatible("Only shown to operators.") List<AgentPluginStatus> plugins,
+
+        @Compatible("An older master places tasks by totals, and the agent rejects those that do not fit.")
+        SortedMap<String, UnitLayout> units) {
     public AgentInfo {
+        units = units == null ? Collections.emptySortedMap() : SortedArrayMap.copyOf(units);
         plugins = plugins == null ? List.of() : List.copyOf(plugins);
         runtimes = runtimes == null ? List.of() : List.copyOf(runtimes);
         attributes = Collections.unmodifiableSortedMap(new TreeMap<>(attributes));
@@ -49,6 +54,32 @@ public record AgentInfo(
         capabilities = capabilities == null || capabilities.isEmpty()
                 ? Collections.emptySortedSet()
                 : Collections.unmodifiableSortedSet(new TreeSet<>(capabilities));
+    }
+
+    /** Creates an agent that describes no units. */
+    public AgentInfo(
+            String hostname,
+            String ip,
+            int port,
+            Resources resources,
+            SortedMap<String, Value> attributes,
+            String version,
+            Optional<FaultDomain> domain,
+            SortedSet<String> capabilities,
+            List<RuntimeStatus> runtimes,
+            List<AgentPluginStatus> plugins) {
+        this(
+                hostname,
+                ip,
+                port,
+                resources,
+                attributes,
+                version,
+                domain,
+                capabilities,
+                runtimes,
+                plugins,
+                Collections.emptySortedMap());
     }
 
     /** Creates an agent that advertises no runtimes. */
@@ -95,29 +126,42 @@ public record AgentInfo(
     }
 
     /**
-     * Returns whether both descriptions have the same attributes, fault domain and missing runtimes. When one changes,
+     * Returns whether both descriptions have the same attributes, fault domain, units and missing runtimes. When one changes,
      * a framework that declined the agent may want it again.
      */
     public boolean isLike(AgentInfo other) {
         return attributes.equals(other.attributes)
                 && domain.equals(other.domain)
+                && units.equals(other.units)
                 && missingRuntimes().equals(other.missingRuntimes());
     }
 
     /** Returns a copy with the given resources. */
     public AgentInfo with(Resources others) {
-        return new AgentInfo(hostname, ip, port, others, attributes, version, domain, capabilities, runtimes, plugins);
+        return new AgentInfo(
+                hostname, ip, port, others, attributes, version, domain, capabilities, runtimes, plugins, units);
     }
 
     /** Returns a copy with the given runtimes. */
     public AgentInfo withRuntimes(List<RuntimeStatus> others) {
-        return new AgentInfo(hostname, ip, port, resources, attributes, version, domain, capabilities, others, plugins);
+        return new AgentInfo(
+                hostname, ip, port, resources, attributes, version, domain, capabilities, others, plugins, units);
     }
 
     /** Returns a copy with the given plugins. */
     public AgentInfo withPlugins(List<AgentPluginStatus> others) {
         return new AgentInfo(
-                hostname, ip, port, resources, attributes, version, domain, capabilities, runtimes, others);
+                hostname, ip, port, resources, attributes, version, domain, capabilities, runtimes, others, units);
+    }
+
+    /**
+     * Returns a copy with the given units.
+     *
+     * @since 0.3
+     */
+    public AgentInfo withUnits(SortedMap<String, UnitLayout> others) {
+        return new AgentInfo(
+                hostname, ip, port, resources, attributes, version, domain, capabilities, runtimes, plugins, others);
     }
 
     /** Returns the names of the runtimes that the agent reports as unavailable. */

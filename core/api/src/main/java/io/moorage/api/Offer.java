@@ -17,6 +17,7 @@ import java.util.TreeMap;
  * @param quotaLimits the lowest quota limit of each resource among the role and its ancestors, whether used or not
  * @param heldFor the ID of the {@link io.moorage.api.demand.Demand} for which the master set these resources aside. Launch only that
  *     workload on the offer, or decline it; since 0.3
+ * @param devices what is free on the agent's devices, which a task must fit as well as the resources; since 0.3
  */
 public record Offer(
         OfferId id,
@@ -43,8 +44,12 @@ public record Offer(
         SortedMap<String, Value.Scalar> quotaLimits,
 
         @Compatible("Only set for frameworks that report demand.")
-        Optional<String> heldFor) {
+        Optional<String> heldFor,
+
+        @Compatible("Without it, a scheduler places tasks by totals.")
+        Devices devices) {
     public Offer {
+        devices = devices == null ? Devices.NONE : devices;
         heldFor = heldFor == null ? Optional.empty() : heldFor;
         quotaLimits = quotaLimits == null || quotaLimits.isEmpty()
                 ? Collections.emptySortedMap()
@@ -56,6 +61,42 @@ public record Offer(
         domain = domain == null ? Optional.empty() : domain;
         unavailability = unavailability == null ? Optional.empty() : unavailability;
         executorIds = executorIds == null ? List.of() : List.copyOf(executorIds);
+    }
+
+    /** Creates an offer of an agent without devices. */
+    public Offer(
+            OfferId id,
+            FrameworkId frameworkId,
+            AgentId agentId,
+            String hostname,
+            String ip,
+            Role role,
+            Resources resources,
+            SortedMap<String, Value> attributes,
+            Optional<FaultDomain> domain,
+            Optional<Unavailability> unavailability,
+            List<String> missingRuntimes,
+            List<ExecutorId> executorIds,
+            Optional<Resources> agentResources,
+            SortedMap<String, Value.Scalar> quotaLimits,
+            Optional<String> heldFor) {
+        this(
+                id,
+                frameworkId,
+                agentId,
+                hostname,
+                ip,
+                role,
+                resources,
+                attributes,
+                domain,
+                unavailability,
+                missingRuntimes,
+                executorIds,
+                agentResources,
+                quotaLimits,
+                heldFor,
+                Devices.NONE);
     }
 
     /** Creates an offer that any workload may use. */
@@ -179,5 +220,30 @@ public record Offer(
             Resources resources,
             SortedMap<String, Value> attributes) {
         this(id, frameworkId, agentId, hostname, ip, role, resources, attributes, Optional.empty(), Optional.empty());
+    }
+
+    /**
+     * Returns a copy with the given resources and devices.
+     *
+     * @since 0.3
+     */
+    public Offer with(Resources otherResources, Devices otherDevices) {
+        return new Offer(
+                id,
+                frameworkId,
+                agentId,
+                hostname,
+                ip,
+                role,
+                otherResources,
+                attributes,
+                domain,
+                unavailability,
+                missingRuntimes,
+                executorIds,
+                agentResources,
+                quotaLimits,
+                heldFor,
+                otherDevices);
     }
 }

@@ -50,7 +50,7 @@ final class OperationRules {
     private static Optional<String> named(String verb, Resources resources) {
         return resources.isEmpty()
                 ? Optional.of("Cannot %s: no resources were specified.".formatted(verb))
-                : ResourceRules.problem(resources);
+                : ResourceRules.problemOfShares(resources);
     }
 
     /** Whether more than dynamic reservations would change, or not all of them in the same way. */

@@ -25,6 +25,22 @@ public final class ResourceRules {
 
     /** Returns the first validation error, or empty if the resources are valid. */
     public static Optional<String> problem(Resources resources) {
+        return problemOfShares(resources)
+                .or(() -> resources.stream()
+                        .filter(resource -> resource.name().equals(Resources.GPUS)
+                                && resource.value() instanceof Scalar scalar
+                                && scalar.thousandths() % 1000 != 0)
+                        .findFirst()
+                        .map(resource -> "Resource '%s' is invalid: gpus must be a whole number."
+                                .formatted(shortened(resource.toString()))));
+    }
+
+    /**
+     * Like {@link #problem}, but allows fractions of GPUs, which Mesos does not.
+     *
+     * @since 0.3
+     */
+    public static Optional<String> problemOfShares(Resources resources) {
         if (resources.byName().size() + resources.special().size() > RESOURCES_MAX) {
             return Optional.of("A resource list can contain at most %d resources; got %d."
                     .formatted(
@@ -70,14 +86,10 @@ public final class ResourceRules {
             return Optional.of("its name must contain only letters, digits, '_', '.', '-' and '/'");
         }
         return switch (resource.value()) {
-            case Scalar scalar -> {
-                if (scalar.units() > Scalar.UNITS_MAX) {
-                    yield Optional.of("the amount exceeds %s".formatted(Scalar.UNITS_MAX));
-                }
-                yield resource.name().equals(Resources.GPUS) && scalar.thousandths() % 1000 != 0
-                        ? Optional.of("gpus must be a whole number")
+            case Scalar scalar ->
+                scalar.units() > Scalar.UNITS_MAX
+                        ? Optional.of("the amount exceeds %s".formatted(Scalar.UNITS_MAX))
                         : Optional.empty();
-            }
             case Ranges ranges ->
                 ranges.ranges().size() > RANGES_MAX
                         ? Optional.of("it has %d ranges (limit %d)"

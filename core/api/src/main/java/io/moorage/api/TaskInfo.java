@@ -17,6 +17,7 @@ import java.util.stream.Stream;
  * @param maxCompletionTime the run time after which the task is killed and reported as failed; 0 means unlimited
  * @param check a check whose results are reported to the framework while the task runs
  * @param limits the limits up to which the task may exceed its resources
+ * @param devices the device that the master chose for each resource that needs one. A scheduler's value is ignored; since 0.3
  */
 public record TaskInfo(
         TaskId taskId,
@@ -43,7 +44,10 @@ public record TaskInfo(
         @Requires("exec") Optional<TerminalSize> terminal,
         @Requires("secrets") SortedMap<String, SecretReference> secretFiles,
         @Requires("secrets") Optional<SecretReference> pullSecret,
-        @Requires("task-files") Optional<TaskFiles> files) {
+        @Requires("task-files") Optional<TaskFiles> files,
+
+        @Compatible("Only set for agents that describe devices. An older master counts the totals.")
+        SortedMap<String, String> devices) {
     private static final CommandInfo NO_COMMAND = new CommandInfo(false, "", List.of(), new TreeMap<>());
 
     public TaskInfo {
@@ -67,6 +71,59 @@ public record TaskInfo(
                 : Collections.unmodifiableSortedMap(new TreeMap<>(secretFiles));
         pullSecret = pullSecret == null ? Optional.empty() : pullSecret;
         files = files == null ? Optional.empty() : files;
+        devices = devices == null || devices.isEmpty() ? Collections.emptySortedMap() : SortedArrayMap.copyOf(devices);
+    }
+
+    /** Creates a task whose devices have not been chosen. */
+    public TaskInfo(
+            TaskId taskId,
+            String name,
+            AgentId agentId,
+            Resources resources,
+            CommandInfo command,
+            Optional<ContainerInfo> container,
+            Optional<HealthCheck> healthCheck,
+            Optional<Duration> killGracePeriod,
+            SortedMap<String, String> labels,
+            Optional<DiscoveryInfo> discovery,
+            Optional<Duration> maxCompletionTime,
+            Optional<CheckInfo> check,
+            TaskLimits limits,
+            Optional<ExecutorInfo> executor,
+            Blob data,
+            List<HealthCheck> additionalHealthChecks,
+            SortedMap<String, SecretReference> secrets,
+            List<TaskId> group,
+            List<SharedDirectory> sharedDirectories,
+            Optional<TerminalSize> terminal,
+            SortedMap<String, SecretReference> secretFiles,
+            Optional<SecretReference> pullSecret,
+            Optional<TaskFiles> files) {
+        this(
+                taskId,
+                name,
+                agentId,
+                resources,
+                command,
+                container,
+                healthCheck,
+                killGracePeriod,
+                labels,
+                discovery,
+                maxCompletionTime,
+                check,
+                limits,
+                executor,
+                data,
+                additionalHealthChecks,
+                secrets,
+                group,
+                sharedDirectories,
+                terminal,
+                secretFiles,
+                pullSecret,
+                files,
+                Collections.emptySortedMap());
     }
 
     /** Creates a command task with at most one health check. Use {@link #toBuilder} for copies. */

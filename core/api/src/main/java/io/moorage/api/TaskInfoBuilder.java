@@ -30,6 +30,7 @@ public final class TaskInfoBuilder {
     private List<SharedDirectory> sharedDirectories;
     private Optional<TerminalSize> terminal;
     private Optional<TaskFiles> files;
+    private SortedMap<String, String> devices;
 
     TaskInfoBuilder(TaskInfo task) {
         taskId = task.taskId();
@@ -55,6 +56,7 @@ public final class TaskInfoBuilder {
         sharedDirectories = task.sharedDirectories();
         terminal = task.terminal();
         files = task.files();
+        devices = task.devices();
     }
 
     public TaskInfoBuilder taskId(TaskId value) {
@@ -177,6 +179,16 @@ public final class TaskInfoBuilder {
         return this;
     }
 
+    /**
+     * Sets the chosen device of each resource. The master does this.
+     *
+     * @since 0.3
+     */
+    public TaskInfoBuilder devices(SortedMap<String, String> value) {
+        devices = value;
+        return this;
+    }
+
     public TaskInfo build() {
         return new TaskInfo(
                 taskId,
@@ -201,6 +213,7 @@ public final class TaskInfoBuilder {
                 terminal,
                 secretFiles,
                 pullSecret,
-                files);
+                files,
+                devices);
     }
 }

@@ -1,5 +1,6 @@
 package io.moorage.link;
 
+import io.moorage.api.Devices;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
@@ -19,6 +20,7 @@ public final class Capabilities {
     public static final SortedSet<String> MASTER = sorted(Set.of(
             ADVERTISED,
             RECLAIM,
+            Devices.CAPABILITY,
             "exec",
             "agent-unregister",
             "drain-moves",
@@ -37,6 +39,7 @@ public final class Capabilities {
     public static final SortedSet<String> AGENT = sorted(Set.of(
             ADVERTISED,
             RECLAIM,
+            Devices.CAPABILITY,
             "exec",
             "executors",
             "health-checks",

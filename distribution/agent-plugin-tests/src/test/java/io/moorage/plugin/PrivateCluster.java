@@ -118,6 +118,10 @@ final class PrivateCluster {
                 .asText();
     }
 
+    String explain(String id) throws Exception {
+        return run(moor("explain " + id));
+    }
+
     void delete(String id) throws Exception {
         curl("-X", "DELETE", MASTER + "/v2/apps/" + id + "?force=true");
     }

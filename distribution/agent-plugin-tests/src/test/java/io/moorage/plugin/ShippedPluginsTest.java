@@ -3,6 +3,7 @@ package io.moorage.plugin;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -84,6 +85,26 @@ class ShippedPluginsTest {
         assertThat(cluster.task("gpu-1", "'gpus': 1", visibleGpus(files))).containsExactly("[GPU-a0]", "nvidia0");
         assertThat(cluster.task("gpu-2", "'gpus': 1", visibleGpus(files))).containsExactly("[GPU-a1]", "nvidia1");
         assertThat(cluster.task("gpu-none", "", visibleGpus(files))).containsExactly("[]");
+    }
+
+    @Test
+    void shouldPlaceSharesOnOneGpuAndLetAWholeGpuWaitUntilTheyEnd() throws Exception {
+        installGpu();
+        var script = visibleGpus(files);
+
+        assertThat(cluster.task("half-1", "'gpus': 0.5", script)).containsExactly("[GPU-a0]", "nvidia0");
+        assertThat(cluster.task("half-2", "'gpus': 0.5", script)).containsExactly("[GPU-a0]", "nvidia0");
+        assertThat(cluster.task("half-3", "'gpus': 0.5", script)).containsExactly("[GPU-a1]", "nvidia1");
+        cluster.delete("half-1");
+        cluster.restart();
+        cluster.submit("whole", "'gpus': 1", script);
+        PrivateCluster.AWAIT.until(
+                "the task waits for a whole GPU",
+                () -> cluster.explain("whole"),
+                text -> text.contains("has 0 gpus that no task shares"));
+
+        cluster.delete("half-3");
+        assertThat(cluster.report("whole")).containsExactly("[GPU-a1]", "nvidia1");
     }
 
     @Test
@@ -236,6 +257,15 @@ class ShippedPluginsTest {
             assertThat(cluster.task("container", all + docker, script + visibleGpus(Path.of("/dev"))))
                     .isEqualTo(expected);
             cluster.delete("container");
+            assertThat(cluster.task("share-1", "'gpus': 0.5, " + docker, visibleGpus(Path.of("/dev"))))
+                    .hasSize(2)
+                    .isEqualTo(cluster.task("share-2", "'gpus': 0.5", visibleGpus(files)));
+            cluster.delete("share-1");
+            cluster.delete("share-2");
+            PrivateCluster.AWAIT.until(
+                    "the GPU is free",
+                    () -> cluster.get("/state").findValues("tasks"),
+                    lists -> lists.stream().allMatch(JsonNode::isEmpty));
             assertThat(cluster.task("process", all + BLUE + ", 'user': 'nobody'", script + visibleGpus(files)))
                     .isEqualTo(expected);
             assertThat(cluster.exec("process", script + visibleGpus(files))).isEqualTo(expected);

@@ -83,7 +83,8 @@ class TaskFieldsTest {
                         "sharedDirectories",
                         "terminal",
                         "secretFiles",
-                        "pullSecret");
+                        "pullSecret",
+                        "devices");
     }
 
     @Test
@@ -110,7 +111,8 @@ class TaskFieldsTest {
                         "sharedDirectories",
                         "terminal",
                         "secretFiles",
-                        "pullSecret");
+                        "pullSecret",
+                        "devices");
     }
 
     @Test
@@ -137,7 +139,7 @@ class TaskFieldsTest {
                         .allMatch(read -> value(read, field).equals(value(EMPTY, field)))))
                 .as(
                         "Fields that TaskMessages does not read. If Mesos has the field, read it and add it to a sample here.")
-                .containsExactlyInAnyOrder("additionalHealthChecks", "group", "files");
+                .containsExactlyInAnyOrder("additionalHealthChecks", "group", "files", "devices");
     }
 
     @Test
@@ -157,7 +159,8 @@ class TaskFieldsTest {
                         "terminal",
                         "secretFiles",
                         "pullSecret",
-                        "files");
+                        "files",
+                        "devices");
     }
 
     private static TaskInfo copy(TaskInfo task) throws CodecException {

@@ -1,5 +1,6 @@
 package io.moorage.batch;
 
+import io.moorage.api.Devices;
 import io.moorage.api.FrameworkCapability;
 import io.moorage.api.demand.SharingLabels;
 import io.moorage.api.scheduler.Scheduler;
@@ -20,6 +21,7 @@ public final class BatchSchedulerFactory implements SchedulerFactory {
         return TurnScheduler.describe("batch", List.of(Api.PATH), Set.of(FrameworkCapability.GPU_RESOURCES))
                 .withKinds("batch")
                 .withLabel(SharingLabels.FINITE, "true")
+                .withLabel(Devices.LABEL, "true")
                 .withTenancy();
     }
 

@@ -1,5 +1,6 @@
 package io.moorage.cron;
 
+import io.moorage.api.Devices;
 import io.moorage.api.FrameworkCapability;
 import io.moorage.api.scheduler.Scheduler;
 import io.moorage.api.scheduler.SchedulerDescription;
@@ -41,6 +42,7 @@ public final class CronSchedulerFactory implements SchedulerFactory, Configurabl
     public SchedulerDescription describe() {
         return TurnScheduler.describe("chronos", Api.PATH_PREFIXES, Set.of(FrameworkCapability.GPU_RESOURCES))
                 .withKinds("cron")
+                .withLabel(Devices.LABEL, "true")
                 .withTenancy();
     }
 

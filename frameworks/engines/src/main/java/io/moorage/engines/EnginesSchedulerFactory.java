@@ -1,5 +1,6 @@
 package io.moorage.engines;
 
+import io.moorage.api.Devices;
 import io.moorage.api.FrameworkCapability;
 import io.moorage.api.scheduler.Scheduler;
 import io.moorage.api.scheduler.SchedulerDescription;
@@ -19,6 +20,7 @@ public final class EnginesSchedulerFactory implements SchedulerFactory {
     public SchedulerDescription describe() {
         return TurnScheduler.describe("engines", List.of(PATH), Set.of(FrameworkCapability.GPU_RESOURCES))
                 .withKinds("engine")
+                .withLabel(Devices.LABEL, "true")
                 .withTenancy();
     }
 

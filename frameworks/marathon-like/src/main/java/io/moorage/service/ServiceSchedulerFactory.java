@@ -1,6 +1,7 @@
 package io.moorage.service;
 
 import io.moorage.api.Blob;
+import io.moorage.api.Devices;
 import io.moorage.api.FrameworkCapability;
 import io.moorage.api.FrameworkId;
 import io.moorage.api.scheduler.Delivery;
@@ -54,6 +55,7 @@ public final class ServiceSchedulerFactory implements SchedulerFactory, Configur
                         Api.PATH_PREFIXES,
                         Set.of(FrameworkCapability.GPU_RESOURCES, FrameworkCapability.REGION_AWARE))
                 .withKinds("service", PodKind.NAME)
+                .withLabel(Devices.LABEL, "true")
                 .withTenancy();
     }
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.moorage.api.ContainerId;
 import io.moorage.api.ContainerInfo;
 import io.moorage.api.ContainerStatus;
+import io.moorage.api.Devices;
 import io.moorage.api.ExecutorReport;
 import io.moorage.api.FetchUri;
 import io.moorage.api.FrameworkCapability;
@@ -60,6 +61,21 @@ class TaskSpecTest {
                     .extracting(task -> task.info().resources().units(name))
                     .containsExactly(2.0, 2.0);
         });
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void shouldStoreAndLaunchAShareOfAGpu(WorkloadApi api) {
+        var host = run(api, 3, "'gpus':0.5");
+
+        host.addAgent("gpu", PLAIN.with("gpus", Scalar.of(1)), Map.of());
+        offer(host);
+
+        assertThat(Devices.declaredBy(api.factory().describe().framework())).isTrue();
+        assertThat(api.definition(host).get("gpus").asDouble()).isEqualTo(0.5);
+        assertThat(host.live())
+                .extracting(task -> task.info().resources().units("gpus"))
+                .containsExactly(0.5, 0.5);
     }
 
     @ParameterizedTest
@@ -285,7 +301,8 @@ class TaskSpecTest {
             delimiter = '|',
             quoteCharacter = '`',
             value = {
-                "'gpus':0.5|gpus",
+                "'gpus':1.5|share of one GPU",
+                "'gpus':0.0001|share of one GPU",
                 "'resources':[]|resources",
                 "'resources':{'a':-1}|/resources/a",
                 "'resources':{'a':0.0001}|at least 0.001",

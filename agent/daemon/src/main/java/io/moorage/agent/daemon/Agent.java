@@ -255,6 +255,7 @@ public final class Agent implements AutoCloseable {
         });
         loop.start(new AgentInput.Started(bootId));
         runtimes.subscribe(diskWarning::runtimesChanged);
+        runtimes.subscribeUnits(units -> offer(new AgentInput.UnitsChanged(units)));
         runtimes.subscribeResources(settings.resources(), total -> offer(new AgentInput.ResourcesChanged(total)));
         plugins.ifPresent(loaded -> loaded.start(states -> offer(new AgentInput.PluginsChanged(states))));
         reclaim.start();

@@ -55,7 +55,7 @@ public final class AgentEngine {
         executorCalls = new ExecutorCalls(session, executorTasks, executors);
         launches = new Launches(config, taskList, streams, ended, executorTasks, executors);
         kills = new Kills(config, streams, session, executorTasks, executors);
-        evictions = new Evictions(config, executors);
+        evictions = new Evictions(config, executors, session::info);
         leaving = new Leaving(kills);
         frameworks = new Frameworks(streams, ended, executors);
         checks = new CheckResults(streams, session, executors);
@@ -97,6 +97,7 @@ public final class AgentEngine {
             case AgentInput.RuntimesChanged changed -> advertise(turn, info -> info.withRuntimes(changed.runtimes()));
             case AgentInput.PluginsChanged changed -> advertise(turn, info -> info.withPlugins(changed.plugins()));
             case AgentInput.ResourcesChanged changed -> resourcesChanged(turn, changed.total());
+            case AgentInput.UnitsChanged changed -> advertise(turn, info -> info.withUnits(changed.units()));
             case AgentInput.Unregister() -> leaving.unregister(turn, session);
             case AgentInput.Deadline() -> deadline(turn);
             case AgentInput.ClockStepped stepped -> clockStepped(turn, stepped.step());

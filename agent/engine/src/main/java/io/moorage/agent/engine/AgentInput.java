@@ -7,12 +7,14 @@ import io.moorage.api.Epoch;
 import io.moorage.api.HealthResult;
 import io.moorage.api.Resources;
 import io.moorage.api.RuntimeStatus;
+import io.moorage.api.UnitLayout;
 import io.moorage.api.containerizer.ContainerEvent;
 import io.moorage.api.reclaim.Eviction;
 import io.moorage.link.ReclaimEstimate;
 import io.moorage.link.ToAgent;
 import java.time.Duration;
 import java.util.List;
+import java.util.SortedMap;
 
 /** What reaches an agent's engine, one at a time. */
 public sealed interface AgentInput {
@@ -83,6 +85,9 @@ public sealed interface AgentInput {
 
     /** The agent's total resources, including those that plugins detect. */
     record ResourcesChanged(Resources total) implements AgentInput {}
+
+    /** The units or devices of the plugins' resources have changed. */
+    record UnitsChanged(SortedMap<String, UnitLayout> units) implements AgentInput {}
 
     /** The instant of {@link AgentEngine#nextDeadline} has come. */
     record Deadline() implements AgentInput {}

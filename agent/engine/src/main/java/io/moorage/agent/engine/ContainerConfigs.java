@@ -42,6 +42,7 @@ final class ContainerConfigs {
                 .secretFiles(first.secretFiles())
                 .pullSecret(first.pullSecret())
                 .executor(first.executor())
+                .devices(first.devices())
                 .build();
         var container = ofTask(turn, launch.frameworkId(), program);
         boolean checkpoint = launch.terms()

@@ -1,6 +1,8 @@
 package io.moorage.agent.engine;
 
+import io.moorage.api.AgentInfo;
 import io.moorage.api.ContainerId;
+import io.moorage.api.Devices;
 import io.moorage.api.Disk;
 import io.moorage.api.Resources;
 import io.moorage.api.StatusReason;
@@ -14,6 +16,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Supplier;
 
 /** Evicts revocable containers: when the QoS controller requests it, and when the tasks hold more than the agent has. */
 final class Evictions {
@@ -27,11 +30,13 @@ final class Evictions {
 
     private final AgentConfig config;
     private final ExecutorLifecycle lifecycle;
+    private final Supplier<AgentInfo> agent;
 
     /** False until the daemon says so: a restart must not evict the tasks that run on reclaimed resources. */
     private boolean reclaimOff;
 
-    Evictions(AgentConfig config, ExecutorLifecycle lifecycle) {
+    Evictions(AgentConfig config, ExecutorLifecycle lifecycle, Supplier<AgentInfo> agent) {
+        this.agent = agent;
         this.config = config;
         this.lifecycle = lifecycle;
     }
@@ -116,6 +121,43 @@ final class Evictions {
         if (!image.used().anyRevocable() || image.resources().anyRevocable()) {
             return;
         }
+        clearDevices(turn);
+        fitTotals(turn);
+    }
+
+    /** Evicts the revocable containers whose devices regular tasks need, although the totals may still fit. */
+    private void clearDevices(Turn turn) {
+        var image = turn.image();
+        var soon = turn.now().plus(GRACE_PERIOD_MAX);
+        var staying = image.heldContainers().stream()
+                .filter(held -> !held.revocable()
+                        || held.killDeadline().filter(at -> !at.isAfter(soon)).isEmpty())
+                .sorted(LEAST_LOST_WORK.reversed())
+                .toList();
+        if (staying.stream().allMatch(held -> use(held).devices().isEmpty())) {
+            return;
+        }
+        var devices = Devices.of(
+                agent.get().with(image.total()),
+                staying.stream()
+                        .filter(held -> !held.revocable())
+                        .map(Evictions::use)
+                        .toList());
+        for (var held : staying.stream().filter(HeldContainer::revocable).toList()) {
+            if (devices.admits(use(held))) {
+                devices = devices.after(use(held));
+            } else {
+                evict(turn, new Eviction(held.id(), "The agent needs the task's device for other tasks.", false));
+            }
+        }
+    }
+
+    private static Devices.Use use(HeldContainer held) {
+        return new Devices.Use(held.resources(), held.config().task().devices());
+    }
+
+    private void fitTotals(Turn turn) {
+        var image = turn.image();
         var excess = checked(image.used()).minusUpTo(checked(image.total()));
         if (excess.isEmpty()) {
             return;

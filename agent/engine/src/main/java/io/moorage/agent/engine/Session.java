@@ -71,6 +71,10 @@ final class Session {
                 && turn.image().agentId().isPresent();
     }
 
+    AgentInfo info() {
+        return info;
+    }
+
     void start(long entropy) {
         nonce = Optional.of(entropy);
     }

@@ -19,6 +19,9 @@ import io.moorage.api.TaskId;
 import io.moorage.api.TaskInfo;
 import io.moorage.api.TaskState;
 import io.moorage.api.TaskStatus;
+import io.moorage.api.UnitLayout;
+import io.moorage.api.UnitPolicy;
+import io.moorage.api.Value.Scalar;
 import io.moorage.api.containerizer.ContainerEvent;
 import io.moorage.api.reclaim.Eviction;
 import io.moorage.link.LaunchTerms;
@@ -29,6 +32,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -56,6 +60,28 @@ class EvictionsTest {
         assertThat(staying()).containsExactly("regular", "revocable");
         assertThat(agent.held("more-revocable").state()).isEqualTo(TaskState.TASK_DROPPED);
         assertThat(agent.held("more-regular").state()).isEqualTo(TaskState.TASK_DROPPED);
+    }
+
+    @Test
+    void shouldEvictTheRevocableSharesOfADeviceThatARegularTaskNeeds() {
+        agent.handle(new AgentInput.UnitsChanged(new TreeMap<>(Map.of("gpus", UnitLayout.of(UnitPolicy.SHARED)))));
+        agent.handle(new AgentInput.ResourcesChanged(Resources.of(8, 4096, 0).with("gpus", Scalar.of(2))));
+        agent.register();
+        agent.launch(share("old", "revocable-1"), share("old-too", "revocable-1"));
+        agent.started("old");
+        agent.started("old-too");
+        agent.launch(share("young", "revocable-2"), share("young-too", "revocable-2"));
+
+        agent.launch(share("regular", "shared-1"));
+
+        assertThat(staying()).containsExactly("old", "old-too", "regular");
+    }
+
+    private TaskInfo share(String id, String device) {
+        var resources = Resources.of(1, 128, 0).with("gpus", Scalar.of(0.3));
+        return task(id, device.startsWith("revocable") ? resources.asRevocable() : resources).toBuilder()
+                .devices(new TreeMap<>(Map.of("gpus", device)))
+                .build();
     }
 
     @Test

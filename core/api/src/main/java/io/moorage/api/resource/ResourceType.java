@@ -1,6 +1,7 @@
 package io.moorage.api.resource;
 
 import io.moorage.api.Experimental;
+import io.moorage.api.UnitPolicy;
 import io.moorage.api.Value;
 import io.moorage.api.containerizer.ContainerConfig;
 import io.moorage.api.isolation.AgentExtension;
@@ -42,6 +43,16 @@ public interface ResourceType extends AgentExtension, ExtensionPoint {
         return List.of();
     }
 
+    /**
+     * Returns how tasks may divide the {@link #units}. The master places a task only where its request fits under this policy.
+     * Called with every detection.
+     *
+     * @since 0.3
+     */
+    default UnitPolicy unitPolicy() {
+        return UnitPolicy.WHOLE;
+    }
+
     /** Returns the time between detections, at least one second. Called once. */
     default Duration detectionInterval() {
         return Duration.ofSeconds(5);
@@ -51,7 +62,8 @@ public interface ResourceType extends AgentExtension, ExtensionPoint {
      * Chooses {@code count} units for a container. Calls do not overlap. An exception or any other number of free units
      * fails the task.
      *
-     * @param free the IDs of at least {@code count} healthy, unassigned units, in the order of {@link #units}
+     * @param free the IDs of at least {@code count} healthy, unassigned units, in the order of {@link #units}. Under
+     *     {@link UnitPolicy#ONE_DEVICE} they are on one device. A shared unit is chosen once, for its first task
      */
     default List<String> choose(List<String> free, int count, ContainerConfig config) {
         return free.subList(0, count);

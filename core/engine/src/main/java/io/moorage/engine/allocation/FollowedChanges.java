@@ -1,6 +1,7 @@
 package io.moorage.engine.allocation;
 
 import io.moorage.api.AgentId;
+import io.moorage.api.Devices;
 import io.moorage.api.FrameworkId;
 import io.moorage.api.FrameworkInfo;
 import io.moorage.api.MinAllocatable;
@@ -296,9 +297,22 @@ final class FollowedChanges {
         before.agent(agentId).map(agent -> agent.tasks().get(key)).ifPresent(task -> {
             if (!task.latest().terminal()) {
                 uncharge(agentId, ResourceUse.of(task));
+                deviceFreed(before.agent(agentId).orElseThrow(), task);
             }
             agents.tasksChanged(agents.slot(agentId));
         });
+    }
+
+    /** A filter compares totals, but the same total may now be on fewer devices. */
+    private void deviceFreed(LiveAgent agent, LiveTask ended) {
+        if (Devices.anyOn(agent.info())
+                && !Resources.BUILT_IN.containsAll(
+                        ended.info().resources().flattened().byName().keySet())
+                && agent.tasks().values().stream()
+                        .anyMatch(task -> !task.info().devices().isEmpty())) {
+            filters.forgetAgent(agent.slot());
+            agents.due(agent.slot());
+        }
     }
 
     private void frameworkConnected(FrameworkConnected change) {

@@ -23,13 +23,20 @@ import java.util.stream.LongStream;
 /**
  * One framework's offers of one cycle as the cycle left them: columns, and the state in which it made them. Any thread may
  * render them.
+ *
+ * @param cycle the new offers of all frameworks
  */
-public record UnrenderedOffers(ClusterState state, List<Column> columns) {
+public record UnrenderedOffers(ClusterState state, List<Column> columns, List<Column> cycle) {
     private static final BinaryOperator<Scalar> LOWER =
             BinaryOperator.minBy(Comparator.comparingLong(Scalar::thousandths));
 
     public UnrenderedOffers {
         columns = List.copyOf(columns);
+        cycle = List.copyOf(cycle);
+    }
+
+    public UnrenderedOffers(ClusterState state, List<Column> columns) {
+        this(state, columns, columns);
     }
 
     /**
@@ -54,6 +61,7 @@ public record UnrenderedOffers(ClusterState state, List<Column> columns) {
                         limits));
             }
         }
+        rendered.replaceAll(new OfferDevices(state, cycle)::add);
         return new SchedulerEvent.Offers(rendered);
     }
 

@@ -13,7 +13,9 @@ final class RevocableRules {
             new Barred("gpus"),
             new Barred("offer constraints"),
             new NotLending(),
+            new NoDeviceFits(true),
             new TooLittleIdle(),
+            new NoDeviceFits(false),
             new OverLimit());
 
     private RevocableRules() {}

@@ -21,6 +21,8 @@ final class OfferEvents {
     private final View view;
     private final Map<FrameworkId, List<Column>> byFramework = new LinkedHashMap<>();
 
+    private final List<Column> cycle = new ArrayList<>();
+
     OfferEvents(View view) {
         this.view = view;
     }
@@ -29,6 +31,7 @@ final class OfferEvents {
         long number = made.firstNumber();
         for (var column : made.columns()) {
             add(number, column);
+            cycle.add(new Column(number, column));
             for (var sharer : column.sharers()) {
                 add(number, column.seenBy(sharer));
             }
@@ -64,11 +67,12 @@ final class OfferEvents {
 
     List<Effect> build() {
         var events = new ArrayList<Effect>(byFramework.size());
+        var all = List.copyOf(cycle);
         byFramework.forEach((id, own) -> view.live()
                 .framework(id)
                 .flatMap(LiveFramework::incarnation)
                 .ifPresent(incarnation ->
-                        events.add(new SendOffers(id, incarnation, new UnrenderedOffers(view.state(), own)))));
+                        events.add(new SendOffers(id, incarnation, new UnrenderedOffers(view.state(), own, all)))));
         return events;
     }
 }

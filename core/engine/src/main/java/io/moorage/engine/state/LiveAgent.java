@@ -2,6 +2,7 @@ package io.moorage.engine.state;
 
 import io.moorage.api.AgentId;
 import io.moorage.api.AgentInfo;
+import io.moorage.api.Devices;
 import io.moorage.api.ExecutorKey;
 import io.moorage.api.FrameworkId;
 import io.moorage.api.Resources;
@@ -11,7 +12,9 @@ import io.moorage.link.ReclaimEstimate;
 import io.moorage.link.RunningExecutor;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.pcollections.PMap;
 
@@ -71,6 +74,28 @@ public record LiveAgent(
                                 .map(ResourceUse::of),
                         executors.values().stream().map(ResourceUse::of))
                 .toList();
+    }
+
+    /** Returns what the tasks and executors leave of the agent's devices. Takes time in proportion to their number. */
+    public Devices devices() {
+        return devicesWithout(task -> false);
+    }
+
+    /** Returns the devices as they will be when the given tasks have terminated. */
+    public Devices devicesWithout(Predicate<LiveTask> leaving) {
+        if (!Devices.anyOn(info)) {
+            return Devices.NONE;
+        }
+        return Devices.of(
+                info,
+                Stream.concat(
+                                tasks.values().stream()
+                                        .filter(task -> !task.latest().terminal() && !leaving.test(task))
+                                        .map(task -> Devices.Use.of(task.info())),
+                                executors.values().stream()
+                                        .map(executor ->
+                                                new Devices.Use(executor.info().resources(), Map.of())))
+                        .toList());
     }
 
     /** Returns whether a task, or the executor that runs it, holds a persistent volume. */

@@ -14,6 +14,7 @@ import io.moorage.api.TaskInfo;
 import io.moorage.api.TaskKey;
 import io.moorage.api.TaskState;
 import io.moorage.api.TaskStatus;
+import io.moorage.api.UnitLayout;
 import io.moorage.api.Value;
 import io.moorage.api.Value.Ranges;
 import io.moorage.engine.command.Command;
@@ -40,6 +41,7 @@ public final class FakeAgent {
     private Resources resources = Resources.of(4, 1024, 1024).with(Resources.PORTS, Ranges.of(31000, 31099));
     private final TreeMap<String, Value> attributes = new TreeMap<>();
     private Optional<FaultDomain> domain = Optional.empty();
+    private final TreeMap<String, UnitLayout> units = new TreeMap<>();
     private Resources converted = Resources.NONE;
     private Optional<DrainConfig> drain = Optional.empty();
     private Optional<AgentId> id = Optional.empty();
@@ -56,6 +58,11 @@ public final class FakeAgent {
 
     public FakeAgent has(Resources all) {
         resources = all;
+        return this;
+    }
+
+    public FakeAgent divides(String resource, UnitLayout layout) {
+        units.put(resource, layout);
         return this;
     }
 
@@ -103,7 +110,8 @@ public final class FakeAgent {
 
     /** Registers over the link that it has. */
     public FakeAgent list() {
-        var info = new AgentInfo(hostname, "10.0.0.1", 5051, resources, attributes, "test", domain, capabilities);
+        var info = new AgentInfo(hostname, "10.0.0.1", 5051, resources, attributes, "test", domain, capabilities)
+                .withUnits(units);
         var register = new ToMaster.Register(
                 id,
                 id.map(known -> cluster),

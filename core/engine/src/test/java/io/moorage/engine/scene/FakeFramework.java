@@ -1,5 +1,6 @@
 package io.moorage.engine.scene;
 
+import io.moorage.api.Devices;
 import io.moorage.api.Filters;
 import io.moorage.api.FrameworkCapability;
 import io.moorage.api.FrameworkId;
@@ -18,6 +19,7 @@ import io.moorage.api.TaskId;
 import io.moorage.api.TaskInfo;
 import io.moorage.api.TaskState;
 import io.moorage.api.TaskStatus;
+import io.moorage.api.demand.SharingLabels;
 import io.moorage.api.scheduler.Batch;
 import io.moorage.api.scheduler.Incarnation;
 import io.moorage.api.scheduler.SchedulerCall;
@@ -42,6 +44,7 @@ public final class FakeFramework {
     private List<Role> roles = List.of(Role.DEFAULT);
     private Set<FrameworkCapability> capabilities = Set.of(FrameworkCapability.PARTITION_AWARE);
     private Map<Role, OfferTerms> terms = Map.of();
+    private boolean checksDevices;
     private Duration failoverTimeout = Duration.ofMinutes(10);
     private Optional<Incarnation> incarnation = Optional.empty();
     private Optional<FrameworkId> id = Optional.empty();
@@ -53,6 +56,11 @@ public final class FakeFramework {
 
     public FakeFramework in(String... names) {
         roles = List.of(names).stream().map(Role::new).toList();
+        return this;
+    }
+
+    public FakeFramework checkingDevices() {
+        checksDevices = true;
         return this;
     }
 
@@ -84,7 +92,8 @@ public final class FakeFramework {
     }
 
     private FrameworkInfo info() {
-        return new FrameworkInfo(pluginId.value(), "", roles, failoverTimeout, capabilities, "", "", terms);
+        var info = new FrameworkInfo(pluginId.value(), "", roles, failoverTimeout, capabilities, "", "", terms);
+        return checksDevices ? SharingLabels.with(info, Devices.LABEL, "true") : info;
     }
 
     public FakeFramework failover(Duration timeout) {

@@ -8,6 +8,7 @@ import io.moorage.agent.runtime.isolation.CgroupIsolator;
 import io.moorage.agent.runtime.isolation.ContainerUsage;
 import io.moorage.api.Resources;
 import io.moorage.api.RuntimeStatus;
+import io.moorage.api.UnitLayout;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -42,6 +43,11 @@ record HostRuntimes(
     @Override
     public void subscribeResources(Resources configured, Consumer<Resources> listener) {
         extensions.subscribe(configured, listener);
+    }
+
+    @Override
+    public void subscribeUnits(Consumer<SortedMap<String, UnitLayout>> listener) {
+        extensions.subscribeUnits(listener);
     }
 
     /** Begins a measurement: the kernel's and the isolators' statistics, by the pid of a container's first process. */

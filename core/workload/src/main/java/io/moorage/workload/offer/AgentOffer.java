@@ -1,6 +1,7 @@
 package io.moorage.workload.offer;
 
 import io.moorage.api.AgentId;
+import io.moorage.api.Devices;
 import io.moorage.api.ExecutorInfo;
 import io.moorage.api.Experimental;
 import io.moorage.api.FaultDomain;
@@ -55,6 +56,7 @@ public final class AgentOffer {
     private final Optional<Unavailability> leaving;
     private final Map<RoleClaim, Resources> free = new HashMap<>();
     private Resources left = Resources.NONE;
+    private Devices devices;
     private String label = "";
 
     /**
@@ -64,6 +66,7 @@ public final class AgentOffer {
      */
     public AgentOffer(Offer first, Instant now) {
         this.first = first;
+        devices = first.devices();
         leaving = first.unavailability()
                 .filter(unavailable -> !unavailable.start().isAfter(now.plus(SOON)))
                 .filter(unavailable ->
@@ -78,6 +81,7 @@ public final class AgentOffer {
         leaving = original.leaving;
         attributeChars = original.attributeChars;
         left = remaining;
+        devices = original.devices.ifFreed(original.left, remaining);
     }
 
     private record AgentRole(AgentId agentId, Role role, Optional<String> heldFor) {}
@@ -99,10 +103,11 @@ public final class AgentOffer {
     /**
      * Adds the resources of an offer.
      *
-     * @param offer an offer for the same agent and role
+     * @param offer an offer for the same agent and role, no older than those added before
      */
     public void add(Offer offer) {
         ids.add(offer.id());
+        devices = offer.devices();
         left = left.plus(offer.resources());
         free.clear();
     }
@@ -148,6 +153,7 @@ public final class AgentOffer {
                                 new IllegalArgumentException("Task '%s' needs %s, but agent '%s' has only %s left."
                                         .formatted(id, wanted, agentId().value(), left)));
         left = left.minus(found);
+        devices = devices.after(found);
         if (!claim.revocable() && left.anyRevocable()) {
             // Free resources are offered both as regular and as revocable ones.
             left = left.minusUpTo(found.filter(kind -> !kind.persistent()).asRevocable());
@@ -176,6 +182,15 @@ public final class AgentOffer {
     /** Returns all remaining resources, with their reservations and volumes. */
     public Resources remaining() {
         return left;
+    }
+
+    /**
+     * Returns what is free on the agent's devices after the launches so far.
+     *
+     * @since 0.3
+     */
+    public Devices devices() {
+        return devices;
     }
 
     /** Returns an offer of the same agent with other resources, for a trial placement. It cannot be accepted. */

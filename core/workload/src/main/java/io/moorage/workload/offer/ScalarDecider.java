@@ -5,7 +5,7 @@ import io.moorage.api.Resources;
 import io.moorage.api.Value.Scalar;
 import java.util.function.Function;
 
-/** A decider that checks the scalar resources of one task. Like the master, it compares thousandths. */
+/** A decider that checks the scalar resources and devices of one task. Like the master, it compares thousandths. */
 @Experimental(since = "0.1")
 public final class ScalarDecider<W> implements Decider<W> {
     private final Function<W, Sizes> sizes;
@@ -33,6 +33,9 @@ public final class ScalarDecider<W> implements Decider<W> {
                 return no;
             }
         }
+        if (!needed.others().isEmpty() && onDevices(offer, claimed, needed) instanceof Verdict.No no) {
+            return no;
+        }
         var cpus = lack(offer, claimed, Resources.CPUS, needed.cpus(), "cpus", Verdict.Reason.CPUS);
         if (cpus instanceof Verdict.No) {
             return cpus;
@@ -41,6 +44,18 @@ public final class ScalarDecider<W> implements Decider<W> {
         return mem instanceof Verdict.No
                 ? mem
                 : lack(offer, claimed, Resources.DISK, needed.disk(), "MiB of disk", Verdict.Reason.DISK);
+    }
+
+    private static Verdict onDevices(AgentOffer offer, RoleClaim claim, Sizes needed) {
+        var amounts = Resources.of(needed.others());
+        var wanted = claim.revocable() ? amounts.asRevocable() : amounts;
+        return offer.devices()
+                .misfit(wanted)
+                .<Verdict>map(name -> new Verdict.No(
+                        name.equals(Resources.GPUS) ? Verdict.Reason.GPUS : Verdict.Reason.OTHER,
+                        "agent " + offer.label() + " "
+                                + offer.devices().problem(wanted).orElseThrow()))
+                .orElse(Verdict.YES);
     }
 
     private static Verdict lack(

@@ -27,8 +27,18 @@ public record Sizes(double cpus, double mem, double disk, SortedMap<String, Scal
         this(cpus, mem, disk, Collections.emptySortedMap());
     }
 
+    /** Returns the number of GPUs that the task can use. A share of a GPU counts as one. */
     public int gpus() {
-        return (int) others.getOrDefault(Resources.GPUS, new Scalar(0)).units();
+        return (int) Math.ceil(gpuAmount().units());
+    }
+
+    /**
+     * Returns the requested amount of GPUs, which may be a fraction.
+     *
+     * @since 0.3
+     */
+    public Scalar gpuAmount() {
+        return others.getOrDefault(Resources.GPUS, new Scalar(0));
     }
 
     public Resources toResources() {

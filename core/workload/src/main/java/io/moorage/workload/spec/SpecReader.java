@@ -161,9 +161,18 @@ public abstract class SpecReader {
         return user;
     }
 
+    private static Scalar gpus(Cursor workload) {
+        double gpus = workload.number("gpus", 0, 0, SpecLimits.GPUS_MAX);
+        if (gpus != Math.rint(gpus) && (gpus < 0.001 || gpus > 1)) {
+            workload.invalidAt("gpus", "Must be a whole number, or a share of one GPU from 0.001 to 1.");
+            return new Scalar(0);
+        }
+        return Scalar.of(gpus);
+    }
+
     private static SortedMap<String, Scalar> otherResources(Cursor workload) {
         var amounts = new TreeMap<String, Scalar>();
-        amounts.put(Resources.GPUS, Scalar.of(workload.integer("gpus", 0, 0, SpecLimits.GPUS_MAX)));
+        amounts.put(Resources.GPUS, gpus(workload));
         workload.entries("resources", SpecLimits.RESOURCES_MAX).forEach((name, value) -> {
             double amount = value.asAmount(SpecLimits.AMOUNT_MAX).orElse(0.0);
             if (BUILT_IN.contains(name)) {

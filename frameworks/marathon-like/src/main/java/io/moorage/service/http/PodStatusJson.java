@@ -14,6 +14,7 @@ import io.moorage.service.model.AppId;
 import io.moorage.service.model.Networking;
 import io.moorage.workload.Turn;
 import io.moorage.workload.json.JsonText;
+import io.moorage.workload.spec.SpecWriter;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -136,7 +137,8 @@ final class PodStatusJson {
                 .put("cpus", sizes.cpus())
                 .put("mem", sizes.mem())
                 .put("disk", sizes.disk())
-                .put("gpus", sizes.gpus());
+                .put("gpus", 0);
+        SpecWriter.otherResources(json.withObjectProperty("resources"), definition.spec());
     }
 
     private static void termination(ObjectNode json, Exit exit) {

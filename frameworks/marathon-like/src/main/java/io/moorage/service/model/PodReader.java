@@ -88,7 +88,7 @@ public final class PodReader {
                 .put("cpus", total(sizes, Sizes::cpus))
                 .put("mem", total(sizes, Sizes::mem))
                 .put("disk", total(sizes, Sizes::disk))
-                .put("gpus", total(sizes, Sizes::gpus));
+                .put("gpus", gpus(sizes));
         specs.stream()
                 .flatMap(spec -> spec.image().stream())
                 .findFirst()
@@ -102,6 +102,12 @@ public final class PodReader {
             app.copy(volume, entry, "persistent");
         });
         return app;
+    }
+
+    /** Shares that add up to more than one GPU may not fit together, so each is placed as a whole GPU. */
+    private static double gpus(List<Sizes> sizes) {
+        double shares = total(sizes, one -> one.gpuAmount().units());
+        return shares <= 1 ? shares : total(sizes, Sizes::gpus);
     }
 
     private static void translateScheduling(Cursor scheduling, Translation app) {

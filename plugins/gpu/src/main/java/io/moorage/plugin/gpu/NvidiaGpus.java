@@ -1,6 +1,7 @@
 package io.moorage.plugin.gpu;
 
 import io.moorage.api.DockerOptions;
+import io.moorage.api.UnitPolicy;
 import io.moorage.api.isolation.Device;
 import io.moorage.api.isolation.ExtensionContext;
 import io.moorage.api.isolation.Isolator;
@@ -77,6 +78,11 @@ public final class NvidiaGpus implements ResourceType, Isolator, Configurable {
         return Files.isDirectory(values.get(DRIVER))
                 ? cudaProblem.map("No GPU is offered: %s."::formatted)
                 : Optional.of("The NVIDIA driver is not loaded: '%s' does not exist.".formatted(values.get(DRIVER)));
+    }
+
+    @Override
+    public UnitPolicy unitPolicy() {
+        return UnitPolicy.SHARED;
     }
 
     @Override

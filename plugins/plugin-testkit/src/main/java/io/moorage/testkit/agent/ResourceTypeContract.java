@@ -3,6 +3,7 @@ package io.moorage.testkit.agent;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.moorage.api.Resources;
+import io.moorage.api.UnitPolicy;
 import io.moorage.api.Value;
 import io.moorage.api.isolation.Isolator;
 import io.moorage.api.isolation.Launch;
@@ -12,8 +13,11 @@ import io.moorage.api.resource.ResourceUnit;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.SplittableRandom;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -54,9 +58,49 @@ public abstract class ResourceTypeContract extends ExtensionContract<ResourceTyp
     }
 
     @Test
+    void shouldKeepItsPolicyAndDevicesAfterARestart() {
+        var type = start();
+        var policy = type.unitPolicy();
+        var devices = devices(type);
+        if (policy != UnitPolicy.WHOLE) {
+            assertThat(devices)
+                    .as("Policy %s needs units(); a plain amount has no devices", policy)
+                    .isNotEmpty();
+        }
+
+        var restarted = start();
+
+        assertThat(restarted.unitPolicy()).isEqualTo(policy);
+        assertThat(devices(restarted))
+                .as("Devices must be stable, because running tasks refer to them")
+                .isEqualTo(devices);
+    }
+
+    @Test
+    void shouldBindASharedUnitToSeveralTasks() {
+        var type = start();
+        var half = Value.Scalar.of(0.5);
+        if (type.unitPolicy() != UnitPolicy.SHARED || type.validate(half).isPresent()) {
+            return;
+        }
+        checkVariables(type.environment(half));
+        var unit = healthyUnits(type).stream().limit(1).toList();
+        var launches = runtimes().stream()
+                .flatMap(runtime -> Stream.of(launch(runtime), launch(runtime)))
+                .map(plain -> requesting(plain, type, half, unit))
+                .toList();
+
+        launches.forEach(launch -> checkApplicable(launch, type.bind(launch, unit)));
+
+        if (type instanceof Isolator isolator) {
+            launches.forEach(launch -> isolator.cleanup(launch.config().containerId()));
+        }
+    }
+
+    @Test
     void shouldChooseTheRequestedNumberOfFreeUnits() {
         var type = start();
-        var units = healthyUnits(type);
+        var units = choosable(type);
         var config = launch(TaskRuntime.PROCESS).config();
         for (int seed = 0; seed < SEEDS; seed++) {
             var random = new SplittableRandom(seed);
@@ -75,7 +119,7 @@ public abstract class ResourceTypeContract extends ExtensionContract<ResourceTyp
     @Test
     void shouldBindInEachRuntimeAndStillReportUnitsInUse() {
         var type = start();
-        var units = healthyUnits(type);
+        var units = choosable(type);
         var total = amount(type);
         var request = IntStream.rangeClosed(1, units.size())
                 .<Value>mapToObj(Value.Scalar::of)
@@ -88,21 +132,37 @@ public abstract class ResourceTypeContract extends ExtensionContract<ResourceTyp
         assertThat(type.validate(request)).as("Some request must be valid").isEmpty();
         checkVariables(type.environment(request));
         for (var runtime : runtimes()) {
-            var plain = launch(runtime);
-            var task = plain.config().task();
-            var config = plain.config()
-                    .withTask(task.toBuilder()
-                            .resources(task.resources().with(type.name(), request))
-                            .build());
-            var launch = new Launch(config, plain.limits(), plain.uid(), Map.of(type.name(), chosen), List.of());
+            var launch = requesting(launch(runtime), type, request, chosen);
 
             checkApplicable(launch, type.bind(launch, chosen));
 
             assertThat(amount(type)).as("Detection must include what is in use").isEqualTo(total);
             if (type instanceof Isolator isolator) {
-                isolator.cleanup(config.containerId());
+                isolator.cleanup(launch.config().containerId());
             }
         }
+    }
+
+    private static Launch requesting(Launch plain, ResourceType type, Value request, List<String> units) {
+        var task = plain.config().task();
+        var config = plain.config().withTask(task.with(task.resources().with(type.name(), request)));
+        return new Launch(config, plain.limits(), plain.uid(), Map.of(type.name(), units), List.of());
+    }
+
+    private Map<String, String> devices(ResourceType type) {
+        return type.units(host()).stream()
+                .collect(Collectors.toMap(ResourceUnit::id, ResourceUnit::device, (first, second) -> first));
+    }
+
+    /** Returns the units that the agent could pass to one call of {@code choose}. */
+    private List<String> choosable(ResourceType type) {
+        var units = healthyUnits(type);
+        var devices = devices(type);
+        return type.unitPolicy() == UnitPolicy.ONE_DEVICE
+                ? units.stream()
+                        .filter(unit -> Objects.equals(devices.get(unit), devices.get(units.getFirst())))
+                        .toList()
+                : units;
     }
 
     private List<String> healthyUnits(ResourceType type) {

@@ -3,6 +3,7 @@ package io.moorage.testkit.agent;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.moorage.api.ContainerId;
+import io.moorage.api.UnitPolicy;
 import io.moorage.api.containerizer.ContainerConfig;
 import io.moorage.api.isolation.Isolator;
 import io.moorage.api.isolation.Launch;
@@ -12,6 +13,7 @@ import io.moorage.api.resource.HostFacts;
 import io.moorage.api.resource.ResourceType;
 import io.moorage.api.resource.ResourceUnit;
 import java.nio.file.Path;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -128,6 +130,35 @@ class AgentContractsTest {
         assertThatThrownBy(contract::shouldRecoverRunningContainersAndReleaseTheOthers)
                 .hasMessageContaining("must resume");
         assertThatThrownBy(contract::shouldTolerateRepeatedCalls).hasMessageContaining("must release");
+    }
+
+    @Test
+    void shouldRejectUnstableDevicesAndAUnitThatCannotBeShared() {
+        var contract = type(() -> new Correct() {
+            private final Set<String> bound = new HashSet<>();
+
+            @Override
+            public UnitPolicy unitPolicy() {
+                return UnitPolicy.SHARED;
+            }
+
+            @Override
+            public List<ResourceUnit> units(HostFacts host) {
+                return List.of(ResourceUnit.healthy("a").on(UUID.randomUUID().toString()));
+            }
+
+            @Override
+            public Preparation bind(Launch launch, List<String> units) {
+                if (!bound.addAll(units)) {
+                    throw new IllegalStateException("The unit is in use.");
+                }
+                return launch.unchanged();
+            }
+        });
+
+        assertThatThrownBy(contract::shouldKeepItsPolicyAndDevicesAfterARestart)
+                .hasMessageContaining("Devices must be stable");
+        assertThatThrownBy(contract::shouldBindASharedUnitToSeveralTasks).hasMessageContaining("in use");
     }
 
     @Test

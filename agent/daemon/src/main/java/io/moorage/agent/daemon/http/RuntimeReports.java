@@ -2,7 +2,9 @@ package io.moorage.agent.daemon.http;
 
 import io.moorage.api.Resources;
 import io.moorage.api.RuntimeStatus;
+import io.moorage.api.UnitLayout;
 import java.util.List;
+import java.util.SortedMap;
 import java.util.function.Consumer;
 
 /** The source of the runtime states that an agent advertises. */
@@ -15,4 +17,7 @@ public interface RuntimeReports {
 
     /** Likewise reports the agent's total resources, if plugins can add to the configured ones. */
     default void subscribeResources(Resources configured, Consumer<Resources> listener) {}
+
+    /** Likewise reports the resources that plugins divide into units. */
+    default void subscribeUnits(Consumer<SortedMap<String, UnitLayout>> listener) {}
 }

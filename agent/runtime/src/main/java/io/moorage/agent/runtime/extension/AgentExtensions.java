@@ -2,6 +2,7 @@ package io.moorage.agent.runtime.extension;
 
 import io.moorage.agent.runtime.resource.HostInspection;
 import io.moorage.api.Resources;
+import io.moorage.api.UnitLayout;
 import io.moorage.api.containerizer.ContainerConfig;
 import io.moorage.api.isolation.AgentExtension;
 import io.moorage.api.isolation.ExtensionContext;
@@ -13,6 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.ReadWriteLock;
@@ -189,6 +191,11 @@ public final class AgentExtensions implements AutoCloseable {
         inventory.subscribe(configured, listener);
     }
 
+    /** Likewise reports the resources that have units. */
+    public void subscribeUnits(Consumer<SortedMap<String, UnitLayout>> listener) {
+        inventory.subscribeUnits(listener);
+    }
+
     /** Recovers the isolators that were put before the agent knew its containers. */
     void recover(Supplier<List<ContainerConfig>> containers) {
         lock.writeLock().lock();
@@ -261,6 +268,7 @@ public final class AgentExtensions implements AutoCloseable {
     @Override
     public void close() {
         inventory.subscribe(Resources.NONE, total -> {});
+        inventory.subscribeUnits(units -> {});
         List.copyOf(plugins.keySet()).forEach(pluginId -> fail(pluginId, "the agent is stopping"));
     }
 }

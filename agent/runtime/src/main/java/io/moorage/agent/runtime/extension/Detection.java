@@ -2,12 +2,14 @@ package io.moorage.agent.runtime.extension;
 
 import io.moorage.api.ResourceRules;
 import io.moorage.api.Resources;
+import io.moorage.api.UnitPolicy;
 import io.moorage.api.Value;
 import io.moorage.api.resource.HostFacts;
 import io.moorage.api.resource.ResourceUnit;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -17,12 +19,13 @@ import java.util.stream.Stream;
  * @param amount present only for a resource without units
  * @param failure why the detection failed; nothing is available then
  */
-record Detection(List<ResourceUnit> units, Optional<Value> amount, Optional<String> failure) {
+record Detection(List<ResourceUnit> units, Optional<Value> amount, Optional<String> failure, UnitPolicy policy) {
     static final int UNITS_MAX = 100_000;
+    static final int DEVICES_MAX = 256;
     private static final int PROBLEMS_SHOWN_MAX = 5;
 
     static Detection failed(String failure) {
-        return new Detection(List.of(), Optional.empty(), Optional.of(failure));
+        return new Detection(List.of(), Optional.empty(), Optional.of(failure), UnitPolicy.WHOLE);
     }
 
     /** Calls the resource type and validates its results. Blocks. */
@@ -40,7 +43,13 @@ record Detection(List<ResourceUnit> units, Optional<Value> amount, Optional<Stri
         Optional<Value> amount = units.isEmpty()
                 ? type.call("detect", () -> type.resourceType().detect(host).map(value -> valid(type.name(), value)))
                 : Optional.empty();
-        return new Detection(units, amount, Optional.empty());
+        var policy = type.call(
+                "unitPolicy", () -> Objects.requireNonNull(type.resourceType().unitPolicy()));
+        if (policy == UnitPolicy.ONE_DEVICE
+                && units.stream().map(ResourceUnit::device).distinct().count() > DEVICES_MAX) {
+            throw new ExtensionException("%s reported more than %d devices".formatted(type, DEVICES_MAX));
+        }
+        return new Detection(units, amount, Optional.empty(), policy);
     }
 
     private static Value valid(String name, Value value) {

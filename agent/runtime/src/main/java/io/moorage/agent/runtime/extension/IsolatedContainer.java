@@ -181,7 +181,10 @@ final class IsolatedContainer {
         var before = config.task().resources().flattened();
         var after = resized.task().resources().flattened();
         for (var name : after.byName().keySet()) {
-            long held = 1000L * checkpoint.units().getOrDefault(name, List.of()).size();
+            // A container on a chosen device has no more than the master counted for it.
+            long held = config.task().devices().containsKey(name)
+                    ? 0
+                    : 1000L * checkpoint.units().getOrDefault(name, List.of()).size();
             if (inventory.hasUnits(name) && after.thousandths(name) > Math.max(held, before.thousandths(name))) {
                 markForKill(
                         "a running executor cannot receive more units of '%s'. Request them in the executor's resources"

@@ -1,27 +1,38 @@
 package io.moorage.agent.runtime.extension;
 
 import io.moorage.api.ContainerId;
+import io.moorage.api.DevicePool;
 import io.moorage.api.ExecutorInfo;
 import io.moorage.api.Resource;
 import io.moorage.api.Resources;
+import io.moorage.api.UnitLayout;
+import io.moorage.api.UnitPolicy;
 import io.moorage.api.Value;
 import io.moorage.api.containerizer.ContainerConfig;
 import io.moorage.api.resource.ResourceUnit;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The detected resources, the containers that hold their units, and the resulting total. Thread-safe; never blocks. */
 final class ResourceInventory {
-    /** A container's units. An executor keeps them after the task that requested them has terminated. */
-    private record Holding(List<String> units, long requested, boolean executor, boolean revocable) {}
+    /** A container's units. An executor keeps them after the task that requested them has terminated.
+     *
+     * @param requested in thousandths
+     * @param device the device that the master chose
+     */
+    private record Holding(
+            List<String> units, long requested, Optional<String> device, boolean executor, boolean revocable) {}
 
     /** The containers that are expected to release units soon. */
     enum TemporaryHolders {
@@ -37,12 +48,20 @@ final class ResourceInventory {
     private Resources configured = Resources.NONE;
     private Resources published = Resources.NONE;
     private Consumer<Resources> listener = total -> {};
+    private SortedMap<String, UnitLayout> publishedUnits = new TreeMap<>();
+    private Consumer<SortedMap<String, UnitLayout>> unitsListener = units -> {};
 
     synchronized void subscribe(Resources configured, Consumer<Resources> listener) {
         this.configured = configured;
         this.listener = listener;
         published = total();
         listener.accept(published);
+    }
+
+    synchronized void subscribeUnits(Consumer<SortedMap<String, UnitLayout>> listener) {
+        unitsListener = listener;
+        publishedUnits = layouts();
+        listener.accept(publishedUnits);
     }
 
     synchronized void update(String name, boolean hasUnits, Detection detection) {
@@ -75,24 +94,86 @@ final class ResourceInventory {
                 : Optional.ofNullable(detections.get(name)).flatMap(Detection::failure);
     }
 
-    /** Returns the healthy, unassigned units. */
-    synchronized List<String> free(String name) {
-        var taken = holders(name).flatMap(holding -> holding.units().stream()).collect(Collectors.toSet());
-        return Stream.ofNullable(detections.get(name))
-                .flatMap(detection -> detection.units().stream())
-                .filter(unit -> unit.problem().isEmpty() && !taken.contains(unit.id()))
+    synchronized UnitPolicy policy(String name) {
+        return Optional.ofNullable(detections.get(name)).map(Detection::policy).orElse(UnitPolicy.WHOLE);
+    }
+
+    /**
+     * Returns the IDs of the healthy, unassigned units from which a container may choose. If they must be on one device and the master chose none,
+     * it is the fullest one that has enough.
+     */
+    synchronized List<String> candidates(String name, long count, Optional<String> device) {
+        var units = free(name);
+        if (policy(name) == UnitPolicy.ONE_DEVICE) {
+            var byDevice = units.stream()
+                    .collect(Collectors.groupingBy(ResourceUnit::device, TreeMap::new, Collectors.toList()));
+            units = byDevice.entrySet().stream()
+                    .filter(entry -> device.map(entry.getKey()::equals).orElse(true))
+                    .map(Map.Entry::getValue)
+                    .min(Comparator.<List<ResourceUnit>>comparingLong(free -> Math.max(0, count - free.size()))
+                            .thenComparingInt(List::size))
+                    .orElse(List.of());
+        }
+        return units.stream().map(ResourceUnit::id).toList();
+    }
+
+    /** Adds a container to the unit that others share under the same device name, and returns that unit if there is one. */
+    synchronized Optional<List<String>> join(ContainerConfig config, String name, long amount)
+            throws ExtensionException {
+        var device = Optional.ofNullable(config.task().devices().get(name));
+        var sharers = holders(name)
+                .filter(holding -> device.isPresent() && holding.device().equals(device))
+                .toList();
+        if (sharers.isEmpty()) {
+            return Optional.empty();
+        }
+        var units = sharers.getFirst().units();
+        if (!healthy(name).containsAll(units)) {
+            throw new ExtensionException("the shared unit %s of resource '%s' is unhealthy".formatted(units, name));
+        }
+        // An executor that outlives its task is about to exit.
+        long used = sharers.stream()
+                .filter(holding -> !holding.executor())
+                .mapToLong(Holding::requested)
+                .sum();
+        if (used + amount > DevicePool.UNIT) {
+            throw new ExtensionException("the task requests %s of resource '%s', but other tasks hold %s of unit %s"
+                    .formatted(new Value.Scalar(amount), name, new Value.Scalar(used), units));
+        }
+        assign(config, name, units);
+        return Optional.of(units);
+    }
+
+    private Set<String> healthy(String name) {
+        return detected(name)
+                .filter(unit -> unit.problem().isEmpty())
                 .map(ResourceUnit::id)
+                .collect(Collectors.toSet());
+    }
+
+    private Stream<ResourceUnit> detected(String name) {
+        return Stream.ofNullable(detections.get(name)).flatMap(detection -> detection.units().stream());
+    }
+
+    /** Returns the healthy, unassigned units. */
+    private List<ResourceUnit> free(String name) {
+        var taken = holders(name).flatMap(holding -> holding.units().stream()).collect(Collectors.toSet());
+        return detected(name)
+                .filter(unit -> unit.problem().isEmpty() && !taken.contains(unit.id()))
                 .toList();
     }
 
     /** Returns whom a container that needs this many units can wait for; nobody if they are free. */
-    synchronized TemporaryHolders temporaryHolders(String name, long count) {
-        long missing = count - free(name).size();
+    synchronized TemporaryHolders temporaryHolders(String name, long count, Optional<String> device) {
+        long missing = count - candidates(name, count, device).size();
         if (missing <= 0) {
             return TemporaryHolders.NONE;
         }
-        var revocable = holders(name).filter(Holding::revocable);
-        if (revocable.mapToLong(holding -> holding.units().size()).sum() >= missing) {
+        boolean anyDevice = device.isEmpty() || policy(name) != UnitPolicy.ONE_DEVICE;
+        var revocable = holders(name)
+                .filter(holding ->
+                        holding.revocable() && (anyDevice || holding.device().equals(device)));
+        if (revocable.flatMap(holding -> holding.units().stream()).distinct().count() >= missing) {
             return TemporaryHolders.REVOCABLE;
         }
         return holders(name).anyMatch(Holding::executor) ? TemporaryHolders.EXECUTOR : TemporaryHolders.NONE;
@@ -100,13 +181,14 @@ final class ResourceInventory {
 
     /** Records a container's units, or a change in the number that it requests. */
     synchronized void assign(ContainerConfig config, String name, List<String> units) {
-        long requested = config.task().resources().flattened().thousandths(name) / 1000;
+        long requested = config.task().resources().flattened().thousandths(name);
         holdings.computeIfAbsent(name, absent -> new HashMap<>())
                 .put(
                         config.containerId(),
                         new Holding(
                                 units,
-                                Math.min(requested, units.size()),
+                                Math.min(requested, units.size() * DevicePool.UNIT),
+                                Optional.ofNullable(config.task().devices().get(name)),
                                 config.task()
                                         .executor()
                                         .filter(ExecutorInfo::custom)
@@ -139,6 +221,11 @@ final class ResourceInventory {
     }
 
     private void publish() {
+        var layouts = layouts();
+        if (!layouts.equals(publishedUnits)) {
+            publishedUnits = layouts;
+            unitsListener.accept(layouts);
+        }
         var total = total();
         if (!total.equals(published)) {
             published = total;
@@ -154,7 +241,10 @@ final class ResourceInventory {
                 // The master subtracts all that tasks request, so a failed unit counts until its task terminates.
                 long thousandths = 1000
                         * (free(name).size()
-                                + holders(name).mapToLong(Holding::requested).sum());
+                                + holders(name)
+                                        .flatMap(ResourceInventory::requestedUnits)
+                                        .distinct()
+                                        .count());
                 total = isConfigured(name)
                         ? capped(total, name, thousandths)
                         : total.with(name, new Value.Scalar(thousandths));
@@ -163,6 +253,36 @@ final class ResourceInventory {
             }
         }
         return total;
+    }
+
+    private static Stream<String> requestedUnits(Holding holding) {
+        return holding.units().stream().limit(Math.ceilDiv(holding.requested(), DevicePool.UNIT));
+    }
+
+    private SortedMap<String, UnitLayout> layouts() {
+        var layouts = new TreeMap<String, UnitLayout>();
+        withUnits.forEach(name -> layouts.put(name, layout(name)));
+        return layouts;
+    }
+
+    /** A launch on a device that the master chose changes no layout, so the agent need not register again. */
+    private UnitLayout layout(String name) {
+        var policy = policy(name);
+        var devices = new TreeMap<String, Integer>();
+        var unhealthy = new TreeSet<String>();
+        if (policy == UnitPolicy.ONE_DEVICE) {
+            free(name).forEach(unit -> devices.merge(unit.device(), 1, Integer::sum));
+            holders(name)
+                    .forEach(holding -> holding.device()
+                            .ifPresent(device -> devices.merge(
+                                    device, (int) requestedUnits(holding).count(), Integer::sum)));
+        } else if (policy == UnitPolicy.SHARED) {
+            var healthy = healthy(name);
+            holders(name)
+                    .filter(holding -> !healthy.containsAll(holding.units()))
+                    .forEach(holding -> holding.device().ifPresent(unhealthy::add));
+        }
+        return new UnitLayout(policy, devices, unhealthy);
     }
 
     /** Reduces a configured resource to the available amount, the unreserved part first. */

@@ -1,10 +1,14 @@
 package io.moorage.agent.runtime.extension;
 
+import io.moorage.api.DevicePool;
+import io.moorage.api.UnitLayout;
+import io.moorage.api.UnitPolicy;
 import io.moorage.api.Value;
 import io.moorage.api.containerizer.ContainerConfig;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
@@ -43,26 +47,34 @@ final class UnitAssigner {
                 throw new ExtensionException("%s rejected the task: %s".formatted(type, invalid.get()));
             }
             if (inventory.hasUnits(type.name())) {
-                assigned.put(type.name(), choose(config, type, count(type.name(), requested)));
+                assigned.put(type.name(), choose(config, type, amount(type.name(), requested)));
             }
         }
         return assigned;
     }
 
-    private static long count(String name, Value requested) throws ExtensionException {
-        if (requested instanceof Value.Scalar scalar && scalar.thousandths() % 1000 == 0) {
-            return scalar.thousandths() / 1000;
+    private long amount(String name, Value requested) throws ExtensionException {
+        if (requested instanceof Value.Scalar scalar
+                && DevicePool.of(UnitLayout.of(inventory.policy(name)), 0).allows(scalar.thousandths())) {
+            return scalar.thousandths();
         }
         throw new ExtensionException("resource '%s' has whole units, but the task requests %s. Request a whole number"
                 .formatted(name, requested));
     }
 
-    private List<String> choose(ContainerConfig config, GuardedExtension type, long count) throws ExtensionException {
+    private List<String> choose(ContainerConfig config, GuardedExtension type, long amount) throws ExtensionException {
+        long count = Math.ceilDiv(amount, DevicePool.UNIT);
         var lock = choosing.computeIfAbsent(type.name(), name -> new ReentrantLock(true));
         long deadline = System.nanoTime() + EXIT_TIMEOUT.toNanos();
         while (true) {
             lock.lock();
             try {
+                var shared = amount < DevicePool.UNIT
+                        ? inventory.join(config, type.name(), amount)
+                        : Optional.<List<String>>empty();
+                if (shared.isPresent()) {
+                    return shared.get();
+                }
                 if (!mustWait(config, type.name(), count, System.nanoTime() - deadline < 0)) {
                     return chooseFree(config, type, count);
                 }
@@ -75,10 +87,14 @@ final class UnitAssigner {
 
     private List<String> chooseFree(ContainerConfig config, GuardedExtension type, long count)
             throws ExtensionException {
-        var free = inventory.free(type.name());
+        var free = inventory.candidates(type.name(), count, device(config, type.name()));
         if (free.size() < count) {
-            throw new ExtensionException("the task requests %d of resource '%s', but only %d healthy units are free"
-                    .formatted(count, type.name(), free.size()));
+            throw new ExtensionException("the task requests %d of resource '%s', but only %d healthy units are free%s"
+                    .formatted(
+                            count,
+                            type.name(),
+                            free.size(),
+                            inventory.policy(type.name()) == UnitPolicy.ONE_DEVICE ? " on one device" : ""));
         }
         var chosen = type.call("choose", () -> List.copyOf(type.resourceType().choose(free, (int) count, config)));
         if (chosen.size() != count
@@ -95,12 +111,16 @@ final class UnitAssigner {
      * are being evicted, and a regular task waits for them however long that takes. A kill interrupts the wait.
      */
     private boolean mustWait(ContainerConfig config, String name, long count, boolean inTime) {
-        var holders = inventory.temporaryHolders(name, count);
+        var holders = inventory.temporaryHolders(name, count, device(config, name));
         return !Thread.currentThread().isInterrupted()
                 && switch (holders) {
                     case NONE -> false;
                     case EXECUTOR -> inTime;
                     case REVOCABLE -> inTime || !config.task().resources().anyRevocable();
                 };
+    }
+
+    private static Optional<String> device(ContainerConfig config, String name) {
+        return Optional.ofNullable(config.task().devices().get(name));
     }
 }

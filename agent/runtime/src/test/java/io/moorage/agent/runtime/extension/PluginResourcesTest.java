@@ -9,6 +9,8 @@ import io.moorage.api.ExecutorInfo;
 import io.moorage.api.ExitStatus;
 import io.moorage.api.Resources;
 import io.moorage.api.TaskInfoBuilder;
+import io.moorage.api.UnitLayout;
+import io.moorage.api.UnitPolicy;
 import io.moorage.api.Value;
 import io.moorage.api.containerizer.ContainerConfig;
 import io.moorage.api.isolation.Launch;
@@ -26,8 +28,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
+import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -43,15 +47,22 @@ class PluginResourcesTest {
     private final Seats seats = new Seats();
     private ExtendedRuntime agent;
     private volatile Resources total = Resources.NONE;
+    private volatile Map<String, UnitLayout> layouts = Map.of();
 
     private static final class Seats implements ResourceType {
         final Map<ContainerId, List<String>> bound = new ConcurrentHashMap<>();
         volatile List<ResourceUnit> units = healthy(3);
+        volatile UnitPolicy policy = UnitPolicy.WHOLE;
         volatile Optional<List<String>> choice = Optional.empty();
 
         @Override
         public String name() {
             return "seats";
+        }
+
+        @Override
+        public UnitPolicy unitPolicy() {
+            return policy;
         }
 
         @Override
@@ -85,6 +96,7 @@ class PluginResourcesTest {
         agent = FakeRuntime.in(directory);
         agent.put(seats);
         agent.recover(known).extensions.subscribe(Resources.NONE, changed -> total = changed);
+        agent.extensions.subscribeUnits(changed -> layouts = changed);
     }
 
     @AfterEach
@@ -228,6 +240,75 @@ class PluginResourcesTest {
         open(agent.launched);
 
         assertThat(agent.events.exited(id).message()).contains("newer version");
+    }
+
+    @Test
+    void shouldKeepSharesOfOneNameOnOneUnitAcrossARestart() throws Exception {
+        seats.policy = UnitPolicy.SHARED;
+        agent.put(seats);
+        var first = runningOn("shared-1", 0.5);
+        var whole = running(1);
+        var other = runningOn("shared-2", 0.6);
+        var known = List.copyOf(agent.launched);
+        agent.close();
+        open(known);
+
+        var second = runningOn("shared-1", 0.5);
+        kill(first);
+        var third = runningOn("shared-1", 0.25);
+
+        assertThat(Stream.of(first, second, third, whole, other)
+                        .map(id -> seats.bound.get(id).getFirst()))
+                .containsExactly("0", "0", "0", "1", "2");
+        assertThat(total).isEqualTo(amount(3));
+        assertThat(agent.events.failed(agent.launch(on("shared-1", 0.5))).sentence())
+                .contains("other tasks hold 0.75");
+        kill(second);
+        kill(third);
+        assertThat(seats.bound.get(running(1))).containsExactly("0");
+    }
+
+    @Test
+    void shouldCloseASharedUnitThatFailsAndWithdrawItAfterItsLastTask() throws Exception {
+        seats.policy = UnitPolicy.SHARED;
+        agent.put(seats);
+        var holder = runningOn("shared-1", 0.5);
+
+        seats.units = List.of(ResourceUnit.unhealthy("0", "hot"), ResourceUnit.healthy("1"));
+        agent.put(seats);
+
+        assertThat(layouts.get("seats").unhealthy()).containsExactly("shared-1");
+        assertThat(total).isEqualTo(amount(2));
+        assertThat(agent.events.failed(agent.launch(on("shared-1", 0.5))).sentence())
+                .contains("is unhealthy");
+        kill(holder);
+        assertThat(layouts.get("seats").unhealthy()).isEmpty();
+        assertThat(total).isEqualTo(amount(1));
+    }
+
+    @Test
+    void shouldTakeUnitsFromOneDeviceAndReportOnlyWhatTheMasterCannotCount() throws Exception {
+        seats.policy = UnitPolicy.ONE_DEVICE;
+        seats.units = healthy(6).stream()
+                .map(unit -> unit.on(Integer.parseInt(unit.id()) % 2 == 0 ? "even" : "odd"))
+                .toList();
+        agent.put(seats);
+
+        assertThat(seats.bound.get(runningOn("odd", 2))).containsExactly("1", "3");
+        assertThat(layouts.get("seats").devices()).isEqualTo(Map.of("even", 3, "odd", 3));
+
+        assertThat(seats.bound.get(running(2))).containsExactly("0", "2");
+        assertThat(layouts.get("seats").devices()).isEqualTo(Map.of("even", 1, "odd", 3));
+        assertThat(agent.events.failed(agent.launch(task(2))).sentence())
+                .contains("only 1 healthy units are free on one device");
+    }
+
+    private ContainerId runningOn(String device, double count) {
+        return agent.events.started(agent.launch(on(device, count))).containerId();
+    }
+
+    private static TaskInfoBuilder on(String device, double count) {
+        return task(count).devices(new TreeMap<>(Map.of("seats", device)));
     }
 
     private ContainerId running(int count) {

@@ -37,8 +37,8 @@ public final class BatchRunVerb extends AskingVerb {
     @Option(names = "--mem", paramLabel = "MB", description = "memory (default: ${DEFAULT-VALUE})")
     private int mem = 128;
 
-    @Option(names = "--gpus", paramLabel = "N", description = "GPUs")
-    private int gpus;
+    @Option(names = "--gpus", paramLabel = "N", description = "GPUs, or a share of one such as 0.5")
+    private double gpus;
 
     @Option(names = "--image", paramLabel = "IMAGE", description = "run in this Docker image")
     private Optional<String> image = Optional.empty();

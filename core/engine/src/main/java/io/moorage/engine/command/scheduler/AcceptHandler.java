@@ -11,6 +11,7 @@ import io.moorage.api.scheduler.SchedulerCall;
 import io.moorage.api.scheduler.SchedulerCall.Accept;
 import io.moorage.api.scheduler.SchedulerCall.Convert;
 import io.moorage.api.scheduler.SchedulerCall.Launch;
+import io.moorage.engine.change.Claimant;
 import io.moorage.engine.change.MadeOffer;
 import io.moorage.engine.change.OfferEnd.Cause;
 import io.moorage.engine.command.Outbox;
@@ -19,6 +20,7 @@ import io.moorage.engine.command.Result;
 import io.moorage.engine.command.View;
 import io.moorage.engine.command.tasks.OperationStatuses;
 import io.moorage.engine.command.tasks.Statuses;
+import io.moorage.engine.state.OfferedDevices;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -59,7 +61,13 @@ final class AcceptHandler {
         var offered = Resources.sum(offers.stream().map(MadeOffer::resources).toList())
                 .withSharedOnce();
         var role = first.roleOf(frameworkId).orElseThrow();
-        var use = new OfferUse(view, draft, frameworkId, role, agent.get(), offered, caller.faults(), now);
+        var devices = OfferedDevices.of(
+                view.state(),
+                agent.get(),
+                new Claimant(frameworkId, role),
+                offers::contains,
+                () -> view.allocation().offersOf(first.agentId()));
+        var use = new OfferUse(view, draft, frameworkId, role, agent.get(), offered, devices, caller.faults(), now);
         var authorization = new LaunchAuthorization(view, draft, caller, role, stored.exempt(caller), now);
         use.apply(authorization.filter(call.operations()), validation, alike);
         Rescinds.holding(view, draft, agent.get(), use.destroyed(), offers);

@@ -54,6 +54,10 @@ final class ExecutorLaunches {
         return info.resources();
     }
 
+    boolean isNew(ExecutorInfo info) {
+        return known(info).isEmpty();
+    }
+
     Map<ExecutorId, RunningExecutor> added() {
         return added;
     }

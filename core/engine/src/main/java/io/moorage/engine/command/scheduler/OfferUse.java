@@ -1,6 +1,8 @@
 package io.moorage.engine.command.scheduler;
 
 import io.moorage.api.AgentId;
+import io.moorage.api.Devices;
+import io.moorage.api.ExecutorInfo;
 import io.moorage.api.FrameworkId;
 import io.moorage.api.FrameworkInfo;
 import io.moorage.api.OperationState;
@@ -53,6 +55,7 @@ final class OfferUse {
     private final Map<TaskId, String> faults;
     private final Instant now;
     private final ExecutorLaunches executors;
+    private final DeviceChoice devices;
     private final Map<TaskId, AgentId> tasks;
     private final List<TaskInfo> launched = new ArrayList<>();
     private final Set<TaskId> taken = new HashSet<>();
@@ -68,6 +71,7 @@ final class OfferUse {
             Role role,
             LiveAgent agent,
             Resources offered,
+            Devices free,
             Map<TaskId, String> faults,
             Instant now) {
         this.view = view;
@@ -80,6 +84,7 @@ final class OfferUse {
         tasks = view.live().framework(frameworkId).map(LiveFramework::tasks).orElse(HashTreePMap.empty());
         total = agent.info().resources();
         left = offered;
+        devices = new DeviceChoice(agent.id(), free);
         executors = new ExecutorLaunches(agent, frameworkId, role);
     }
 
@@ -170,7 +175,7 @@ final class OfferUse {
                 : Optional.of("Task '%s' names a group. Launch it with LaunchGroup."
                         .formatted(task.taskId().value()));
         if (wrong.isEmpty()) {
-            accept(alike.of(task));
+            acceptIfRoom(List.of(task), alike);
         } else {
             reject(task, StatusReason.TASK_INVALID, wrong.get());
         }
@@ -196,7 +201,7 @@ final class OfferUse {
         }
         wrong.ifPresentOrElse(
                 message -> group.tasks().forEach(task -> reject(task, StatusReason.TASK_GROUP_INVALID, message)),
-                () -> members.forEach(member -> accept(alike.of(member))));
+                () -> acceptIfRoom(members, alike));
     }
 
     private Optional<String> problem(TaskInfo task, TaskValidation validation, Resources available) {
@@ -206,14 +211,54 @@ final class OfferUse {
                         && view.task(new TaskKey(frameworkId, task.taskId()), known)
                                 .isPresent());
         return Optional.ofNullable(faults.get(task.taskId()))
-                .or(() -> validation.problem(task, agent.id(), isTaken, available))
+                .or(() -> validation.problem(task, agent.id(), isTaken, available, allowsShares(task)))
+                .or(() -> devices.problem(task, hasOwnContainer(task)))
                 .or(() -> executors.problem(task, available))
                 .or(() -> view.capabilities().launchProblem(task, LaunchTerms.of(role, framework()), agent.info()));
     }
 
+    /** Mesos has no shares of GPUs. */
+    private boolean allowsShares(TaskInfo task) {
+        return devices.anyIn(task.resources()) && !view.usesMesosApi(frameworkId);
+    }
+
+    /** Returns whether the units that a task requests are all that its container gets. */
+    private boolean hasOwnContainer(TaskInfo task) {
+        return task.executor()
+                .filter(ExecutorInfo::custom)
+                .map(executor ->
+                        task.group().isEmpty() && executors.isNew(executor) && !devices.anyIn(executor.resources()))
+                .orElse(true);
+    }
+
+    private void acceptIfRoom(List<TaskInfo> together, AlikeTasks alike) {
+        var lack = devices.lack(together);
+        for (var task : together) {
+            if (lack.isEmpty()) {
+                accept(alike.of(devices.place(task, hasOwnContainer(task))));
+            } else {
+                var state = Statuses.legacy(TaskState.TASK_DROPPED, view.partitionAware(frameworkId));
+                Outbox.update(
+                        view,
+                        draft,
+                        frameworkId,
+                        Statuses.of(
+                                task.taskId(),
+                                state,
+                                StatusReason.INVALID_OFFERS,
+                                lack.get(),
+                                Optional.of(agent.id()),
+                                now));
+            }
+        }
+    }
+
     private void accept(TaskInfo task) {
         left = left.beside(task.resources());
-        task.executor().ifPresent(executor -> left = left.beside(executors.add(executor)));
+        task.executor().map(executors::add).ifPresent(taken -> {
+            left = left.beside(taken);
+            devices.take(taken);
+        });
         launched.add(task);
     }
 

@@ -18,7 +18,7 @@ final class TaskValidation {
     /** Of the last task whose resources were in order: those that are launched together often want the same. */
     private Resources inOrder = Resources.NONE;
 
-    Optional<String> problem(TaskInfo task, AgentId agentId, boolean idTaken, Resources left) {
+    Optional<String> problem(TaskInfo task, AgentId agentId, boolean idTaken, Resources left, boolean shares) {
         var id = task.taskId().value();
         if (idTaken) {
             return Optional.of(
@@ -46,7 +46,9 @@ final class TaskValidation {
         if (task.resources().isEmpty()) {
             return Optional.of("Task '%s' requests no resources. Request some cpus or mem.".formatted(id));
         }
-        var wrong = problem(task.resources());
+        var wrong = shares
+                ? ResourceRules.problemOfShares(task.resources()).or(() -> ResourceRules.taskProblem(task.resources()))
+                : problem(task.resources());
         if (wrong.isPresent()) {
             return Optional.of("Cannot launch task '%s': %s".formatted(id, wrong.get()));
         }

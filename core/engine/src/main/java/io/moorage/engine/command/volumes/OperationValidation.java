@@ -1,5 +1,6 @@
 package io.moorage.engine.command.volumes;
 
+import io.moorage.api.Devices;
 import io.moorage.api.Disk;
 import io.moorage.api.Disk.Source;
 import io.moorage.api.FrameworkCapability;
@@ -32,6 +33,7 @@ public final class OperationValidation {
             ResourceOperation operation, Role role, FrameworkInfo framework, Resources left, Resources total) {
         return operation
                 .problem(left)
+                .or(() -> Devices.declaredBy(framework) ? Optional.empty() : sharesReserved(operation))
                 .or(() -> operation.problem(total))
                 .or(() -> ofRole(operation, role))
                 .or(() -> unserved(operation))
@@ -65,8 +67,14 @@ public final class OperationValidation {
     static Optional<String> operatorProblem(ResourceOperation operation, Resources total) {
         return operation
                 .problem(total)
+                .or(() -> sharesReserved(operation))
                 .or(() -> unserved(operation))
                 .or(() -> tooMany(total.apply(operation).converted()));
+    }
+
+    /** As in Mesos, only whole GPUs can be reserved. A plugin may reserve a share for an instance with volumes. */
+    private static Optional<String> sharesReserved(ResourceOperation operation) {
+        return operation instanceof Reserve reserve ? ResourceRules.problem(reserve.resources()) : Optional.empty();
     }
 
     private static Optional<String> ofRole(ResourceOperation operation, Role role) {

@@ -39,7 +39,7 @@ final class TaskEnvironment {
         putShared(env, prefix + "CPUS", Double.toString(sizes.cpus()));
         putShared(env, prefix + "MEM", Double.toString(sizes.mem()));
         putShared(env, prefix + "DISK", Double.toString(sizes.disk()));
-        putShared(env, prefix + "GPUS", Integer.toString(sizes.gpus()));
+        putShared(env, prefix + "GPUS", sizes.gpuAmount().toString());
         putLabels(env, task);
         return env;
     }

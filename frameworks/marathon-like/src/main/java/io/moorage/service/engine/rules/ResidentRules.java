@@ -24,7 +24,7 @@ public final class ResidentRules {
                     "/cpus", app -> app.spec().sizes().cpus(),
                     "/mem", app -> app.spec().sizes().mem(),
                     "/disk", app -> app.spec().sizes().disk(),
-                    "/gpus", app -> app.spec().sizes().gpus(),
+                    "/gpus", app -> app.spec().sizes().gpuAmount(),
                     "/role", app -> app.roles().role(),
                     "/requirePorts", app -> app.networking().requirePorts()));
 

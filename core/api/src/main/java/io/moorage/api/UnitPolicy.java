@@ -1,0 +1,15 @@
+package io.moorage.api;
+
+/**
+ * The ways in which tasks may divide the units of a resource.
+ *
+ * @since 0.3
+ */
+public enum UnitPolicy {
+    /** A task takes any whole units. */
+    WHOLE,
+    /** A task takes whole units, or a fraction of one unit that it shares with other tasks. Each unit is a device. */
+    SHARED,
+    /** A task takes whole units, all from the same device. */
+    ONE_DEVICE
+}
