@@ -6,6 +6,7 @@ import com.github.dockerjava.api.exception.NotFoundException;
 import com.github.dockerjava.api.exception.NotModifiedException;
 import io.moorage.agent.runtime.IsolatorChain;
 import io.moorage.agent.runtime.Sandbox;
+import io.moorage.agent.runtime.SigtermScope;
 import io.moorage.agent.runtime.StartGate;
 import io.moorage.api.containerizer.ContainerConfig;
 import io.moorage.api.isolation.Limits;
@@ -111,7 +112,9 @@ final class DockerStart {
                 .createContainerCmd(container.task().container().orElseThrow().image());
         creation.describe(container, isolation, LogDrivers.of(engine.info()), create);
         idle.apply(container, Objects.requireNonNull(create.getHostConfig()));
-        ShellTermination.install(create);
+        if (!SigtermScope.sessionOnly(container)) {
+            ShellTermination.install(create);
+        }
         IsolatorOptions.wrap(engine, isolation.commandPrefix(), create);
         try {
             engine.call(docker -> create.exec());

@@ -2,6 +2,7 @@ package io.moorage.agent.runtime.process;
 
 import io.moorage.agent.keeper.LaunchToken;
 import io.moorage.agent.runtime.IsolatorChain;
+import io.moorage.agent.runtime.SigtermScope;
 import io.moorage.agent.runtime.Turns;
 import io.moorage.api.ContainerId;
 import io.moorage.api.containerizer.ContainerConfig;
@@ -42,8 +43,12 @@ final class GracefulStops implements AutoCloseable {
     void terminate(ContainerConfig config, long pid) {
         turns.post(() -> {
             tracked.computeIfAbsent(config.containerId(), id -> new TaskProcesses(config.token(), pid, true));
-            sessionsToSignal.put(config.containerId(), pid);
-            schedule(Duration.ZERO);
+            if (SigtermScope.sessionOnly(config)) {
+                keeper.signal(config.containerId(), SIGTERM, () -> {});
+            } else {
+                sessionsToSignal.put(config.containerId(), pid);
+                schedule(Duration.ZERO);
+            }
         });
     }
 

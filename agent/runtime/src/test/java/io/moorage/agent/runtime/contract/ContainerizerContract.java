@@ -3,6 +3,7 @@ package io.moorage.agent.runtime.contract;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.moorage.agent.runtime.SigtermScope;
 import io.moorage.agent.runtime.isolation.ContainerUsage;
 import io.moorage.api.AgentId;
 import io.moorage.api.CommandInfo;
@@ -283,6 +284,30 @@ public abstract class ContainerizerContract {
         // then
         events.exited(task.containerId());
         Await.until("nothing is left", () -> Processes.withArgument(mark).isEmpty());
+    }
+
+    @Test
+    void shouldSpareOtherSessionsIfTheTaskAsksForIt() throws IOException {
+        // given a wrapper that, at SIGTERM, asks its worker to finish
+        var task = config(
+                CommandInfo.shell("exec sh wrapper.sh", Map.of(SigtermScope.VARIABLE, SigtermScope.SESSION)),
+                path(),
+                Resources.of(0.1, 64, 0));
+        var sandbox = Files.createDirectories(Path.of(task.sandbox()));
+        Files.writeString(sandbox.resolve("wrapper.sh"), """
+                trap 'sleep 0.3; echo >go; wait; exit' TERM
+                setsid sh -c 'echo >ready; until [ -e go ]; do sleep 0.02; done; echo >finished' &
+                wait
+                """);
+        containerizer.launch(task);
+        TaskOutput.awaitLine(sandbox.resolve("ready"));
+
+        // when
+        containerizer.signal(task.containerId(), SIGTERM);
+        events.exited(task.containerId());
+
+        // then
+        assertThat(sandbox.resolve("finished")).exists();
     }
 
     /** Launches a command and sends SIGTERM. Returns when its worker is in a handler that waits for {@link #go}. */
