@@ -15,6 +15,7 @@ import io.moorage.workload.kind.Workload.State;
 import io.moorage.workload.launch.Evictions;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -52,7 +53,7 @@ record ClusterReport(Clusters clusters, Controller controller, Cluster cluster, 
             var waiting = addComponent(report, component);
             progress = waiting.isPresent() ? waiting : progress;
         }
-        new FailureReport(clusters, cluster, now).addTo(report, progress);
+        new FailureReport(clusters, cluster, now).addTo(report, withHandOvers(progress));
         var variables = new HashMap<>(Map.of(Variables.CLUSTER_ID, cluster.id()));
         for (var component : spec.components().values()) {
             clusters.first(cluster.id(), component).ifPresent(first -> {
@@ -67,6 +68,15 @@ record ClusterReport(Clusters clusters, Controller controller, Cluster cluster, 
                 .forEach((title, text) ->
                         Placeholders.fill(text, variables).ifPresent(command -> report.hint(title, command)));
         return report;
+    }
+
+    private Optional<String> withHandOvers(Optional<String> progress) {
+        return clusters.handOvers(cluster.id())
+                .map(history -> progress.map(text -> text + (text.endsWith(".") ? " " : ". "))
+                                .orElse("")
+                        + "Workers handed over to other work: %d, the last at %s."
+                                .formatted(history.count(), history.last().truncatedTo(ChronoUnit.SECONDS)))
+                .or(() -> progress);
     }
 
     private void addTask(Workload report, Instance task) {
@@ -117,6 +127,11 @@ record ClusterReport(Clusters clusters, Controller controller, Cluster cluster, 
         var elapsed = seconds > 0 ? " (%d s)".formatted(seconds) : "";
         if (task.state() == TaskState.TASK_UNREACHABLE) {
             return Optional.of("The agent of %s is unreachable".formatted(name));
+        }
+        if (clusters.handOvers(cluster.id())
+                .filter(history -> history.tasks().contains(task.taskId()))
+                .isPresent()) {
+            return Optional.of("Handing over " + name + elapsed + (seconds > 0 ? stopHint(task) : ""));
         }
         return switch (task.goal()) {
             case DRAIN ->

@@ -16,6 +16,7 @@ import io.moorage.api.InverseOffer;
 import io.moorage.api.Offer;
 import io.moorage.api.OfferId;
 import io.moorage.api.Resources;
+import io.moorage.api.Role;
 import io.moorage.api.StatusReason;
 import io.moorage.api.StatusSource;
 import io.moorage.api.StatusUuid;
@@ -25,6 +26,7 @@ import io.moorage.api.TaskState;
 import io.moorage.api.TaskStatus;
 import io.moorage.api.Unavailability;
 import io.moorage.api.Value;
+import io.moorage.api.demand.ReleaseRequest;
 import io.moorage.api.scheduler.AgentFate;
 import io.moorage.api.scheduler.Batch;
 import io.moorage.api.scheduler.Delivery;
@@ -257,6 +259,28 @@ public final class SchedulerHost {
      */
     public void evict(TaskId taskId, TaskState state) {
         update(taskId, state, Optional.of(StatusReason.CONTAINER_PREEMPTED), Optional.empty(), Optional.empty());
+    }
+
+    /**
+     * Requests that the scheduler stop elastic tasks, which must be on one agent.
+     *
+     * @since 0.3
+     */
+    public void requestRelease(Role role, List<SimTask> elastic, boolean idleOnly) {
+        var agent = agent(elastic.getFirst().info().agentId());
+        var resources = elastic.stream().map(task -> task.info().resources()).reduce(Resources::plus);
+        var request = new ReleaseRequest(
+                new OfferId("r-" + number++),
+                FRAMEWORK,
+                agent.id,
+                role,
+                resources.orElseThrow(),
+                elastic.stream().map(task -> task.info().taskId()).toList(),
+                idleOnly,
+                clock.now().plusSeconds(5));
+        inverseOffers.put(request.id(), agent);
+        mailbox.add(new SchedulerEvent.ReleaseRequested(List.of(request)));
+        drain();
     }
 
     /** Starts staging tasks and completes pending kills on agents that are up. */

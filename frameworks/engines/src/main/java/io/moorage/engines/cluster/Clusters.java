@@ -1,6 +1,7 @@
 package io.moorage.engines.cluster;
 
 import io.moorage.api.Blob;
+import io.moorage.api.TaskId;
 import io.moorage.engines.model.ClusterReader;
 import io.moorage.engines.model.ClusterSpec;
 import io.moorage.engines.model.Component;
@@ -15,6 +16,7 @@ import io.moorage.workload.state.StateTable;
 import io.moorage.workload.task.InstanceTracker;
 import io.moorage.workload.volume.PersistentVolumes;
 import io.moorage.workload.volume.VolumeOwner;
+import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -24,6 +26,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** The plugin's durable state. It tracks which clusters have changed, so that a turn plans only those. */
 public final class Clusters implements VolumeOwner {
@@ -31,6 +34,7 @@ public final class Clusters implements VolumeOwner {
     private final StateTable<Cluster> clusters;
     private final StateTable<ComponentHistory> histories;
     private final StateTable<Instance> tasks;
+    private final StateTable<HandOverHistory> handOvers;
     private final PersistentVolumes volumes;
     private final WorkerEvictions evictions;
     private final RoleUse roles = new RoleUse();
@@ -44,6 +48,7 @@ public final class Clusters implements VolumeOwner {
         clusters = store.table("cluster", Cluster.class);
         histories = store.table("component", ComponentHistory.class);
         tasks = store.table("task", Instance.class);
+        handOvers = store.table("handovers", HandOverHistory.class);
         for (var table : List.of(clusters, histories, tasks)) {
             if (!table.unreadable().isEmpty()) {
                 // Continuing could start a second NameNode, or give one tenant's volumes to another.
@@ -89,6 +94,7 @@ public final class Clusters implements VolumeOwner {
                                 task.launch().component(), task.launch().index()))
                         .collect(Collectors.toSet()));
         historiesOf(cluster).forEach((key, history) -> histories.put(key, history.withoutFailures()));
+        handOvers.remove(cluster.id());
         changed.add(cluster.id());
     }
 
@@ -98,6 +104,7 @@ public final class Clusters implements VolumeOwner {
         evictions.resetExcept(cluster, Set.of());
         specs.remove(cluster.id());
         historiesOf(cluster).keySet().forEach(histories::remove);
+        handOvers.remove(cluster.id());
     }
 
     private Map<String, ComponentHistory> historiesOf(Cluster cluster) {
@@ -110,6 +117,22 @@ public final class Clusters implements VolumeOwner {
 
     void updateHistory(String cluster, String component, UnaryOperator<ComponentHistory> change) {
         histories.put(cluster + "/" + component, change.apply(history(cluster, component)));
+    }
+
+    public Optional<HandOverHistory> handOvers(String cluster) {
+        return handOvers.get(cluster);
+    }
+
+    void recordHandOver(Instance task, Instant now) {
+        var before = handOvers(task.launch().cluster()).orElse(new HandOverHistory(0, now, List.of()));
+        var leaving = Stream.concat(before.tasks().stream(), Stream.of(task.taskId()))
+                .filter(id -> instance(id).isPresent())
+                .toList();
+        handOvers.put(task.launch().cluster(), new HandOverHistory(before.count() + 1, now, leaving));
+    }
+
+    Optional<Instance> instance(TaskId id) {
+        return tasks.get(id.value());
     }
 
     public List<Instance> instances(String cluster) {
@@ -142,10 +165,14 @@ public final class Clusters implements VolumeOwner {
                 .flatMap(source -> first(cluster.id(), spec(cluster).component(source)))
                 .map(source -> Supervisor.demand(source.report()))
                 .orElse(0);
-        long running = instances(cluster.id(), component.name()).stream()
+        return Math.clamp(Math.max(demand, running(cluster, component)), scaling.count(), scaling.max());
+    }
+
+    /** Returns the number of instances that are not being stopped. */
+    int running(Cluster cluster, Component component) {
+        return (int) instances(cluster.id(), component.name()).stream()
                 .filter(task -> task.goal() == Instance.Goal.RUN)
                 .count();
-        return Math.clamp(Math.max(demand, running), scaling.count(), scaling.max());
     }
 
     void putInstance(Instance task) {

@@ -8,8 +8,10 @@ import io.moorage.api.scheduler.SchedulerEvent;
 import io.moorage.engines.model.Component;
 import io.moorage.workload.Turn;
 import io.moorage.workload.WakeTimer;
+import io.moorage.workload.demand.DemandReporter;
 import io.moorage.workload.gang.Assignment;
 import io.moorage.workload.gang.Gang;
+import io.moorage.workload.gang.GangLauncher;
 import io.moorage.workload.gang.GangPlacer;
 import io.moorage.workload.launch.OfferDemand;
 import io.moorage.workload.offer.OfferRound;
@@ -27,7 +29,7 @@ import java.util.Optional;
 import java.util.Set;
 
 /** Handles the master's events, and keeps the launch queue equal to what the clusters lack. */
-public final class Controller implements EventDispatcher.Planner {
+public final class Controller implements EventDispatcher.Planner, GangLauncher {
     /** The size of tasks after which a turn launches no more, which keeps its batch within the limit. */
     private static final int LAUNCH_CHARS_MAX = 1024 * 1024;
 
@@ -36,30 +38,37 @@ public final class Controller implements EventDispatcher.Planner {
     private final EventDispatcher<Instance> dispatcher;
     private final GangPlacer placer;
     private final OfferDemand demand;
+    private final HandOvers handOvers;
+    private final DemandReporter reporter = new DemandReporter();
     private final WakeTimer timer = new WakeTimer();
     private final Map<String, List<String>> waiting = new HashMap<>();
     private long launchChars;
 
     public Controller(Clusters clusters, FrameworkInfo framework) {
         this.clusters = clusters;
+        handOvers = new HandOvers(clusters);
         var updates = new TaskUpdates(clusters);
         reconciliation = new Reconciliation<>(clusters.tracker(), updates);
         dispatcher = new EventDispatcher<>(
                 reconciliation,
                 new StatusUpdates<>(clusters.tracker(), reconciliation, updates, status -> false),
                 this);
-        placer = new GangPlacer(this::launch, clusters.volumes());
+        placer = new GangPlacer(this, clusters.volumes());
+        placer.reportTo(reporter);
         demand = new OfferDemand(framework, clusters.roles(), placer::regularWaits);
     }
 
     public void on(Turn turn, SchedulerEvent event) {
+        reporter.on(turn, event);
         placer.on(turn, event);
         dispatcher.on(turn, event);
+        handOvers.on(turn, event);
     }
 
     @Override
     public void subscribed() {
         demand.subscribed();
+        handOvers.subscribed();
         clusters.markAllChanged();
     }
 
@@ -78,7 +87,13 @@ public final class Controller implements EventDispatcher.Planner {
         clusters.markAllChanged();
     }
 
-    private List<TaskInfo> launch(Turn turn, Gang gang, List<Assignment> places) {
+    @Override
+    public boolean hasRoom() {
+        return launchChars <= LAUNCH_CHARS_MAX;
+    }
+
+    @Override
+    public List<TaskInfo> launch(Turn turn, Gang gang, List<Assignment> places) {
         var cluster =
                 clusters.find(gang.id().substring(0, gang.id().indexOf('/'))).orElseThrow();
         var place = places.getFirst();
@@ -88,10 +103,6 @@ public final class Controller implements EventDispatcher.Planner {
                         clusters.spec(cluster).component(place.member().component()))
                 .launch(turn, place);
         launchChars += TaskSize.of(task);
-        if (launchChars > LAUNCH_CHARS_MAX) {
-            waiting.values().forEach(ids -> ids.forEach(id -> placer.cancel(turn, id)));
-            clusters.markAllChanged();
-        }
         return List.of(task);
     }
 
@@ -101,6 +112,7 @@ public final class Controller implements EventDispatcher.Planner {
             reconciliation.settle(turn);
             clusters.changed().forEach(cluster -> plan(turn, cluster));
             placer.settle(turn, demand, Set.of(), Set.of());
+            reporter.settle(turn);
             timer.wakeAt(
                     turn,
                     Collections.min(List.of(
@@ -120,6 +132,7 @@ public final class Controller implements EventDispatcher.Planner {
                     .ifPresent(retry -> timer.wakeAt(turn, retry));
         }
         var launches = new Planner(clusters, cluster, turn).plan();
+        handOvers.report(turn, cluster);
         var ids = launches.stream().map(Gang::id).toList();
         waiting.getOrDefault(cluster.id(), List.of()).stream()
                 .filter(id -> !ids.contains(id))

@@ -51,6 +51,10 @@ public record Instance(
         return goal == Goal.RUN && state == TaskState.TASK_RUNNING && Supervisor.ready(report);
     }
 
+    boolean idle() {
+        return ready() && report == Supervisor.IDLE;
+    }
+
     Instance withStatus(TaskState nextState, int nextReport) {
         return new Instance(taskId, agentId, launch, nextState, nextReport, goal, since);
     }

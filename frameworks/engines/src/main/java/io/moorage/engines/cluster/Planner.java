@@ -72,10 +72,10 @@ record Planner(Clusters clusters, Cluster cluster, Turn turn) {
         int elasticRoom = component.scaling().max() - members.size();
         for (var task :
                 instances(component).filter(one -> one.goal() == Goal.RUN).toList()) {
-            boolean wanted =
-                    permanent.contains(task.launch().index()) || (task.launch().elastic() && elasticRoom-- > 0);
+            boolean wanted = permanent.contains(task.launch().index())
+                    || (task.launch().elastic() && task.report() != Supervisor.RETIRING && elasticRoom-- > 0);
             if (!wanted && task.ready() && component.program().hooks().containsKey("stop")) {
-                kill(task, Goal.DRAIN, Duration.ofSeconds(component.program().stopSeconds()));
+                drain(task, component.program().stopSeconds());
             } else if (!wanted || !task.launch().inputs().entrySet().containsAll(inputs)) {
                 stop(task);
             }
@@ -148,6 +148,10 @@ record Planner(Clusters clusters, Cluster cluster, Turn turn) {
                 && volumes.withPrefix(prefix).isEmpty()) {
             clusters.delete(cluster);
         }
+    }
+
+    void drain(Instance task, long seconds) {
+        kill(task, Goal.DRAIN, Duration.ofSeconds(seconds));
     }
 
     void stop(Instance task) {

@@ -30,11 +30,21 @@ public record Component(
      * The number of instances.
      *
      * @param max the limit up to which the monitor of {@code demandFrom} can add instances; at least {@code count}
+     * @param handOver whether the master may request the resources of added instances
+     * @param workerSizes whether this component is given the sizes of those for which it reports demand
      */
-    public record Scaling(int count, int max, boolean scalable, Optional<String> demandFrom) {}
+    public record Scaling(
+            int count, int max, boolean scalable, Optional<String> demandFrom, boolean handOver, boolean workerSizes) {}
 
     public List<String> dependencies() {
         return Stream.concat(after.stream(), uses.stream()).toList();
+    }
+
+    /** Returns whether added instances leave on request, which needs a hook that drains them. */
+    public boolean handsOver() {
+        return scaling.handOver()
+                && scaling.max() > scaling.count()
+                && program.hooks().containsKey("stop");
     }
 
     public boolean revocable() {

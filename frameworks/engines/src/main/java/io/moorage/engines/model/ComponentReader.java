@@ -33,7 +33,7 @@ final class ComponentReader extends SpecReader {
                 .forEach(variable -> json.invalidAt("env", "The variable '%s' is reserved.", variable));
         var settings = new TreeMap<String, JsonNode>();
         json.node().forEachEntry(settings::put);
-        settings.keySet().removeAll(Set.of("count", "max", "stopSeconds", "stopHint"));
+        settings.keySet().removeAll(Set.of("count", "max", "handOver", "stopSeconds", "stopHint"));
         var component = new Component(
                 name,
                 task,
@@ -84,7 +84,9 @@ final class ComponentReader extends SpecReader {
                 count,
                 Math.max(count, json.integer("max", 0, 0, ClusterReader.DEMAND_MAX)),
                 json.bool("scalable", false),
-                json.text("demandFrom", NAME_LENGTH_MAX));
+                json.text("demandFrom", NAME_LENGTH_MAX),
+                json.bool("handOver", true),
+                json.bool("workerSizes", true));
     }
 
     private static SortedMap<String, Integer> ports(Cursor json) {

@@ -42,6 +42,7 @@ public final class Variables {
     public static Map<String, String> demandedSizes(ClusterSpec spec, Component source) {
         var variables = new HashMap<String, String>();
         spec.components().values().stream()
+                .filter(other -> source.scaling().workerSizes())
                 .filter(other -> other.scaling().demandFrom().equals(Optional.of(source.name())))
                 .forEach(other -> variables.putAll(sizes(prefix(other), other)));
         return variables;

@@ -22,6 +22,16 @@ import java.util.stream.Collectors;
  */
 public final class Supervisor {
     public static final int STARTING = 1;
+
+    /** A ready instance that has no work. */
+    public static final int IDLE = 2;
+
+    /** A ready instance whose work would fail if it left. */
+    public static final int PINNED = 3;
+
+    /** A ready instance that is no longer needed, and asks to be drained. */
+    public static final int RETIRING = 4;
+
     public static final Duration GRACE_PERIOD = Duration.ofSeconds(10);
 
     private static final int DEMAND_FIRST = 10;
@@ -103,7 +113,9 @@ public final class Supervisor {
     }
 
     public static boolean ready(int report) {
-        return report == 0 || (report >= DEMAND_FIRST && report <= DEMAND_LAST);
+        return report == 0
+                || (report >= IDLE && report <= RETIRING)
+                || (report >= DEMAND_FIRST && report <= DEMAND_LAST);
     }
 
     /** Returns the number of instances that the task's monitor asks for. */

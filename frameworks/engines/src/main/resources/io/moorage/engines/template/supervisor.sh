@@ -65,9 +65,13 @@ watch_engine() {
   report 0
   [ -e .engine/monitor ] || exit
   { sh -e .engine/monitor && touch .engine/retired; } | while read -r word count; do
-    case $word:$count in
-      demand:[0-9] | demand:[1-9][0-9]) report $((10 + count)) ;;
+    case $word:$count:$ELASTIC in
+      demand:[0-9]:* | demand:[1-9][0-9]:*) report $((10 + count)) ;;
       demand:[1-9][0-9][0-9]*) report 110 ;;
+      busy::true) report 0 ;;
+      idle::true) report 2 ;;
+      pinned::true) report 3 ;;
+      retire::true) report 4 ;;
       *) echo "$word $count" ;;
     esac
   done
@@ -79,10 +83,11 @@ stop_engine() {
   trap '' TERM USR1
   if [ -e .engine/stop ]; then
     [ "$(cat .engine/status)" = 1 ] || sh -e .engine/stop
-    kill -HUP "$engine"
+    kill "-${stop_signal:-HUP}" "$engine" 2>/dev/null
     (sleep 10 && kill -KILL "$engine") &
     wait "$engine"
-    # The remaining processes ignore SIGTERM too, and would use up the grace period.
+    # The remaining processes have not seen SIGTERM either, and would use up the grace period.
+    [ -z "$stop_signal" ] || kill -KILL "-$engine" 2>/dev/null
     kill -KILL 0
     exit 0
   fi
@@ -117,8 +122,11 @@ done
 
 trap stop_engine TERM
 trap 'exit "$(cat .engine/exit)"' USR1
+stop_signal=
+[ ! -e .engine/stop ] || [ "$MOORAGE_SIGTERM" != session ] || stop_signal=TERM
 (
-  # The agent sends SIGTERM to every process, but the engine must outlive the stop hook.
+  # The engine must outlive the stop hook. So it leaves the session that gets SIGTERM, or else ignores the signal.
+  [ -z "$stop_signal" ] || exec $(command -v setsid) sh -e .engine/command
   [ ! -e .engine/stop ] || trap '' TERM
   exec sh -e .engine/command
 ) &

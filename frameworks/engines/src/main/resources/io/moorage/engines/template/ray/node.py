@@ -1,27 +1,50 @@
-"""The hooks of a Ray node. They use the same interface as Ray's own autoscaler."""
+"""Runs 'ray start' and a watcher, which uses the same interface as Ray's own autoscaler.
+
+Importing Ray takes most of a CPU second, so one forked watcher serves all hooks, through the files in WATCH.
+"""
 import collections
+import contextlib
+import fcntl
+import os
+import signal
 import socket
 import sys
+import threading
 import time
+import traceback
 from os import environ as env
+from pathlib import Path
 
 from ray._raylet import GcsClient
 from ray.core.generated import autoscaler_pb2 as pb
+from ray.exceptions import RayError
 
 DEMAND_MAX = 100
+WATCH = Path("watch")
+# A shorter pause between two tasks does not make a worker idle.
+IDLE_MILLIS_MIN = 500
+
+
+def reachable(host, port):
+    try:
+        socket.create_connection((host, int(port)), 5).close()
+        return True
+    except OSError:
+        return False
 
 
 def await_port(host, port):
-    while True:
-        try:
-            return socket.create_connection((host, int(port)), 5).close()
-        except OSError:
-            time.sleep(0.1)
+    while not reachable(host, port):
+        time.sleep(0.1)
+
+
+def cluster_state(gcs, timeout):
+    return pb.GetClusterResourceStateReply.FromString(gcs.get_cluster_resource_state(timeout)).cluster_resource_state
 
 
 def states(gcs, interval):
     while True:
-        yield pb.GetClusterResourceStateReply.FromString(gcs.get_cluster_resource_state(60)).cluster_resource_state
+        yield cluster_state(gcs, 60)
         time.sleep(interval)
 
 
@@ -68,37 +91,91 @@ def missing_workers(groups, capacities):
     return len(nodes) - len(capacities)
 
 
-def ready(gcs):
-    next(state for state in states(gcs, 0.1) if this_node(state))
-
-
 def demand(gcs):
-    """Prints the number of workers that Ray needs, or 0 if it needs no more than it has."""
-    printed = 0
-    for state in states(gcs, 1):
-        nodes = live(state)
+    """Reports the number of workers that Ray needs, or 0 if it needs no more than it has."""
+    for state in states(gcs, 0.25):
+        usable = [node for node in live(state) if node.status != pb.NodeStatus.DRAINING]
         pending = expand(state.pending_resource_requests)
         pending += [gang.requests for gang in state.pending_gang_resource_requests]
         missing = max(
-            missing_workers(pending, [node.available_resources for node in nodes]),
-            missing_workers(requested(state), [node.total_resources for node in nodes]),
+            missing_workers(pending, [node.available_resources for node in usable]),
+            missing_workers(requested(state), [node.total_resources for node in usable]),
         )
-        wanted = missing and missing + sum(node.ray_node_type_name == "worker" for node in nodes)
-        if wanted != printed:
-            print("demand", wanted, flush=True)
-            printed = wanted
+        yield "demand %d" % (missing and missing + sum(node.ray_node_type_name == "worker" for node in usable))
 
 
-def retire(gcs):
-    """Returns once an elastic worker has left the cluster. Ray rejects the drain if work has arrived meanwhile."""
-    for state in states(gcs, 1):
+def has_actors():
+    from ray._private.internal_api import node_stats
+
+    workers = node_stats(env["IP"], env["PORT_NODE"], include_memory_info=False).core_workers_stats
+    return any(worker.actor_id.strip(b"\xff") for worker in workers)  # The nil ID has all bits set.
+
+
+def activity(gcs):
+    """Reports what an added worker does, and returns once it has left the cluster because it was idle for long."""
+    elastic = env["ELASTIC"] == "true"
+    for state in states(gcs, 0.5 if elastic else 1):
         node = this_node(state) or sys.exit("This node is no longer part of the Ray cluster.")
-        if env["ELASTIC"] == "true" and node.idle_duration_ms > 1000 * float(env["IDLE_SECONDS"]):
-            # Only nodes with lower IDs count, so that two idle nodes never rely on each other.
-            others = [other.total_resources for other in live(state) if other.node_id < node.node_id]
-            if not missing_workers(requested(state), others):
-                if gcs.drain_node(node.node_id.hex(), pb.DRAIN_NODE_REASON_IDLE_TERMINATION, "idle", 0)[0]:
-                    return
+        if not elastic:
+            continue
+        # Only nodes with lower IDs count, so that two idle nodes never rely on each other.
+        others = [other.total_resources for other in live(state) if other.node_id < node.node_id]
+        if any(label.startswith("_PG_") for label in node.dynamic_labels):
+            yield "pinned"
+        elif node.idle_duration_ms < IDLE_MILLIS_MIN or missing_workers(requested(state), others):
+            with contextlib.suppress(Exception):  # An overloaded raylet may not respond; the last report then stands.
+                yield "pinned" if has_actors() else "busy"
+        elif node.idle_duration_ms <= 1000 * float(env["IDLE_SECONDS"]):
+            yield "idle"
+        # Ray rejects this drain if work has arrived meanwhile.
+        elif gcs.drain_node(node.node_id.hex(), pb.DRAIN_NODE_REASON_IDLE_TERMINATION, "idle", 0)[0]:
+            return
+
+
+def monitor(gcs):
+    """Passes changed reports to the monitor hook, which ends when the pipe is closed."""
+    with contextlib.suppress(BrokenPipeError), open(WATCH / "reports", "w") as pipe:
+        last = None
+        try:
+            for report in demand(gcs) if env["COMPONENT"] == "head" else activity(gcs):
+                if report != last:
+                    print(report, file=pipe, flush=True)
+                    last = report
+            (WATCH / "retired").touch()
+        except SystemExit as cause:
+            print(cause, file=sys.stderr, flush=True)
+
+
+def drain(gcs, node):
+    """Returns when the node has finished its tasks and left, or the head is gone. Ray sends it no new tasks."""
+    draining = False
+    while reachable(env["HEAD_IP"], env["HEAD_PORT_GCS"]):
+        with contextlib.suppress(RayError):
+            # Ray retries the tasks of a node that dies after its deadline without counting an attempt.
+            deadline = int(time.time() * 1000)
+            reason = pb.DRAIN_NODE_REASON_PREEMPTION
+            draining = draining or gcs.drain_node(node.node_id.hex(), reason, "stopped by Moorage", deadline)[0]
+            if not this_node(cluster_state(gcs, 2)):
+                return
+        time.sleep(0.1)
+
+
+def watch():
+    lock = open(WATCH / "lock", "w")
+    fcntl.flock(lock, fcntl.LOCK_EX)  # The stop hook waits for it.
+    await_port(env["HEAD_IP"], env["HEAD_PORT_DASHBOARD"])
+    await_port(env["IP"], env["PORT_AGENT"])
+    node = None
+    while not node:  # The supervisor limits the wait.
+        with contextlib.suppress(RayError):
+            gcs = GcsClient(address="%s:%s" % (env["HEAD_IP"], env["HEAD_PORT_GCS"]))
+            node = next(filter(None, map(this_node, states(gcs, 0.1))))
+    (WATCH / "ready").touch()
+    threading.Thread(target=monitor, args=(gcs,), daemon=True).start()
+    while not (WATCH / "leave").exists():
+        time.sleep(0.1)
+    drain(gcs, node)
+    os.killpg(0, signal.SIGKILL)  # Only helper processes remain, and they take seconds to exit.
 
 
 def start():
@@ -114,9 +191,13 @@ def start():
     scripts.main()
 
 
-if sys.argv[1] == "start":
+WATCH.mkdir()
+os.mkfifo(WATCH / "reports")
+if os.fork():
     start()
 else:
-    await_port(env["HEAD_IP"], env["HEAD_PORT_DASHBOARD"])
-    await_port(env["IP"], env["PORT_AGENT"])
-    {"ready": ready, "demand": demand, "retire": retire}[sys.argv[1]](GcsClient(address=env["RAY_ADDRESS"]))
+    try:
+        watch()
+    except Exception:
+        traceback.print_exc()
+        os.kill(os.getppid(), signal.SIGTERM)
