@@ -42,6 +42,9 @@ final class SharingCommand implements Callable<Integer> {
             description = "time between jobs (default: 18)")
     private int gap;
 
+    @Option(names = "--pairs", paramLabel = "N", defaultValue = "3", description = "pairs of runs (default: 3)")
+    private int pairs;
+
     @Option(names = "--plot", paramLabel = "FILE", description = "write a plot as SVG")
     private Optional<Path> plot;
 
@@ -50,18 +53,19 @@ final class SharingCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException, InterruptedException {
-        if (slots < 2 || slots % 2 != 0 || jobs < 2 || tasks < 1 || gap < 0) {
+        if (slots < 2 || slots % 2 != 0 || jobs < 2 || tasks < 1 || gap < 0 || pairs < 1) {
             throw new ParameterException(
                     spec.commandLine(),
-                    "--slots must be even. The minimums are --slots 2, --jobs 2, --tasks 1 and --gap 0.");
+                    "--slots must be even. The minimums are --slots 2, --jobs 2, --tasks 1, --gap 0 and --pairs 1.");
         }
         var report = new Report(parent.surroundings(), "sharing");
         report.put("slots", slots);
         report.put("jobs", jobs);
         report.put("tasks", tasks);
         report.put("gapSeconds", gap);
+        report.put("pairs", pairs);
         try (var cluster = BenchCluster.in(data, parent.surroundings())) {
-            var runs = new SharingBenchmark(cluster, report, slots, jobs, tasks, gap).measure();
+            var runs = new SharingBenchmark(cluster, report, slots, jobs, tasks, gap).measure(pairs);
             report.print();
             if (plot.isPresent()) {
                 Files.writeString(plot.get(), SharingPlot.of(runs));

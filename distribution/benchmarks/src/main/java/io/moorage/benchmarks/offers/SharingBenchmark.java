@@ -3,137 +3,107 @@ package io.moorage.benchmarks.offers;
 import io.moorage.benchmarks.cluster.BenchCluster;
 import io.moorage.benchmarks.report.Report;
 import io.moorage.cli.client.FailedException;
-import io.moorage.cli.client.Json;
 import java.io.IOException;
-import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
-import java.util.Objects;
+import java.util.function.ToDoubleFunction;
+import java.util.stream.IntStream;
 
 /**
- * Submits Ray jobs and batch jobs in turn. With static partitions, each side has half of the slots and Ray's workers are
- * always up. In the shared pool, either side can use every slot, and Ray's workers start on demand.
+ * Submits Ray jobs and batch jobs in turn, to static partitions and to a shared pool on the same cores. The two layouts
+ * run in pairs, and take turns to go first. Every run has a new Ray with the template's defaults, and the same warm-up.
  *
  * @param tasks the number of tasks in a job
  * @param gap the seconds between two submissions
  */
 public record SharingBenchmark(BenchCluster cluster, Report report, int slots, int jobs, int tasks, int gap) {
-    private static final Duration STALL_MAX = Duration.ofMinutes(5);
+    private static final String CORES_FIELD = "Cpus_allowed_list:";
 
-    public List<SharingRun> measure() throws IOException, InterruptedException {
-        try (var in = Objects.requireNonNull(getClass().getResourceAsStream("sharing.py"))) {
-            Files.write(script(), in.readAllBytes());
-        }
+    /** Returns the two runs of the pair with the median ratio. */
+    public List<SharingRun> measure(int pairs) throws IOException, InterruptedException {
+        var cores = cores();
+        var partitions = SharingLayout.partitions(cores);
+        var pool = SharingLayout.pool(cores);
         // The fraction is for Ray's head.
         cluster.startWithResources("cpus:%s.25;mem:%s".formatted(slots, 4096 + 1024 * slots));
-        return List.of(
-                run("static", "Static partitions", slots / 2, slots / 2), run("shared", "Shared pool", 0, slots));
-    }
-
-    private SharingRun run(String name, String title, int workersMin, int slotsMax)
-            throws IOException, InterruptedException {
-        report.say(title + ": starting Ray, which is installed on first use");
-        cluster.moor("quota", "set", "batch", "--limit", "cpus=" + slotsMax);
-        var dashboard = startRay(workersMin, slotsMax);
-        var log = Files.writeString(cluster.folder().resolve(name + ".log"), "");
-        long start = System.currentTimeMillis();
-        for (int job = 0; job < jobs; job++) {
-            Thread.sleep(Math.max(0, start + 1000L * gap * job - System.currentTimeMillis()));
-            var command = "python3 '%s' '%s' %s".formatted(script(), log, job);
-            if (job % 2 == 0) {
-                submitToRay(dashboard, command + " " + tasks);
-            } else {
-                submit(
-                        Json.object()
-                                .put("id", name + job)
-                                .put("role", "batch")
-                                .put("command", command)
-                                .put("array", tasks)
-                                .put("cpus", 1)
-                                .toString(),
-                        "--detach");
-            }
-            report.progress("Submitted jobs", job + 1, jobs);
-        }
-        var run = new SharingRun(title, slots, gap, awaitTasks(log, start / 1000.0));
-        cluster.moor("rm", "ray");
-        report.single(name + "UtilizationPercent", title + ": utilization", 100 * run.utilization(), "%");
-        report.single(name + "MakespanSeconds", title + ": all jobs", run.makespan(), "s");
-        report.single(
-                name + "RayJobSeconds", title + ": mean Ray job", run.meanJobSeconds(SharingRun.Task::onRay), "s");
-        report.single(
-                name + "BatchJobSeconds", title + ": mean batch job", run.meanJobSeconds(task -> !task.onRay()), "s");
-        return run;
-    }
-
-    private String startRay(int workersMin, int workersMax) throws IOException {
-        submit("""
-                {"kind": "engine", "id": "ray", "role": "ray", "template": "ray", "version": "2.60.0",
-                 "passEnv": ["PIP_*", "https_proxy", "no_proxy", "ENGINE_CACHE"], "env": {"IDLE_SECONDS": "2"},
-                 "components": {"head": {"cpus": 0.25}, "worker": {"count": %s, "max": %s, "mem": 1024}}}
-                """.formatted(workersMin, workersMax), "--timeout=300");
-        return cluster
-                .master()
-                .get("/moorage/v1/workloads/engine/ray")
-                .json()
-                .path("endpoints")
-                .findValuesAsText("address")
-                .stream()
-                .filter(address -> address.startsWith("http:"))
-                .findFirst()
-                .orElseThrow();
-    }
-
-    private void submit(String definition, String flag) throws IOException {
-        cluster.moor(
-                "run",
-                flag,
-                Files.writeString(cluster.folder().resolve("definition.json"), definition)
-                        .toString());
-    }
-
-    private static void submitToRay(String dashboard, String command) throws IOException, InterruptedException {
-        var request = HttpRequest.newBuilder(URI.create(dashboard + "/api/jobs/"))
-                .timeout(STALL_MAX)
-                .version(HttpClient.Version.HTTP_1_1)
-                .POST(HttpRequest.BodyPublishers.ofString(
-                        Json.object().put("entrypoint", command).toString()));
-        try (var client = HttpClient.newHttpClient()) {
-            var response = client.send(request.build(), HttpResponse.BodyHandlers.ofString());
-            if (response.statusCode() != 200) {
-                throw new IOException("Ray rejected the job: " + response.body());
+        var staticRuns = new ArrayList<SharingRun>();
+        var poolRuns = new ArrayList<SharingRun>();
+        var newcomerSeconds = new ArrayList<Double>();
+        for (int pair = 1; pair <= pairs; pair++) {
+            for (var layout : pair % 2 == 1 ? List.of(partitions, pool) : List.of(pool, partitions)) {
+                report.say("Pair %d of %d. %s: starting Ray, which is installed on first use"
+                        .formatted(pair, pairs, layout.title()));
+                var trial = SharingTrial.start(cluster, layout, layout.name() + pair);
+                var run = new SharingRun(layout.title(), slots, gap, trial.runJobs(jobs, tasks, gap));
+                report.say("All jobs took %.1f s".formatted(run.makespan()));
+                if (layout.equals(pool)) {
+                    poolRuns.add(run);
+                    newcomerSeconds.add(trial.newcomerSeconds());
+                } else {
+                    staticRuns.add(run);
+                }
+                trial.stop();
             }
         }
-    }
-
-    private List<SharingRun.Task> awaitTasks(Path log, double start) throws IOException, InterruptedException {
-        long submitted = System.currentTimeMillis();
-        while (Files.readAllLines(log).size() < jobs * tasks) {
-            if (System.currentTimeMillis()
-                            - Math.max(submitted, Files.getLastModifiedTime(log).toMillis())
-                    > STALL_MAX.toMillis()) {
-                throw FailedException.refused(
-                        "The benchmark has stalled.",
-                        "No task has finished for %d minutes.".formatted(STALL_MAX.toMinutes()),
-                        "Use --data DIR to keep the logs.");
-            }
-            Thread.sleep(500);
-        }
-        return Files.readAllLines(log).stream()
-                .map(line -> line.split(" ", -1))
-                .map(fields -> new SharingRun.Task(
-                        Integer.parseInt(fields[0]),
-                        Double.parseDouble(fields[1]) - start,
-                        Double.parseDouble(fields[2]) - start))
+        add(partitions, staticRuns);
+        add(pool, poolRuns);
+        var ratios = IntStream.range(0, pairs)
+                .mapToObj(pair ->
+                        poolRuns.get(pair).makespan() / staticRuns.get(pair).makespan())
                 .toList();
+        addWithRange("ratio", "Pool's time over static time", ratios, "ratio");
+        addWithRange("newcomerSeconds", "First task behind an idle Ray", newcomerSeconds, "s");
+        int typical = ratios.indexOf(median(ratios));
+        return List.of(staticRuns.get(typical), poolRuns.get(typical));
     }
 
-    private Path script() {
-        return cluster.folder().resolve("sharing.py");
+    private List<Integer> cores() throws IOException {
+        var allowed = Files.readAllLines(Path.of("/proc/self/status")).stream()
+                .filter(line -> line.startsWith(CORES_FIELD))
+                .flatMap(line -> SharingLayout.parseCores(line.substring(CORES_FIELD.length())).stream())
+                .toList();
+        if (allowed.size() < slots) {
+            throw FailedException.refused(
+                    "Cannot pin %d slots to cores of their own.".formatted(slots),
+                    "This process may use %d.".formatted(allowed.size()),
+                    "Lower --slots, or use a larger host.");
+        }
+        return allowed.subList(0, slots);
+    }
+
+    private void add(SharingLayout layout, List<SharingRun> runs) {
+        var name = layout.name();
+        var title = layout.title();
+        report.single(
+                name + "UtilizationPercent", title + ": utilization", 100 * median(runs, SharingRun::utilization), "%");
+        report.single(name + "MakespanSeconds", title + ": all jobs", median(runs, SharingRun::makespan), "s");
+        report.single(
+                name + "RayJobSeconds",
+                title + ": mean Ray job",
+                median(runs, run -> run.meanJobSeconds(SharingRun.Task::onRay)),
+                "s");
+        report.single(
+                name + "BatchJobSeconds",
+                title + ": mean batch job",
+                median(runs, run -> run.meanJobSeconds(task -> !task.onRay())),
+                "s");
+    }
+
+    private void addWithRange(String field, String title, List<Double> values, String unit) {
+        report.single(field, title, median(values), unit);
+        report.single(field + "Min", title + ": least", Collections.min(values), unit);
+        report.single(field + "Max", title + ": most", Collections.max(values), unit);
+    }
+
+    private static double median(List<SharingRun> runs, ToDoubleFunction<SharingRun> figure) {
+        return median(runs.stream().map(figure::applyAsDouble).toList());
+    }
+
+    /** Of an even number of values, returns the higher middle one. */
+    private static double median(List<Double> values) {
+        return values.stream().sorted().toList().get(values.size() / 2);
     }
 }

@@ -1,4 +1,7 @@
-"""The work of 'moor bench sharing'. Usage: sharing.py LOG JOB [COUNT]; with a count, runs that many tasks on Ray."""
+"""The work of 'moor bench sharing'. Usage: sharing.py LOG JOB [COUNT]; with a count, runs that many tasks on Ray.
+
+Each task uses one CPU second. In the job -1, tasks instead wait for each other, so that COUNT workers must be up.
+"""
 import sys
 import time
 
@@ -11,11 +14,19 @@ def task(log, job):
         out.write("%s %f %f\n" % (job, start, time.time()))
 
 
+def meet(log, count):
+    with open(log, "a") as out:
+        out.write("-1 %f %f\n" % (time.time(), time.time()))
+    while len(open(log).readlines()) < count:
+        time.sleep(0.1)
+
+
 if len(sys.argv) == 3:
     task(*sys.argv[1:])
 else:
     import ray
 
     ray.init()
-    remote = ray.remote(task)
-    ray.get([remote.remote(*sys.argv[1:3]) for _ in range(int(sys.argv[3]))])
+    log, job, count = sys.argv[1], sys.argv[2], int(sys.argv[3])
+    remote, argument = (ray.remote(meet), count) if job == "-1" else (ray.remote(task), job)
+    ray.get([remote.remote(log, argument) for _ in range(count)])

@@ -8,6 +8,15 @@ import org.junit.jupiter.api.Test;
 
 class SharingRunTest {
     @Test
+    void shouldGiveEachPartitionItsOwnHalfOfThePoolsCores() {
+        var cores = SharingLayout.parseCores("\t0-2,7");
+
+        assertThat(SharingLayout.partitions(cores).rayCores()).containsExactly(0, 1);
+        assertThat(SharingLayout.partitions(cores).batchCores()).containsExactly(2, 7);
+        assertThat(SharingLayout.pool(cores).rayCores()).containsExactly(0, 1, 2, 7);
+    }
+
+    @Test
     void shouldMeasureJobsFromTheirSubmission() {
         var run = new SharingRun(
                 "Pool", 2, 3, List.of(new Task(0, 0, 1), new Task(0, 1, 2), new Task(1, 3, 4), new Task(1, 3, 4)));

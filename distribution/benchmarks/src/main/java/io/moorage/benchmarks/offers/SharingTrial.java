@@ -1,0 +1,188 @@
+package io.moorage.benchmarks.offers;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.moorage.benchmarks.cluster.BenchCluster;
+import io.moorage.cli.client.FailedException;
+import io.moorage.cli.client.Json;
+import java.io.IOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.Collectors;
+
+/**
+ * One Ray cluster and the batch role in one layout of {@code moor bench sharing}.
+ *
+ * @param id the prefix of the batch jobs and log files
+ */
+record SharingTrial(BenchCluster cluster, SharingLayout layout, String id) {
+    private static final Duration STALL_MAX = Duration.ofMinutes(5);
+
+    /** The pause after a warm-up job, in which its driver exits. */
+    private static final Duration SETTLING = Duration.ofSeconds(4);
+
+    private static final int MEETING_JOB = -1;
+
+    /** Starts Ray, and warms up both sides with a job each. Every worker that Ray may have is then up and idle. */
+    static SharingTrial start(BenchCluster cluster, SharingLayout layout, String id)
+            throws IOException, InterruptedException {
+        var trial = new SharingTrial(cluster, layout, id);
+        try (var in = Objects.requireNonNull(SharingTrial.class.getResourceAsStream("sharing.py"))) {
+            Files.write(trial.script(), in.readAllBytes());
+        }
+        cluster.moor(
+                "quota",
+                "set",
+                "batch",
+                "--limit",
+                "cpus=" + layout.batchCores().size());
+        trial.submit(
+                """
+                {"kind": "engine", "id": "ray", "role": "ray", "template": "ray", "version": "2.60.0",
+                 "passEnv": ["PIP_*", "https_proxy", "no_proxy", "ENGINE_CACHE"], "command": "%s bin/run bin/start",
+                 "components": {"head": {"cpus": 0.25}, "worker": {"count": %s, "max": %s, "mem": 1024}}}
+                """.formatted(
+                                pin(layout.rayCores()),
+                                layout.workersMin(),
+                                layout.rayCores().size()),
+                "--timeout=300");
+        trial.firstBatchTask("warm-batch");
+        trial.startAllWorkers("warm-ray");
+        return trial;
+    }
+
+    /** Submits the jobs, of which even ones go to Ray, and returns their tasks once all have finished. */
+    List<SharingRun.Task> runJobs(int jobs, int tasks, int gap) throws IOException, InterruptedException {
+        var log = newLog("jobs");
+        long start = System.currentTimeMillis();
+        for (int job = 0; job < jobs; job++) {
+            Thread.sleep(Math.max(0, start + 1000L * gap * job - System.currentTimeMillis()));
+            if (job % 2 == 0) {
+                submitToRay(log, job, tasks);
+            } else {
+                submitToBatch("job" + job, log, job, tasks);
+            }
+        }
+        return awaitTasks(log, jobs * tasks, start);
+    }
+
+    /** Returns the time from the submission of a batch task to its start, while idle Ray workers hold every slot. */
+    double newcomerSeconds() throws IOException, InterruptedException {
+        startAllWorkers("idle-ray");
+        return firstBatchTask("newcomer").start();
+    }
+
+    void stop() {
+        cluster.moor("rm", "ray");
+    }
+
+    private SharingRun.Task firstBatchTask(String name) throws IOException, InterruptedException {
+        var log = newLog(name);
+        long start = System.currentTimeMillis();
+        submitToBatch(name, log, 1, 1);
+        return awaitTasks(log, 1, start).getFirst();
+    }
+
+    private void startAllWorkers(String name) throws IOException, InterruptedException {
+        int workers = layout.rayCores().size();
+        var log = newLog(name);
+        submitToRay(log, MEETING_JOB, workers);
+        awaitTasks(log, workers, 0);
+        Thread.sleep(SETTLING);
+        if (ray().path("ready").asInt() != workers + 1) {
+            throw FailedException.refused(
+                    "Cannot continue the benchmark.",
+                    "Ray does not have %d idle workers.".formatted(workers),
+                    "Use --data DIR to keep the logs.");
+        }
+    }
+
+    private void submitToBatch(String name, Path log, int job, int tasks) throws IOException {
+        submit(
+                Json.object()
+                        .put("id", id + "-" + name)
+                        .put("role", "batch")
+                        .put("command", pin(layout.batchCores()) + " " + command(log, job))
+                        .put("array", tasks)
+                        .put("cpus", 1)
+                        .toString(),
+                "--detach");
+    }
+
+    private void submit(String definition, String flag) throws IOException {
+        cluster.moor(
+                "run",
+                flag,
+                Files.writeString(cluster.folder().resolve("definition.json"), definition)
+                        .toString());
+    }
+
+    private void submitToRay(Path log, int job, int tasks) throws IOException, InterruptedException {
+        var dashboard = ray().path("endpoints").findValuesAsText("address").stream()
+                .filter(address -> address.startsWith("http:"))
+                .findFirst()
+                .orElseThrow();
+        var request = HttpRequest.newBuilder(URI.create(dashboard + "/api/jobs/"))
+                .timeout(STALL_MAX)
+                .version(HttpClient.Version.HTTP_1_1)
+                .POST(HttpRequest.BodyPublishers.ofString(Json.object()
+                        .put("entrypoint", command(log, job) + " " + tasks)
+                        .toString()));
+        try (var client = HttpClient.newHttpClient()) {
+            var response = client.send(request.build(), HttpResponse.BodyHandlers.ofString());
+            if (response.statusCode() != 200) {
+                throw new IOException("Ray rejected the job: " + response.body());
+            }
+        }
+    }
+
+    private static List<SharingRun.Task> awaitTasks(Path log, int count, long startMillis)
+            throws IOException, InterruptedException {
+        long submitted = System.currentTimeMillis();
+        while (Files.readAllLines(log).size() < count) {
+            if (System.currentTimeMillis()
+                            - Math.max(submitted, Files.getLastModifiedTime(log).toMillis())
+                    > STALL_MAX.toMillis()) {
+                throw FailedException.refused(
+                        "The benchmark has stalled.",
+                        "No task has finished for %d minutes.".formatted(STALL_MAX.toMinutes()),
+                        "Use --data DIR to keep the logs.");
+            }
+            Thread.sleep(500);
+        }
+        double start = startMillis / 1000.0;
+        return Files.readAllLines(log).stream()
+                .map(line -> line.split(" ", -1))
+                .map(fields -> new SharingRun.Task(
+                        Integer.parseInt(fields[0]),
+                        Double.parseDouble(fields[1]) - start,
+                        Double.parseDouble(fields[2]) - start))
+                .toList();
+    }
+
+    private JsonNode ray() {
+        return cluster.master().get("/moorage/v1/workloads/engine/ray").json();
+    }
+
+    private Path newLog(String name) throws IOException {
+        return Files.writeString(cluster.folder().resolve(id + "-" + name + ".log"), "");
+    }
+
+    private String command(Path log, int job) {
+        return "python3 '%s' '%s' %s".formatted(script(), log, job);
+    }
+
+    private static String pin(List<Integer> cores) {
+        return "exec taskset -c " + cores.stream().map(String::valueOf).collect(Collectors.joining(","));
+    }
+
+    private Path script() {
+        return cluster.folder().resolve("sharing.py");
+    }
+}
