@@ -25,6 +25,7 @@ import io.moorage.engine.effect.Ticket;
 import io.moorage.engine.scene.CborChanges;
 import io.moorage.engine.scene.FakeAgent;
 import io.moorage.engine.scene.FakeFramework;
+import io.moorage.engine.scene.Pool;
 import io.moorage.engine.scene.PreemptionPlay;
 import io.moorage.engine.scene.RandomPlay;
 import io.moorage.engine.scene.Scene;
@@ -81,6 +82,7 @@ class RandomTurnsTest {
         new Play(SEEDS, reached).restore();
         new Play(SEEDS, reached).exempt();
         new Play(SEEDS, reached).reclaim();
+        new Play(SEEDS, reached).hold();
         TestTier.runSeeds(
                 CHOSEN_SEEDS,
                 SEEDS + SEEDS_WITH_IDENTITY,
@@ -115,6 +117,17 @@ class RandomTurnsTest {
             scene.submit(new Command.AgentEstimated(
                     agent.id(), agent.session(), new ReclaimEstimate(requested, requested, Optional.empty())));
             assertThat(framework.offers()).anyMatch(offer -> offer.resources().anyRevocable());
+        }
+
+        void hold() {
+            var pool = new Pool(scene, 1);
+            pool.limit("batch", 2);
+            var batch = pool.batch("batch");
+            batch.submit("small", 1, 1).limitedTo(8);
+            pool.run(1);
+            var large = batch.submit("large", 2, 1);
+            pool.run(9);
+            assertThat(large.starts()).hasSize(1);
         }
 
         void act() {

@@ -24,6 +24,7 @@ final class AgentTable {
     private final Minimums minimums;
     private final Divisions divisions;
     private final Map<AgentId, Integer> slots = new HashMap<>();
+    private final Map<Integer, Resources> forHolds = new HashMap<>();
     private @Nullable AgentId[] ids = new AgentId[16];
     private Resources[] unused = bundles(16);
     private Resources[] free = bundles(16);
@@ -128,6 +129,7 @@ final class AgentTable {
 
     void remove(AgentId id, int slot) {
         slots.remove(id);
+        forHolds.remove(slot);
         ids[slot] = null;
         unused(slot, Resources.NONE);
         free(slot, Resources.NONE);
@@ -139,6 +141,32 @@ final class AgentTable {
         tasksChanged.clear(slot);
         due.clear(slot);
         kept.clear(slot);
+    }
+
+    /** Sets the plain resources that holds keep out of ordinary offers. */
+    void hold(int slot, Resources amounts) {
+        if (amounts.isEmpty()) {
+            forHolds.remove(slot);
+        } else {
+            forHolds.put(slot, amounts);
+        }
+        stale.set(slot);
+    }
+
+    Resources held(int slot) {
+        return forHolds.getOrDefault(slot, Resources.NONE);
+    }
+
+    Resources withoutHolds(int slot, Resources some) {
+        return forHolds.containsKey(slot) ? some.minusUpTo(held(slot)).offerable() : some;
+    }
+
+    /** Returns the scalars that would be free without holds; of a settled table. */
+    Resources freeButWithheld(ClusterState state) {
+        return Resources.sum(forHolds.keySet().stream()
+                .map(slot ->
+                        left(slot, unused[slot], state).intersect(held(slot)).scalars())
+                .toList());
     }
 
     void tasksChanged(int slot) {
@@ -254,6 +282,14 @@ final class AgentTable {
         } else {
             free(slot, left(slot, kinds, state));
         }
+        if (!forHolds.isEmpty() && forHolds.containsKey(slot)) {
+            var open = withoutHolds(slot, free[slot]);
+            if (open.special().isEmpty()) {
+                free(slot, open);
+            } else {
+                free(slot, divisions.of(open));
+            }
+        }
         var left = free[slot];
         // What an offer leaves of an agent was looked at when the offer was made.
         if (left != before && (before.isEmpty() || !before.contains(left))) {
@@ -321,7 +357,7 @@ final class AgentTable {
         }
         boolean changed = tasksChanged.get(slot);
         var ofTasks = changed ? state.agent(agentAt(slot)).orElseThrow().unused() : unused[slot];
-        return left(slot, ofTasks.offerable(), state);
+        return withoutHolds(slot, left(slot, ofTasks.offerable(), state));
     }
 
     /** A bundle that comes back is measured already: an agent is offered and declined many times before its tasks change. */

@@ -95,6 +95,16 @@ public final class ClaimantReview {
         return index.nominations().role(slot).filter(role -> !role().within(role));
     }
 
+    /** Returns what holds for waiting work keep out of the agent's ordinary offers, whether it is free yet or not. */
+    public Resources withheld(int slot) {
+        return index.agents().held(slot);
+    }
+
+    /** Returns the role, this one or an ancestor, that gets no ordinary offers until its first demand has started. */
+    public Optional<Role> paused() {
+        return index.nominations().pausedAbove(role());
+    }
+
     public Resources free(int slot) {
         return index.agents().free(slot);
     }

@@ -159,6 +159,14 @@ final class FollowedChanges {
             case TaskForgotten c -> taskEnded(before, c.agentId(), c.task());
             case AgentNominated c -> nominations.keep(agents.slot(c.agentId()), c.role());
             case NominationEnded c -> nominationEnded(agents.slot(c.agentId()));
+            case LiveChange.ResourcesWithheld c -> {
+                agents.hold(agents.slot(c.agentId()), c.resources());
+                agents.roomGrew();
+            }
+            case LiveChange.RolesPaused c -> {
+                nominations.pause(c.roles());
+                agents.allDue();
+            }
             case EpochStarted c -> {}
             case RecoverySettled c -> {}
             case TaskAccepted c -> {}

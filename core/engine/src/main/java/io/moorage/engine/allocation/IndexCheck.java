@@ -52,6 +52,7 @@ final class IndexCheck {
             for (var offer : offers) {
                 free = free.offerableBeside(offer.resources());
             }
+            free = index.agents().withoutHolds(slot, free);
             var indexed = index.agents().settled(slot, state);
             if (!indexed.equals(free)) {
                 problems.add("'%s' has '%s' free, the index says '%s'."

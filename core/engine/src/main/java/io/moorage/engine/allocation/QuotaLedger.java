@@ -194,4 +194,8 @@ class QuotaLedger {
             free[dimension] -= amount;
         }
     }
+
+    void addFree(long[] vector) {
+        Arrays.setAll(free, dimension -> free[dimension] + vector[dimension]);
+    }
 }

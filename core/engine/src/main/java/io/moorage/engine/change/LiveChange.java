@@ -225,6 +225,18 @@ public sealed interface LiveChange extends Change {
     @TypeName("NominationEnded")
     record NominationEnded(AgentId agentId) implements LiveChange {}
 
+    /** Holds for waiting work now keep these plain resources of the agent out of ordinary offers. */
+    @TypeName("ResourcesWithheld")
+    record ResourcesWithheld(AgentId agentId, Resources resources) implements LiveChange {}
+
+    /** These roles now get no ordinary offers, so that their first demand is not overtaken. */
+    @TypeName("RolesPaused")
+    record RolesPaused(List<Role> roles) implements LiveChange {
+        public RolesPaused {
+            roles = List.copyOf(roles);
+        }
+    }
+
     /** An executor was launched, or reported by a registering agent. */
     @TypeName("ExecutorAdded")
     record ExecutorAdded(AgentId agentId, RunningExecutor executor) implements LiveChange {}

@@ -20,7 +20,8 @@ public record OfferEnd(Cause cause, Optional<FrameworkId> by) {
         MAINTENANCE("the maintenance schedule of the agent's machine changed"),
         QUOTAS("an operator updated quotas"),
         CONVERTED("reservations or volumes on the agent changed"),
-        REVOKED("regular tasks need the revocable resources");
+        REVOKED("regular tasks need the revocable resources"),
+        HELD("the resources are held for work that has waited longer");
 
         private final String sentence;
 

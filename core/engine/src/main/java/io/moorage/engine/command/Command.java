@@ -259,6 +259,9 @@ public sealed interface Command {
     /** Looks for roles that have been starved for too long. Made by the engine itself. */
     record Preempt() implements Command {}
 
+    /** Plans holds, backfill, hand-overs and preemption for reported demand. */
+    record Share() implements Command {}
+
     /** Offers what is free to whom it is due. Made by the engine itself when something became free or wanted. */
     record MakeOffers() implements Command {}
 

@@ -44,7 +44,11 @@ public record UnrenderedOffers(ClusterState state, List<Column> columns, List<Co
      *
      * @param firstNumber of the first; the others follow without a gap
      */
-    public record Column(long firstNumber, ClaimantOffers offers) {}
+    public record Column(long firstNumber, ClaimantOffers offers, Optional<String> heldFor) {
+        public Column(long firstNumber, ClaimantOffers offers) {
+            this(firstNumber, offers, Optional.empty());
+        }
+    }
 
     /** The event that the scheduler hears. */
     public SchedulerEvent.Offers render() {
@@ -58,7 +62,8 @@ public record UnrenderedOffers(ClusterState state, List<Column> columns, List<Co
                         offers.claimant(),
                         offers.agents().get(row),
                         offers.resources().get(row),
-                        limits));
+                        limits,
+                        column.heldFor()));
             }
         }
         rendered.replaceAll(new OfferDevices(state, cycle)::add);
@@ -89,7 +94,12 @@ public record UnrenderedOffers(ClusterState state, List<Column> columns, List<Co
     }
 
     private Offer render(
-            long number, Claimant claimant, AgentId agentId, Resources resources, SortedMap<String, Scalar> limits) {
+            long number,
+            Claimant claimant,
+            AgentId agentId,
+            Resources resources,
+            SortedMap<String, Scalar> limits,
+            Optional<String> heldFor) {
         LiveAgent agent = state.agent(agentId).orElseThrow();
         var info = agent.info();
         return new Offer(
@@ -110,6 +120,7 @@ public record UnrenderedOffers(ClusterState state, List<Column> columns, List<Co
                                 .map(executor -> executor.info().executorId())
                                 .toList(),
                 Optional.of(info.resources()),
-                limits);
+                limits,
+                heldFor);
     }
 }

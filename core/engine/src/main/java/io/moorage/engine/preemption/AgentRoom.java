@@ -9,8 +9,8 @@ import java.util.List;
  *
  * @param free of it already, or soon because tasks are ended anyway; in plain scalars
  */
-record AgentRoom(AgentId agentId, int slot, Resources free, List<Candidate> candidates) {
-    AgentRoom {
+public record AgentRoom(AgentId agentId, int slot, Resources free, List<Candidate> candidates) {
+    public AgentRoom {
         candidates = List.copyOf(candidates);
     }
 

@@ -9,4 +9,4 @@ import io.moorage.api.TaskKey;
  *
  * @param frees what others may have when it is over, in plain scalars
  */
-record Candidate(TaskKey task, Role role, int priority, Resources frees) {}
+public record Candidate(TaskKey task, Role role, int priority, Resources frees) {}

@@ -1,6 +1,7 @@
 package io.moorage.engine.preemption;
 
 import io.moorage.api.AgentId;
+import io.moorage.api.FrameworkId;
 import io.moorage.api.OfferTerms.Revocable;
 import io.moorage.api.Resources;
 import io.moorage.api.Role;
@@ -11,7 +12,6 @@ import io.moorage.engine.rule.OfferRules;
 import io.moorage.engine.state.ClusterState;
 import io.moorage.engine.state.Holdings;
 import io.moorage.engine.state.LiveAgent;
-import io.moorage.engine.state.LiveFramework;
 import io.moorage.engine.state.LiveTask;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -19,10 +19,12 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /** One look at a cluster, at every task of it: who is starved, and which tasks may be ended for whom. Valid until the state changes. */
 final class ClusterLook {
     private final View view;
+    private final Predicate<FrameworkId> reportsDemand;
     private final ClusterState state;
     private final OfferRules rules;
     private final Guarantees guarantees;
@@ -30,7 +32,9 @@ final class ClusterLook {
     private final Holdings holdings;
     private final Map<Role, Resources> used;
 
-    ClusterLook(View view) {
+    /** @param reportsDemand frameworks that the planner of demand serves instead */
+    ClusterLook(View view, Predicate<FrameworkId> reportsDemand) {
+        this.reportsDemand = reportsDemand;
         this.view = view;
         state = view.state();
         rules = OfferRules.of(view.config().allocation());
@@ -59,7 +63,7 @@ final class ClusterLook {
 
     private List<Claim> wanting(Role role) {
         return state.live().frameworks().values().stream()
-                .filter(LiveFramework::connected)
+                .filter(framework -> framework.connected() && !reportsDemand.test(framework.id()))
                 .sorted(Comparator.comparing(framework -> framework.id().value()))
                 .flatMap(framework -> framework.info().roles().stream()
                         .filter(own ->

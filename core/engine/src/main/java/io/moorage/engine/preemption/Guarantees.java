@@ -13,10 +13,10 @@ import java.util.TreeMap;
 import org.pcollections.PMap;
 
 /** What roles are promised, and what they lack of it; as the allocation's own ledger has it, of a state as a whole. */
-final class Guarantees {
+public final class Guarantees {
     private final TreeMap<Role, Map<String, Scalar>> byRole = new TreeMap<>(Role.BY_TREE);
 
-    Guarantees(PMap<Role, DecidedRole> decided) {
+    public Guarantees(PMap<Role, DecidedRole> decided) {
         decided.values().stream()
                 .filter(role -> !role.quota().guarantees().isEmpty())
                 .forEach(role -> byRole.put(role.role(), role.quota().guarantees()));
@@ -38,7 +38,7 @@ final class Guarantees {
     }
 
     /** What roles that have a guarantee hold with all roles below them, of what each role holds alone. */
-    Map<Role, Resources> within(Map<Role, Resources> alone) {
+    public Map<Role, Resources> within(Map<Role, Resources> alone) {
         var sums = new HashMap<Role, Resources>();
         alone.forEach(
                 (role, amounts) -> above(role).forEach(entry -> sums.merge(entry.getKey(), amounts, Resources::plus)));
@@ -50,7 +50,7 @@ final class Guarantees {
      *
      * @param held by each role that has a guarantee and all roles below it
      */
-    TreeMap<Role, Resources> owed(Map<Role, Resources> held) {
+    public Map<Role, Resources> owed(Map<Role, Resources> held) {
         var owed = new TreeMap<Role, Resources>(Role.BY_TREE);
         var below = new TreeMap<Role, Resources>(Role.BY_TREE);
         for (var entry : byRole.descendingMap().entrySet()) {

@@ -1,6 +1,7 @@
 package io.moorage.engine.preemption;
 
 import io.moorage.api.AgentId;
+import io.moorage.api.FrameworkId;
 import io.moorage.api.Resources;
 import io.moorage.api.Value.Scalar;
 import io.moorage.engine.change.Change;
@@ -27,12 +28,13 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
  * Ends tasks of lower priority for roles that have been starved for long enough, as few as make room for what each is owed, and keeps
  * their agents for it until it has been offered what they held. A task has its usual time to end. One round at a time: nothing more is
- * ended for a role while something is.
+ * ended for a role while something is. It serves only frameworks that report no demand.
  */
 public final class PreemptHandler implements Handler<Preempt> {
     /** How long an agent is kept after its tasks should be over: who has not been offered it by then, or refused it, does not need it. */
@@ -42,9 +44,11 @@ public final class PreemptHandler implements Handler<Preempt> {
     private static final Duration GRACE = Duration.ofSeconds(10);
 
     private final StarvedRoles roles;
+    private final Predicate<FrameworkId> reportsDemand;
 
     /** @param roles followed by whoever applies the changes; what is learned in a look is noted here */
-    public PreemptHandler(StarvedRoles roles) {
+    public PreemptHandler(StarvedRoles roles, Predicate<FrameworkId> reportsDemand) {
+        this.reportsDemand = reportsDemand;
         this.roles = roles;
     }
 
@@ -69,7 +73,7 @@ public final class PreemptHandler implements Handler<Preempt> {
         }
 
         void run() {
-            var look = new ClusterLook(view);
+            var look = new ClusterLook(view, reportsDemand);
             var starved = look.starved();
             roles.starved(starved.stream().map(Starved::role).toList(), now);
             endNominations();

@@ -25,7 +25,7 @@ final class PreemptionPlan {
     private PreemptionPlan(List<AgentRoom> agents, Surplus surplus) {
         this.agents = new ArrayList<>(agents);
         this.surplus = surplus;
-        search = new VictimSearch(surplus);
+        search = new VictimSearch(surplus::allowed);
     }
 
     /** Whose tasks are ended; empty if nothing is gained by ending any. */

@@ -167,4 +167,8 @@ public final class StarvedRoles {
         nominations.forEach((agent, nomination) -> roles.put(agent, nomination.role()));
         return roles;
     }
+
+    public boolean isNominated(AgentId agentId) {
+        return nominations.containsKey(agentId);
+    }
 }

@@ -12,20 +12,20 @@ import java.util.Map;
  * What roles hold beyond their guarantees, and so may lose. A guarantee of a role that holds for the starved one, too, loses nothing:
  * what goes from below it to the starved role stays below it.
  */
-final class Surplus {
+public final class Surplus {
     private final Guarantees guarantees;
     private final Role starved;
     private final Map<Role, Resources> held;
 
     /** @param held by tasks of each role that has a guarantee and of all roles below it */
-    Surplus(Guarantees guarantees, Role starved, Map<Role, Resources> held) {
+    public Surplus(Guarantees guarantees, Role starved, Map<Role, Resources> held) {
         this.guarantees = guarantees;
         this.starved = starved;
         this.held = new HashMap<>(held);
     }
 
     /** As many of these as may be lost together, those that come first before others. */
-    List<Candidate> allowed(List<Candidate> some) {
+    public List<Candidate> allowed(List<Candidate> some) {
         var rest = new Surplus(guarantees, starved, held);
         var allowed = new ArrayList<Candidate>();
         for (var candidate : some) {

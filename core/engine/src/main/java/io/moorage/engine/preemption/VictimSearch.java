@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 
 /**
  * Which tasks of an agent are ended for so much room. All that may be ended are gone through from the most to the least important, and
@@ -14,15 +15,16 @@ import java.util.Optional;
  * the first frees little beyond the need, the second ends few tasks. The way of sparing is that of Kubernetes' scheduler, "Pod Priority
  * and Preemption".
  */
-final class VictimSearch {
-    private final Surplus surplus;
+public final class VictimSearch {
+    private final UnaryOperator<List<Candidate>> together;
 
-    VictimSearch(Surplus surplus) {
-        this.surplus = surplus;
+    /** @param together returns as many of the tasks as may be stopped together, preferring earlier ones */
+    public VictimSearch(UnaryOperator<List<Candidate>> together) {
+        this.together = together;
     }
 
     /** The best of the agent; empty if all together do not make enough room. */
-    Optional<Victims> on(AgentRoom agent, Resources need) {
+    public Optional<Victims> on(AgentRoom agent, Resources need) {
         var larger = Comparator.<Candidate>comparingDouble(candidate -> -part(candidate.frees(), need));
         return Optional.of(List.of(larger, larger.reversed()))
                 .flatMap(orders -> orders.stream()
@@ -55,7 +57,7 @@ final class VictimSearch {
     private List<Candidate> allowed(AgentRoom agent, Comparator<Candidate> importantFirst) {
         var leastFirst =
                 agent.candidates().stream().sorted(importantFirst.reversed()).toList();
-        return surplus.allowed(leastFirst).reversed();
+        return together.apply(leastFirst).reversed();
     }
 
     /** As much of the need as the agent can make room for. */

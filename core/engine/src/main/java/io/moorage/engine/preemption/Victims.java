@@ -11,14 +11,14 @@ import java.util.List;
  * @param tasks none if there is as much without that
  * @param excess how many times what is needed there is then, summed over its resources
  */
-record Victims(AgentId agentId, int slot, List<Candidate> tasks, double excess) {
+public record Victims(AgentId agentId, int slot, List<Candidate> tasks, double excess) {
     /** The better comes first: whose most important task is the least important, with fewer tasks, with less beyond the need. */
-    static final Comparator<Victims> BEST_FIRST = Comparator.comparingInt(Victims::highestPriority)
+    public static final Comparator<Victims> BEST_FIRST = Comparator.comparingInt(Victims::highestPriority)
             .thenComparing(victims -> victims.tasks().size())
             .thenComparing(Victims::excess)
             .thenComparing(Victims::slot);
 
-    Victims {
+    public Victims {
         tasks = List.copyOf(tasks);
     }
 

@@ -1,13 +1,16 @@
 package io.moorage.engine.rule;
 
+import com.google.re2j.PatternSyntaxException;
 import io.moorage.api.AgentInfo;
 import io.moorage.api.FrameworkInfo;
+import io.moorage.api.OfferConstraints;
 import io.moorage.api.Role;
 import io.moorage.engine.AllocationConfig;
 import io.moorage.engine.rule.OfferRule.AgentTest;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /** The rules that a master keeps, in the order in which they are told. */
 public record OfferRules(List<OfferRule> all) {
@@ -39,5 +42,14 @@ public record OfferRules(List<OfferRule> all) {
         return all.stream()
                 .filter(rule -> !rule.mayBeOffered(framework, role, agent))
                 .findFirst();
+    }
+
+    /** Returns a test of the constraints. No agent passes if one of their patterns is invalid. */
+    public static Predicate<AgentInfo> matcher(OfferConstraints constraints) {
+        try {
+            return constraints.isEmpty() ? agent -> true : new CompiledConstraints(constraints)::passes;
+        } catch (PatternSyntaxException invalid) {
+            return agent -> false;
+        }
     }
 }

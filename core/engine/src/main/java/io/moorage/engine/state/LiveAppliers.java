@@ -101,6 +101,8 @@ public final class LiveAppliers {
             case TaskForgotten forgotten -> taskForgotten(draft, forgotten);
             case AgentNominated nominated -> {} // likewise
             case NominationEnded ended -> {}
+            case LiveChange.ResourcesWithheld c -> {}
+            case LiveChange.RolesPaused c -> {}
             case InverseOfferMade made -> draft.inverseOffers = draft.inverseOffers.plus(made);
             case InverseOfferAnswered answered -> draft.inverseOffers = draft.inverseOffers.with(answered);
             case InverseOfferEnded ended ->

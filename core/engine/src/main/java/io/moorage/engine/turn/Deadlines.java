@@ -228,6 +228,8 @@ final class Deadlines {
             case TaskForgotten c -> {}
             case AgentNominated c -> {}
             case NominationEnded c -> {}
+            case LiveChange.ResourcesWithheld c -> {}
+            case LiveChange.RolesPaused c -> {}
             case InverseOfferMade c -> {}
             case InverseOfferEnded c -> {}
             case InverseOfferAnswered answered ->

@@ -61,6 +61,11 @@ final class DecisionNotes {
                         .ifPresent(framework -> batch.batch().calls().forEach(call -> call(framework.id(), call, now)));
                 effects(changes, effects, now);
             }
+            case Command.Share share ->
+                changes.forEach(change -> {
+                    cycle(state, change, now);
+                    preempted(change, now);
+                });
             case Command.Preempt preempt -> changes.forEach(change -> preempted(change, now));
             default -> effects(changes, effects, now);
         }

@@ -6,8 +6,10 @@ import io.moorage.api.Role;
 import io.moorage.engine.EngineConfig;
 import io.moorage.engine.allocation.AllocationIndex;
 import io.moorage.engine.allocation.Plan;
+import io.moorage.engine.allocation.QuotaGate;
 import io.moorage.engine.change.Change;
 import io.moorage.engine.change.DurableChange;
+import io.moorage.engine.change.LiveChange;
 import io.moorage.engine.change.MadeOffer;
 import io.moorage.engine.change.OfferEnd;
 import io.moorage.engine.command.CapabilityGate;
@@ -27,6 +29,8 @@ import io.moorage.engine.offer.OutsidePlans;
 import io.moorage.engine.offer.PlanMadeHandler;
 import io.moorage.engine.preemption.PreemptHandler;
 import io.moorage.engine.preemption.StarvedRoles;
+import io.moorage.engine.sharing.Sharing;
+import io.moorage.engine.sharing.status.SharingStatus;
 import io.moorage.engine.state.ClusterAppliers;
 import io.moorage.engine.state.ClusterState;
 import io.moorage.engine.state.Decided;
@@ -47,6 +51,7 @@ final class Engine {
     private final AllocationIndex allocation;
     private final OutsidePlans outside;
     private final StarvedRoles starved;
+    private final Sharing sharing;
     private final EmptiedAgents emptied = new EmptiedAgents();
     private final AgentsToVacate vacate;
     private ClusterState state;
@@ -60,11 +65,13 @@ final class Engine {
         var recent = new RecentDecisions(config.decisionsKept());
         notes = new DecisionNotes(recent);
         starved = new StarvedRoles(config.preemptAfter());
+        sharing = new Sharing(current -> new QuotaGate(allocation, current), starved::isNominated);
         handlers = new Handlers(
                 new OfferCycle(allocators, outside, allocation),
                 new PlanMadeHandler(outside, allocation),
-                new PreemptHandler(starved),
-                new ExplainHandler(new Explainer(now -> planner(allocators, now), allocation, recent, starved::note)));
+                new PreemptHandler(starved, sharing::reportsDemand),
+                new ExplainHandler(new Explainer(now -> planner(allocators, now), allocation, recent, starved::note)),
+                sharing);
         deadlines = new Deadlines(config, decided);
         vacate = new AgentsToVacate(decided);
         state = ClusterAppliers.begin(decided);
@@ -118,7 +125,13 @@ final class Engine {
 
             @Override
             public void accept(Outcome outcome) {
-                outcome.changes().forEach(Engine.this::apply);
+                for (var change : outcome.changes()) {
+                    // What a pass decides is no reason for another pass.
+                    if (!(command instanceof Command.Share) || change instanceof LiveChange.OfferEnded) {
+                        sharing.follow(state, change, now);
+                    }
+                    apply(change);
+                }
                 changes.addAll(outcome.changes());
                 effects.addAll(outcome.effects());
             }
@@ -129,6 +142,9 @@ final class Engine {
         vacate.touchedMoves().forEach(agentId -> handlers.settleMoves(parts, agentId, now));
         emptied.take().forEach(agentId -> handlers.settleDrain(parts, agentId, now));
         handlers.settleInverseOffers(parts, vacate.take(), now);
+        if (!state.decided().held()) {
+            parts.accept(sharing.settle(parts::view, now));
+        }
         notes.note(state, command, changes, effects, now);
         starved.follow(state.decided(), now);
         return new Turn(++turns, changes, effects, state);
@@ -146,7 +162,9 @@ final class Engine {
 
     /** The cycle that has become due since the last one, if any. */
     Optional<Turn> makeOffers(Instant now) {
-        if (!offersDue(now)) {
+        boolean due = offersDue(now);
+        sharing.offersMade();
+        if (!due) {
             return Optional.empty();
         }
         allocation.settle(state);
@@ -157,7 +175,10 @@ final class Engine {
     }
 
     boolean offersDue(Instant now) {
-        return !state.decided().held() && !outside.awaits(now) && (allocation.due() || outside.isLate(now));
+        return !state.decided().held()
+                && !outside.awaits(now)
+                && !sharing.delaysOffers(now)
+                && (allocation.due() || outside.isLate(now));
     }
 
     boolean offersWanted() {
@@ -176,6 +197,7 @@ final class Engine {
     Turn clockStepped(Duration step, Instant now) {
         deadlines.shift(step);
         starved.shift(step);
+        sharing.clockStepped(step, now);
         outside.shift(step);
         return handle(new Command.PassTime(List.of(new Deadline.ClockStep(step))), now);
     }
@@ -193,14 +215,28 @@ final class Engine {
                 .filter(turn -> !turn.changes().isEmpty());
     }
 
+    /** Plans for reported demand, if it is time to. */
+    Optional<Turn> share(Instant now) {
+        return nextSharing()
+                .filter(at -> !at.isAfter(now))
+                .map(at -> handle(new Command.Share(), now))
+                .filter(turn -> !turn.changes().isEmpty() || !turn.effects().isEmpty());
+    }
+
+    Optional<Instant> nextSharing() {
+        return state.decided().held() ? Optional.empty() : sharing.nextPass();
+    }
+
+    SharingStatus sharing() {
+        return sharing.status();
+    }
+
     private Optional<Instant> nextPreemption() {
         return state.decided().held() ? Optional.empty() : starved.nextLook();
     }
 
     Optional<Instant> nextDeadline() {
-        var deadline = deadlines.next();
-        var look = nextPreemption();
-        return look.isEmpty() || deadline.filter(at -> at.isBefore(look.get())).isPresent() ? deadline : look;
+        return Deadlines.earlier(deadlines.next(), Deadlines.earlier(nextPreemption(), nextSharing()));
     }
 
     /** When the plan that is on its way is given up; at its time {@link #makeOffers} does so. */

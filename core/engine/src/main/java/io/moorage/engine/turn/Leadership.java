@@ -141,6 +141,9 @@ public final class Leadership {
      * @return whether anything came of it
      */
     public boolean makeOffers(Instant now) {
+        if (ended.isEmpty()) {
+            engine.share(now).ifPresent(this::park);
+        }
         var turn = ended.isEmpty() && !full() ? engine.makeOffers(now) : Optional.<Turn>empty();
         turn.ifPresent(this::park);
         return turn.isPresent();
@@ -166,6 +169,7 @@ public final class Leadership {
         if (ended.isEmpty()) {
             engine.passTime(now).ifPresent(this::park);
             engine.preempt(now).ifPresent(this::park);
+            engine.share(now).ifPresent(this::park);
             releaseReady();
         }
     }
@@ -228,7 +232,12 @@ public final class Leadership {
 
     /** Returns the current demand and remedies. The result is immutable, so any thread may read it. */
     public SharingStatus sharing() {
-        return SharingStatus.EMPTY;
+        return engine.sharing();
+    }
+
+    /** Returns when the planner of demand next runs. {@link #nextDeadline} includes it. */
+    public Optional<Instant> nextSharing() {
+        return engine.nextSharing();
     }
 
     /** Mistakes in what offer cycles are decided on, as the newest state shows them; slow, for tests and the simulation. */

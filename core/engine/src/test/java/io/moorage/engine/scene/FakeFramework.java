@@ -5,6 +5,7 @@ import io.moorage.api.Filters;
 import io.moorage.api.FrameworkCapability;
 import io.moorage.api.FrameworkId;
 import io.moorage.api.FrameworkInfo;
+import io.moorage.api.FrameworkProfile;
 import io.moorage.api.InverseOffer;
 import io.moorage.api.Offer;
 import io.moorage.api.OfferConstraints;
@@ -33,6 +34,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
 
 /** A plugin's scheduler that records what it hears, keeps its outstanding offers, and calls only what the test says. */
 public final class FakeFramework {
@@ -41,6 +44,7 @@ public final class FakeFramework {
     private final List<SchedulerEvent> heard = new ArrayList<>();
     private final Map<OfferId, Offer> offers = new LinkedHashMap<>();
     private final Map<OfferId, InverseOffer> inverseOffers = new LinkedHashMap<>();
+    private final SortedMap<String, String> labels = new TreeMap<>();
     private List<Role> roles = List.of(Role.DEFAULT);
     private Set<FrameworkCapability> capabilities = Set.of(FrameworkCapability.PARTITION_AWARE);
     private Map<Role, OfferTerms> terms = Map.of();
@@ -92,8 +96,14 @@ public final class FakeFramework {
     }
 
     private FrameworkInfo info() {
-        var info = new FrameworkInfo(pluginId.value(), "", roles, failoverTimeout, capabilities, "", "", terms);
+        var info = new FrameworkInfo(pluginId.value(), "", roles, failoverTimeout, capabilities, "", "", terms)
+                .with(new FrameworkProfile(true, labels));
         return checksDevices ? SharingLabels.with(info, Devices.LABEL, "true") : info;
+    }
+
+    public FakeFramework labelled(String label, String value) {
+        labels.put(label, value);
+        return this;
     }
 
     public FakeFramework failover(Duration timeout) {

@@ -326,6 +326,7 @@ public final class Authority {
             case Command.PlacePlugin c -> never(command);
             case Command.PassTime c -> never(command);
             case Command.Preempt c -> never(command);
+            case Command.Share c -> never(command);
             case Command.MakeOffers c -> never(command);
             case Command.PlanMade c -> never(command);
         };

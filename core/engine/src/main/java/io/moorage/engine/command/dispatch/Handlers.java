@@ -93,6 +93,7 @@ import io.moorage.engine.command.volumes.ConvertResourcesHandler;
 import io.moorage.engine.effect.Effect.Confirm;
 import io.moorage.engine.effect.Effect.Refuse;
 import io.moorage.engine.effect.Ticket;
+import io.moorage.engine.sharing.Sharing;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -116,7 +117,7 @@ public final class Handlers {
     private final SubscribeFrameworkHandler subscribeFramework = new SubscribeFrameworkHandler();
     private final FrameworkStoppedHandler frameworkStopped = new FrameworkStoppedHandler();
     private final EndFrameworkHandler endFramework = new EndFrameworkHandler();
-    private final SchedulerCallHandler schedulerCall = new SchedulerCallHandler();
+    private final SchedulerCallHandler schedulerCall;
     private final TearDownFrameworkHandler tearDownFramework = new TearDownFrameworkHandler();
     private final SetQuotasHandler setQuotas = new SetQuotasHandler();
     private final SetWeightsHandler setWeights = new SetWeightsHandler();
@@ -137,12 +138,16 @@ public final class Handlers {
     private final Handler<PlanMade> planMade;
     private final Handler<Preempt> preempt;
     private final Handler<Explain> explain;
+    private final Sharing sharing;
 
     public Handlers(
             Handler<MakeOffers> offerCycle,
             Handler<PlanMade> planMade,
             Handler<Preempt> preempt,
-            Handler<Explain> explain) {
+            Handler<Explain> explain,
+            Sharing sharing) {
+        this.sharing = sharing;
+        schedulerCall = new SchedulerCallHandler(sharing);
         this.offerCycle = offerCycle;
         this.planMade = planMade;
         this.preempt = preempt;
@@ -216,6 +221,7 @@ public final class Handlers {
             case StopMaintenance c -> answer(parts, c.ticket(), stopMaintenance.handle(view, c, now));
             case PassTime c -> c.due().forEach(due -> parts.accept(passTime.handle(parts.view(), due, now)));
             case Preempt c -> accept(parts, preempt.handle(view, c, now));
+            case Command.Share c -> accept(parts, sharing.handle(view, c, now));
             case MakeOffers c -> accept(parts, offerCycle.handle(view, c, now));
             case PlanMade c -> accept(parts, planMade.handle(view, c, now));
         }

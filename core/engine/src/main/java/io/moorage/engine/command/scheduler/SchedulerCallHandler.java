@@ -35,6 +35,7 @@ import io.moorage.engine.command.tasks.KillHandler;
 import io.moorage.engine.command.tasks.OperationStatuses;
 import io.moorage.engine.command.tasks.ReconcileHandler;
 import io.moorage.engine.effect.Effect;
+import io.moorage.engine.sharing.Sharing;
 import io.moorage.link.ToAgent;
 import java.time.Instant;
 import java.util.List;
@@ -52,6 +53,11 @@ public final class SchedulerCallHandler {
     private final ReconcileHandler reconcile = new ReconcileHandler();
     private final SuppressionHandler suppression = new SuppressionHandler();
     private final UpdateFrameworkHandler updateFramework = new UpdateFrameworkHandler();
+    private final Sharing sharing;
+
+    public SchedulerCallHandler(Sharing sharing) {
+        this.sharing = sharing;
+    }
 
     /**
      * Who speaks.
@@ -71,12 +77,16 @@ public final class SchedulerCallHandler {
         return switch (call) {
             case Accept c -> answered(view, frameworkId, accept.handle(view, caller, c, now));
             case Decline c -> answered(view, frameworkId, decline.handle(view, frameworkId, c, now));
-            case AcceptInverseOffers c ->
-                InverseOfferAnswers.answer(
+            case AcceptInverseOffers c -> {
+                sharing.answer(frameworkId, c.inverseOfferIds(), Optional.empty(), now);
+                yield InverseOfferAnswers.answer(
                         view, frameworkId, c.inverseOfferIds(), InverseOfferStatus.ACCEPT, c.filters(), now);
-            case DeclineInverseOffers c ->
-                InverseOfferAnswers.answer(
+            }
+            case DeclineInverseOffers c -> {
+                sharing.answer(frameworkId, c.inverseOfferIds(), Optional.of(c.filters()), now);
+                yield InverseOfferAnswers.answer(
                         view, frameworkId, c.inverseOfferIds(), InverseOfferStatus.DECLINE, c.filters(), now);
+            }
             case Suppress c -> suppression.suppress(view, frameworkId, c);
             case Revive c -> suppression.revive(view, frameworkId, c);
             case UpdateFramework c -> updateFramework.handle(view, frameworkId, c);
@@ -94,8 +104,14 @@ public final class SchedulerCallHandler {
             case AcknowledgeOperationStatus c -> OperationStatuses.acknowledge(view, frameworkId, c);
             case ReconcileOperations c -> OperationStatuses.reconcile(view, frameworkId, c);
             case Reconcile c -> reconcile.handle(view, frameworkId, c, now);
-            case SchedulerCall.ReportDemand c -> Result.Outcome.NOTHING;
-            case SchedulerCall.ReportElastic c -> Result.Outcome.NOTHING;
+            case SchedulerCall.ReportDemand c -> {
+                sharing.report(frameworkId, c, now);
+                yield Result.Outcome.NOTHING;
+            }
+            case SchedulerCall.ReportElastic c -> {
+                sharing.report(frameworkId, c.workload(), now);
+                yield Result.Outcome.NOTHING;
+            }
             case Put c -> Result.Outcome.NOTHING; // PluginPuts has all of a batch
             case Delete c -> Result.Outcome.NOTHING;
             case SetTimer c ->

@@ -1,0 +1,34 @@
+package io.moorage.engine.allocation;
+
+import io.moorage.api.Resources;
+import io.moorage.engine.change.Claimant;
+import io.moorage.engine.state.ClusterState;
+import java.util.stream.IntStream;
+
+/** Applies the allocator's quota rules to offers that are made outside a cycle. These may use withheld resources. */
+public final class QuotaGate {
+    private final AllocationIndex index;
+    private final QuotaLedger ledger;
+
+    /** Settles the index. The gate is valid until the next change. */
+    public QuotaGate(AllocationIndex index, ClusterState state) {
+        this.index = index;
+        index.settle(state);
+        ledger = new QuotaLedger(index);
+        if (ledger.promises()) {
+            ledger.addFree(index.dimensions().vector(index.agents().freeButWithheld(state)));
+        }
+    }
+
+    /** Charges the plain amounts to the claimant's role, unless that would break a limit or another role's guarantee. */
+    public boolean take(Claimant claimant, Resources amounts) {
+        int number = ledger.of(index.claimants().leaf(index.claimants().find(claimant.frameworkId(), claimant.role())));
+        var vector = index.dimensions().vector(amounts);
+        if (IntStream.range(0, vector.length)
+                .anyMatch(dimension -> vector[dimension] > ledger.bound(number, dimension))) {
+            return false;
+        }
+        ledger.take(number, vector, 0);
+        return true;
+    }
+}

@@ -1,0 +1,129 @@
+package io.moorage.engine.sharing;
+
+import io.moorage.api.Resources;
+import io.moorage.api.TaskKey;
+import io.moorage.engine.change.Claimant;
+import io.moorage.engine.command.View;
+import io.moorage.engine.rule.OfferRules;
+import io.moorage.engine.state.LiveAgent;
+import io.moorage.engine.state.LiveTask;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/** The agents, tasks, quotas and shares as one pass of the planner sees them. The costly parts are built on first use. */
+final class Cluster {
+    final View view;
+    final Instant now;
+    final Axes axes;
+    final OfferRules rules;
+    /** The fullest agents come first. */
+    final List<AgentSpace> spaces = new ArrayList<>();
+
+    final List<Running> running = new ArrayList<>();
+    final QuotaBounds quota;
+
+    private final DemandTable demands;
+    private final Set<TaskKey> asked;
+    private final Map<Claimant, long[]> gained = new HashMap<>();
+    private @Nullable FairShares shares;
+    private @Nullable List<Running> finite;
+
+    /**
+     * @param asked the tasks that are expected to stop on request
+     * @param unavailable what the planner cannot assign on each agent
+     */
+    Cluster(View view, Memory memory, Set<TaskKey> asked, Function<LiveAgent, Resources> unavailable, Instant now) {
+        this.view = view;
+        demands = memory.demands;
+        this.asked = asked;
+        this.now = now;
+        rules = OfferRules.of(view.config().allocation());
+        var agents = view.state().offerableAgents();
+        axes = new Axes(agents);
+        var free = axes.zero();
+        for (var agent : agents) {
+            var space = new AgentSpace(agent, spaces.size(), agent.unused().minusUpTo(unavailable.apply(agent)), axes);
+            spaces.add(space);
+            free = Vectors.plus(free, space.free);
+            agent.tasks().values().forEach(task -> add(task, space));
+        }
+        spaces.sort(Comparator.comparingDouble((AgentSpace space) -> axes.dominant(space.free))
+                .thenComparingInt(space -> space.agent.slot()));
+        // Direct offers are about to become tasks.
+        var offered = memory.openOffers.ids().stream()
+                .flatMap(id -> view.live().offers().find(id).stream())
+                .toList();
+        quota = new QuotaBounds(
+                view.state(),
+                axes,
+                offered.stream().map(offer -> axes.plain(offer.resources())).reduce(free, Vectors::plus));
+        offered.forEach(
+                offer -> charge(new Claimant(offer.frameworkId(), offer.role()), axes.plain(offer.resources())));
+    }
+
+    private void add(LiveTask task, AgentSpace space) {
+        var framework = view.live().frameworks().get(task.key().frameworkId());
+        if (framework == null
+                || task.latest().terminal()
+                || task.info().resources().anyRevocable()) {
+            return;
+        }
+        var one = new Running(
+                task, framework.info(), space, axes.plain(task.info().resources()), now);
+        if (isLeaving(task)) {
+            if (!ReplacementHolds.length(view.state(), task).isZero()) {
+                return;
+            }
+            one.leaving = true;
+            space.soon = Vectors.plus(space.soon, one.frees);
+        }
+        running.add(one);
+    }
+
+    boolean isLeaving(LiveTask task) {
+        return Releases.isStopping(view, task) || asked.contains(task.key());
+    }
+
+    List<Running> leaving() {
+        return running.stream().filter(task -> task.leaving).toList();
+    }
+
+    /** Returns the tasks that end by themselves: the earliest time limit first, and those without one last. */
+    List<Running> finite() {
+        if (finite == null) {
+            finite = running.stream()
+                    .filter(task -> task.finite)
+                    .sorted(Comparator.comparing(task -> task.end))
+                    .toList();
+        }
+        return finite;
+    }
+
+    /** Returns the shares as they will be once stopping tasks have left and the work of this pass has started. */
+    FairShares shares() {
+        if (shares == null) {
+            var computed = FairShares.of(view.state(), view.config().allocation(), demands.published(), now);
+            leaving().forEach(task -> computed.move(task.owner, task.frees, -1));
+            gained.forEach((claimant, amounts) -> computed.move(claimant, amounts, 1));
+            shares = computed;
+        }
+        return shares;
+    }
+
+    /** Counts work that is about to start in its role's share and quota. */
+    void charge(Claimant claimant, long[] amounts) {
+        quota.take(claimant.role(), amounts);
+        if (shares == null) {
+            gained.merge(claimant, amounts, Vectors::plus);
+        } else {
+            shares.move(claimant, amounts, 1);
+        }
+    }
+}

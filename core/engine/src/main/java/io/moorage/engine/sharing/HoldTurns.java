@@ -1,0 +1,192 @@
+package io.moorage.engine.sharing;
+
+import io.moorage.api.Role;
+import io.moorage.engine.sharing.status.Remedy;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/** Gives the first blocked demand of each role its turn during one pass, by holding what running tasks will free. */
+final class HoldTurns {
+    /** Each search goes through all finite tasks. */
+    private static final int FAILED_SEARCHES_MAX = 32;
+
+    private final Cluster cluster;
+    private final Memory memory;
+    private final Decisions decisions;
+    private final Competition competition;
+    private final Set<Role> decided = new HashSet<>();
+    private final Set<Role> holding = new HashSet<>();
+    private final Map<Role, Map<List<?>, Remedy.Kind>> failed = new HashMap<>();
+
+    private final List<Waiting> failedWork = new ArrayList<>();
+
+    HoldTurns(Cluster cluster, Memory memory, Decisions decisions, Competition competition) {
+        this.cluster = cluster;
+        this.memory = memory;
+        this.decisions = decisions;
+        this.competition = competition;
+    }
+
+    /** Returns whether an earlier demand of the role holds resources in this pass. */
+    boolean isHolding(Role role) {
+        return holding.contains(role);
+    }
+
+    void consider(Work work) {
+        var waiting = work.waiting;
+        var claim = waiting.claim;
+        if (decided.contains(work.role())
+                || (claim == null && !decisions.reached(waiting.demand.since().plus(Times.HOLD_AFTER)))) {
+            return;
+        }
+        var failures = failed.computeIfAbsent(work.role(), role -> new HashMap<>());
+        var shape = List.of(waiting.key.frameworkId(), work.gang(), waiting.demand.shapes(), waiting.outlasted.size());
+        if (failures.containsKey(shape)) {
+            decisions.note(waiting, failures.get(shape));
+            return;
+        }
+        if (failures.size() >= FAILED_SEARCHES_MAX || waiting.searchAt.isAfter(cluster.now)) {
+            // The demands that have just failed sit out the next pass, so that later ones are reached.
+            Optional.ofNullable(memory.remedies.get(waiting.key))
+                    .ifPresent(last -> decisions.note(waiting, last.kind()));
+            decisions.wakeAt(cluster.now.plus(Times.ASK_BUSY_AFTER));
+            return;
+        }
+        search(work).ifPresent(reason -> {
+            decisions.note(waiting, reason);
+            failures.put(shape, reason);
+            failedWork.add(waiting);
+            if (failures.size() == FAILED_SEARCHES_MAX) {
+                failedWork.forEach(one -> one.searchAt = cluster.now.plus(Times.REST_MIN));
+            }
+        });
+    }
+
+    /** Returns why no hold can help, or empty if the role's turn has been decided. */
+    private Optional<Remedy.Kind> search(Work work) {
+        var waiting = work.waiting;
+        var claim = waiting.claim;
+        var now = cluster.now;
+        var expiry = claim == null || claim.stopsTasks() ? now : claim.expiry();
+        if (!expiry.isAfter(now)) {
+            waiting.outlasted.addAll(claim == null ? List.of() : claim.untimed());
+            expiry = Times.later(
+                    now.plus(Times.HOLD_MIN),
+                    now.plus(Duration.between(Times.later(waiting.seenAt, waiting.demand.since()), now)));
+        }
+        var search = new HoldSearch(cluster, work);
+        var found = search.find(expiry, claim == null ? Optional.empty() : claim.start());
+        if (found.isEmpty()) {
+            return Optional.of(search.quotaAllows() ? Remedy.Kind.BLOCKED : Remedy.Kind.OVER_QUOTA);
+        }
+        if (cluster.quota.wouldStarve(
+                competition.rolesWithoutDemand(),
+                work.role(),
+                found.get().placement().plain())) {
+            return Optional.of(Remedy.Kind.OVER_QUOTA);
+        }
+        decided.add(work.role());
+        if (claim != null || mayStart(work)) {
+            waiting.atShareSince = null;
+            hold(work, found.get(), expiry);
+        } else {
+            decisions.note(waiting, Remedy.Kind.AT_FAIR_SHARE);
+        }
+        return Optional.empty();
+    }
+
+    private boolean mayStart(Work work) {
+        var role = work.role();
+        if (cluster.quota.owes(role, work.unit)) {
+            return true;
+        }
+        if (!decisions.reached(memory.restsUntil.getOrDefault(role, Instant.MIN))) {
+            return false;
+        }
+        if (!competition.otherRoleWaits(role) || cluster.shares().below(role)) {
+            return true;
+        }
+        // Later, smaller work could keep the role at its share forever. Without offers it falls below, and may then
+        // hold.
+        var waiting = work.waiting;
+        waiting.atShareSince = Objects.requireNonNullElse(waiting.atShareSince, cluster.now);
+        var own = cluster.finite().stream()
+                .filter(task -> !task.leaving && task.task.role().within(role))
+                .map(task -> task.frees)
+                .reduce(cluster.axes.zero(), Vectors::plus);
+        if (decisions.reached(waiting.atShareSince.plus(Times.OVERTAKEN_MAX))
+                && cluster.shares().belowWithout(role, own)) {
+            decisions.pause(role, Instant.MIN);
+        }
+        return false;
+    }
+
+    private void hold(Work work, HoldSearch.Found found, Instant expiry) {
+        var placement = found.placement();
+        var gapEnd = found.start().orElse(Instant.MIN);
+        boolean quotaShort = !Vectors.covers(cluster.quota.bound(work.role(), List.of()), placement.plain());
+        cluster.quota.shortLimit(work.role(), placement.plain()).ifPresent(role -> decisions.pause(role, gapEnd));
+        var awaited = found.ended().stream()
+                .filter(task -> placement.parts().containsKey(task.space))
+                .toList();
+        var byAgent = awaited.stream().collect(Collectors.groupingBy(task -> task.space));
+        placement.parts().forEach((space, part) -> {
+            // Without time limits any task may be the next to end, so everything that is needed is withheld at once.
+            var tasks = found.start().isPresent() ? byAgent.getOrDefault(space, List.of()) : List.<Running>of();
+            var idle = space.assign(tasks.stream().map(task -> task.frees).reduce(part.plain(), Vectors::minus));
+            if (found.start().isPresent()) {
+                space.gap = Vectors.plus(space.gap, idle);
+                space.gapEnd = Times.earlier(space.gapEnd, gapEnd);
+            }
+            decisions.hold(
+                    work,
+                    space,
+                    work.resources(part),
+                    tasks.stream().map(task -> task.task.key()).toList());
+        });
+        awaited.forEach(task -> task.awaited = true);
+        var untimed = (quotaShort ? found.ended() : awaited)
+                .stream()
+                        .filter(task -> !task.timed())
+                        .map(task -> task.task.key())
+                        .toList();
+        var before = work.waiting.claim;
+        decisions.claims.put(
+                work.waiting,
+                new Waiting.Claim(
+                        1,
+                        false,
+                        before == null ? cluster.now : before.since(),
+                        expiry,
+                        found.start(),
+                        untimed,
+                        Optional.empty()));
+        decisions.remedies.put(
+                work.waiting.key,
+                new Remedy(
+                        Remedy.Kind.HOLDING,
+                        found.start().filter(cluster.now::isBefore),
+                        Decisions.agents(placement.parts().keySet())));
+        if (found.start().isEmpty()) {
+            decisions.wakeAt(expiry);
+        }
+        holding.add(work.role());
+    }
+
+    /** Ends a role's turn. The allocator then serves poorer frameworks that report no demand for at least as long. */
+    void served(Work work, Waiting.Claim claim) {
+        if (!claim.stopsTasks() && competition.poorerWithoutDemand(work.claimant)) {
+            var rest = cluster.now.plus(Duration.between(claim.since(), cluster.now));
+            memory.restsUntil.put(work.role(), Times.later(rest, cluster.now.plus(Times.REST_MIN)));
+        }
+    }
+}

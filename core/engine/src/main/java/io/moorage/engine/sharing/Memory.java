@@ -1,0 +1,50 @@
+package io.moorage.engine.sharing;
+
+import io.moorage.api.Role;
+import io.moorage.engine.change.Claimant;
+import io.moorage.engine.sharing.status.DemandKey;
+import io.moorage.engine.sharing.status.Remedy;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.Map;
+
+/** What the planner keeps between passes. It belongs to the leader's loop and ends with the leadership. */
+final class Memory {
+    final DemandTable demands = new DemandTable();
+    final Releases releases = new Releases();
+    final OpenOffers openOffers = new OpenOffers();
+    final Withholding withholding = new Withholding();
+    final ReplacementHolds replacements = new ReplacementHolds(demands, openOffers, withholding);
+
+    /** Since when a claimant has had blocked work while below its fair share. */
+    Map<Claimant, Instant> belowSince = Map.of();
+    /** Since when it has had blocked work while short of a guarantee. */
+    Map<Claimant, Instant> owedSince = Map.of();
+
+    final Map<Claimant, Instant> idleAskedAt = new HashMap<>();
+    /** Until when a role starts no new hold. */
+    final Map<Role, Instant> restsUntil = new HashMap<>();
+
+    Map<DemandKey, Remedy> remedies = Map.of();
+
+    long heldOffers;
+    long backfillOffers;
+    long preempted;
+
+    void forgetExpired(Instant now) {
+        idleAskedAt.values().removeIf(at -> !at.plus(Times.ASK_IDLE_EVERY).isAfter(now));
+        restsUntil.values().removeIf(until -> !until.isAfter(now));
+    }
+
+    /** Restarts the delays after a step of the clock. */
+    void clockStepped(Duration step, Instant now) {
+        demands.restart(step, now);
+        releases.clear();
+        replacements.shift(step);
+        belowSince = Map.of();
+        owedSince = Map.of();
+        idleAskedAt.clear();
+        restsUntil.clear();
+    }
+}

@@ -1,0 +1,87 @@
+package io.moorage.engine.sharing;
+
+import io.moorage.api.AgentId;
+import io.moorage.api.FrameworkId;
+import io.moorage.api.OfferId;
+import io.moorage.engine.change.Claimant;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.BiConsumer;
+
+/** The outstanding direct offers. A demand whose offer ends without a launch avoids that agent for a while. */
+final class OpenOffers {
+    private final Map<OfferId, Entry> open = new HashMap<>();
+    private final Map<Entry, Boolean> ended = new LinkedHashMap<>();
+
+    /** @param stoppedTasks whether tasks were stopped to make room for it */
+    record Entry(
+            OfferId id,
+            Optional<Waiting> waiting,
+            FrameworkId frameworkId,
+            AgentId agentId,
+            int tasks,
+            boolean stoppedTasks) {}
+
+    void add(
+            List<OfferId> ids,
+            Claimant claimant,
+            Optional<Waiting> waiting,
+            List<DirectOffers.Row> rows,
+            boolean stoppedTasks) {
+        for (int i = 0; i < ids.size(); i++) {
+            var row = rows.get(i);
+            open.put(
+                    ids.get(i),
+                    new Entry(
+                            ids.get(i),
+                            waiting,
+                            claimant.frameworkId(),
+                            row.agent().id(),
+                            row.tasks(),
+                            stoppedTasks));
+            waiting.ifPresent(entry -> entry.offeredTasks += row.tasks());
+        }
+    }
+
+    Set<OfferId> ids() {
+        return open.keySet();
+    }
+
+    boolean contains(OfferId id) {
+        return open.containsKey(id);
+    }
+
+    void ended(OfferId id) {
+        var entry = open.isEmpty() ? null : open.remove(id);
+        if (entry != null) {
+            ended.put(entry, false);
+        }
+    }
+
+    void launched(FrameworkId frameworkId, AgentId agentId) {
+        if (!ended.isEmpty()) {
+            ended.replaceAll((entry, used) -> used
+                    || (entry.frameworkId().equals(frameworkId)
+                            && entry.agentId().equals(agentId)));
+        }
+    }
+
+    /** Judges the offers that ended in this turn, and tells the listener whether each was used. */
+    void settle(Instant now, BiConsumer<OfferId, Boolean> listener) {
+        ended.forEach((entry, used) -> {
+            entry.waiting().ifPresent(waiting -> {
+                waiting.offeredTasks -= entry.tasks();
+                if (!used) {
+                    waiting.declined(entry.agentId(), entry.stoppedTasks(), now);
+                }
+            });
+            listener.accept(entry.id(), used);
+        });
+        ended.clear();
+    }
+}

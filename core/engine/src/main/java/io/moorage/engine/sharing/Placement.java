@@ -1,0 +1,119 @@
+package io.moorage.engine.sharing;
+
+import io.moorage.api.Resources;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+
+/** An assignment of some units of work to agents. Making one changes nothing. */
+final class Placement {
+    private final Work work;
+    private final Map<AgentSpace, Part> parts = new LinkedHashMap<>();
+    private long tasks;
+
+    /**
+     * The tasks on one agent.
+     *
+     * @param plain what the role's reservations do not cover of the total
+     */
+    @SuppressWarnings("ArrayRecordComponent") // never changed or compared
+    record Part(long[] total, long[] plain, Resources ports, int tasks) {}
+
+    Placement(Work work) {
+        this.work = work;
+    }
+
+    /** Places up to the given number of units in the order of the agents. Each room is tried on all agents before the next, larger one. */
+    static Placement of(Work work, int units, List<AgentSpace> spaces, List<Function<AgentSpace, long[]>> rooms) {
+        var placement = new Placement(work);
+        var left = work.pieces.stream()
+                .mapToLong(piece -> (long) piece.count() * units)
+                .toArray();
+        for (var room : rooms) {
+            for (int i = 0; i < left.length; i++) {
+                var piece = work.pieces.get(i);
+                for (int at = 0; at < spaces.size() && left[i] > 0; at++) {
+                    var space = spaces.get(at);
+                    int count = (int) Math.min(left[i], placement.capacity(piece, space, room.apply(space)));
+                    if (count > 0 && work.mayUse(piece, space)) {
+                        placement.add(piece, space, count);
+                        left[i] -= count;
+                    }
+                }
+            }
+        }
+        if (placement.units() > 0) {
+            return placement;
+        }
+        // Small tasks in an earlier room can take the place of a large one.
+        return rooms.size() > 1 && left.length > 1
+                ? of(work, units, spaces, List.of(rooms.getLast()))
+                : new Placement(work);
+    }
+
+    /** Returns whether one unit would fit if the agents were empty. */
+    static boolean possible(Work work, Cluster cluster) {
+        var placement = new Placement(work);
+        for (var piece : work.pieces) {
+            long left = piece.count();
+            for (int at = 0; at < cluster.spaces.size() && left > 0; at++) {
+                var space = cluster.spaces.get(at);
+                var all = space.agent.info().resources().allocatableTo(work.role());
+                var room = Vectors.minus(cluster.axes.regular(all), work.reserved(space));
+                int count = (int) Math.min(left, placement.capacity(piece, space, room));
+                if (count > 0 && all.flattened().contains(piece.ports()) && work.suits(piece, space)) {
+                    placement.add(piece, space, count);
+                    left -= count;
+                }
+            }
+        }
+        return placement.units() > 0;
+    }
+
+    /** Returns how many more of the tasks fit the agent, given its unreserved room. */
+    long capacity(Work.Piece piece, AgentSpace space, long[] room) {
+        long count = Vectors.howMany(left(space, room), piece.size());
+        return count == 0 ? 0 : Math.min(count, slots(piece, space));
+    }
+
+    long slots(Work.Piece piece, AgentSpace space) {
+        var part = parts.get(space);
+        return (long) piece.perAgentMax() - work.assigned(space) - (part == null ? 0 : part.tasks());
+    }
+
+    /** Returns the room with the role's reservations, and without what is already placed. */
+    long[] left(AgentSpace space, long[] room) {
+        var all = space.reservedFor(work.role()).isEmpty() ? room : Vectors.plus(room, work.reserved(space));
+        var part = parts.get(space);
+        return part == null ? all : Vectors.minus(all, part.total());
+    }
+
+    void add(Work.Piece piece, AgentSpace space, int count) {
+        var before = parts.get(space);
+        var added = Vectors.times(piece.size(), count);
+        var total = before == null ? added : Vectors.plus(before.total(), added);
+        var ports = before == null ? piece.ports() : before.ports().plus(piece.ports());
+        parts.put(
+                space,
+                new Part(
+                        total,
+                        Vectors.minus(total, work.reserved(space)),
+                        ports,
+                        count + (before == null ? 0 : before.tasks())));
+        tasks += count;
+    }
+
+    int units() {
+        return (int) (tasks / work.pieces.stream().mapToLong(Work.Piece::count).sum());
+    }
+
+    Map<AgentSpace, Part> parts() {
+        return parts;
+    }
+
+    /** Returns the unreserved amounts on all agents. */
+    long[] plain() {
+        return parts.values().stream().map(Part::plain).reduce(new long[work.unit.length], Vectors::plus);
+    }
+}

@@ -1,0 +1,274 @@
+package io.moorage.engine.sharing;
+
+import io.moorage.api.Resources;
+import io.moorage.api.Role;
+import io.moorage.engine.sharing.status.Remedy;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One pass over all demand. Each demand gets the cheapest remedy that works: free resources, then room from other frameworks, then a
+ * hold. Work behind a hold is backfilled at the end.
+ */
+final class Planner {
+    /** Direct offers are for work that the allocator cannot serve, so few are needed at once. */
+    private static final int DIRECT_DEMANDS_MAX = 64;
+
+    private final Cluster cluster;
+    private final Memory memory;
+    private final Decisions decisions;
+    private final DirectOffers offers;
+    private final Map<Role, ArrayDeque<Waiting>> lines;
+    private final Competition competition;
+    private final HandOver handOver;
+    private final HoldTurns turns;
+    private final Map<List<?>, Boolean> possible = new HashMap<>();
+    private final Set<Waiting> done = new HashSet<>();
+    private final Map<Role, List<Work>> behind = new LinkedHashMap<>();
+    private int direct;
+
+    Planner(
+            Cluster cluster,
+            Memory memory,
+            Decisions decisions,
+            DirectOffers offers,
+            Map<Role, ArrayDeque<Waiting>> lines) {
+        this.cluster = cluster;
+        this.memory = memory;
+        this.decisions = decisions;
+        this.offers = offers;
+        this.lines = lines;
+        competition = new Competition(cluster, memory, lines);
+        handOver = new HandOver(cluster, memory, decisions);
+        turns = new HoldTurns(cluster, memory, decisions, competition);
+    }
+
+    void run() {
+        var roles = new ArrayList<>(lines.keySet());
+        if (roles.size() > 1) {
+            var ratios = roles.stream().collect(Collectors.toMap(role -> role, cluster.shares()::ratio));
+            roles.sort(Comparator.comparing(ratios::get));
+        }
+        var claimed = lines.values().stream()
+                .flatMap(ArrayDeque::stream)
+                .filter(one -> one.claim != null)
+                .sorted(Comparator.comparing(
+                        one -> Objects.requireNonNull(one.claim).since()))
+                .toList();
+        // Room that was made for a demand is its own. Guarantees come next, then existing holds, then the roles
+        // furthest behind.
+        claimed.stream()
+                .filter(one -> Objects.requireNonNull(one.claim).stopsTasks())
+                .forEach(this::serve);
+        roles.forEach(role ->
+                serveWhile(role, next -> cluster.quota.owes(role, cluster.axes.total()) && !turns.isHolding(role)));
+        claimed.forEach(holder -> serveWhile(holder.demand.role(), next -> !done.contains(holder)));
+        roles.forEach(role -> serveWhile(role, next -> true));
+        roles.forEach(role -> backfill(behind.getOrDefault(role, List.of())));
+        handOver.finish();
+    }
+
+    private void serveWhile(Role role, Predicate<Waiting> condition) {
+        var line = Objects.requireNonNull(lines.get(role));
+        while (!line.isEmpty() && condition.test(line.getFirst())) {
+            serve(line.remove());
+        }
+    }
+
+    private void serve(Waiting waiting) {
+        if (!done.add(waiting)) {
+            return;
+        }
+        var work = new Work(cluster, waiting, waiting.offeredTasks + memory.replacements.placesFor(waiting));
+        var claim = waiting.claim;
+        int promised = claim != null && claim.stopsTasks() ? claim.units() : 0;
+        int before = work.units;
+        if (work.units == 0) {
+            decisions.note(waiting, Remedy.Kind.FITS);
+            return;
+        }
+        if (!work.known()) {
+            decisions.note(waiting, Remedy.Kind.TOO_LARGE);
+            return;
+        }
+        if (promised == 0 && (turns.isHolding(work.role()) || decisions.isPaused(work))) {
+            behind.computeIfAbsent(work.role(), role -> new ArrayList<>()).add(work);
+            if (!handOver.enabled() || placeNow(work, 1).units() > 0) {
+                waiting.wasBlocked = true;
+                return;
+            }
+        } else {
+            useFree(work, claim);
+        }
+        boolean someFit = work.units < before;
+        waiting.wasBlocked |= !someFit;
+        if (work.units == 0) {
+            return;
+        }
+        if (!someFit && !isPossible(work)) {
+            decisions.note(waiting, Remedy.Kind.TOO_LARGE);
+        } else if (!(handOver.enabled() && handOver.makeRoom(work, Math.max(0, promised - (before - work.units))))
+                && !someFit) {
+            turns.consider(work);
+        }
+    }
+
+    private boolean isPossible(Work work) {
+        return possible.computeIfAbsent(
+                List.of(work.claimant, work.gang(), work.waiting.demand.shapes()),
+                key -> Placement.possible(work, cluster));
+    }
+
+    /** Offers directly what the allocator would not give to this work, and sets aside the rest of what fits for ordinary offers. */
+    private void useFree(Work work, Waiting.@Nullable Claim claim) {
+        var waiting = work.waiting;
+        var fitting = placeNow(work, work.units);
+        if (fitting.units() == 0) {
+            waiting.fitsSince = null;
+            return;
+        }
+        waiting.fitsSince = Objects.requireNonNullElse(waiting.fitsSince, cluster.now);
+        decisions.note(waiting, Remedy.Kind.FITS);
+        boolean alone = competition.isAlone(work.role());
+        if (claim != null) {
+            offerHeld(work, placeNow(work, Math.min(claim.units(), fitting.units())), claim);
+        } else if (work.gang()
+                ? alone || decisions.reached(waiting.fitsSince.plus(Times.SETTLE))
+                : alone
+                        && waiting.wasBlocked
+                        && decisions.reached(waiting.demand.since().plus(Times.HOLD_AFTER))) {
+            var first = placeNow(work, 1);
+            offer(work, first, false);
+            assign(work, first);
+        }
+        if (work.units > 0) {
+            assign(work, placeNow(work, work.units));
+        }
+    }
+
+    private void offerHeld(Work work, Placement placement, Waiting.Claim claim) {
+        var waiting = work.waiting;
+        var readySince = claim.readySince().orElse(cluster.now);
+        if (offer(work, placement, waiting.stoppedTasks)) {
+            memory.heldOffers += placement.parts().size();
+            turns.served(work, claim);
+        } else if (readySince.plus(Times.READY_MAX).isAfter(cluster.now)) {
+            // With the ports withheld too, no new ordinary offer gets in the way.
+            placement
+                    .parts()
+                    .forEach((space, part) -> decisions.hold(
+                            work,
+                            space,
+                            work.resources(part)
+                                    .with(Resources.PORTS, space.agent.unused().ports()),
+                            List.of()));
+            cluster.quota.nearestLimit(work.role()).ifPresent(role -> decisions.pause(role, Instant.MIN));
+            decisions.claims.put(
+                    waiting,
+                    new Waiting.Claim(
+                            placement.units(),
+                            claim.stopsTasks(),
+                            claim.since(),
+                            claim.expiry(),
+                            claim.start(),
+                            List.of(),
+                            Optional.of(readySince)));
+            decisions.wakeAt(cluster.now.plus(Times.RETRY));
+        } else {
+            waiting.giveUp(cluster.now);
+        }
+        assign(work, placement);
+    }
+
+    /** Starts work behind a hold, largest first: on held resources if it ends in time, and otherwise on those that no hold needs. */
+    private void backfill(List<Work> line) {
+        var room = cluster.spaces.stream()
+                .map(space -> Vectors.plus(space.free, space.gap))
+                .reduce(cluster.axes.zero(), Vectors::plus);
+        var candidates = line.stream()
+                .filter(work -> work.units > 0 && Vectors.covers(room, work.unit) && !decisions.isPaused(work))
+                .sorted(Comparator.comparingDouble(work -> -cluster.axes.dominant(work.unit)
+                        * work.waiting
+                                .demand
+                                .timeLimit()
+                                .map(Duration::toSeconds)
+                                .orElse(0L)))
+                .toList();
+        for (var work : candidates) {
+            var end = work.end();
+            Function<AgentSpace, long[]> gap =
+                    space -> end.isBefore(Instant.MAX) && !end.isAfter(space.gapEnd) ? space.gap : cluster.axes.zero();
+            var placement =
+                    withinQuota(work, work.units, List.of(gap, space -> Vectors.plus(space.free, gap.apply(space))));
+            boolean usesGap = placement.parts().entrySet().stream()
+                    .anyMatch(entry -> Vectors.overlap(
+                            gap.apply(entry.getKey()), entry.getValue().plain()));
+            boolean paused = decisions.paused.keySet().stream().anyMatch(work.role()::within);
+            if (placement.units() == 0 || !(usesGap || paused)) {
+                useFree(work, null);
+                continue;
+            }
+            decisions.note(work.waiting, Remedy.Kind.FITS);
+            if (offer(work, placement, false)) {
+                memory.backfillOffers += placement.parts().size();
+            }
+            placement.parts().forEach((space, part) -> {
+                var fromGap = Vectors.min(gap.apply(space), part.plain());
+                space.gap = Vectors.minus(space.gap, fromGap);
+                space.free = Vectors.plus(space.free, fromGap);
+            });
+            assign(work, placement);
+        }
+    }
+
+    private Placement placeNow(Work work, int units) {
+        return withinQuota(work, units, List.of(space -> space.free));
+    }
+
+    private Placement withinQuota(Work work, int units, List<Function<AgentSpace, long[]>> rooms) {
+        var bound = cluster.quota.bound(work.role(), List.of());
+        // One unit may need no quota, because it fits the role's reservations.
+        var placement =
+                Placement.of(work, Math.clamp(Vectors.howMany(bound, work.unit), 1, units), cluster.spaces, rooms);
+        return Vectors.covers(bound, placement.plain()) ? placement : new Placement(work);
+    }
+
+    private void assign(Work work, Placement placement) {
+        placement.parts().forEach((space, part) -> space.free = Vectors.minus(space.free, part.plain()));
+        cluster.charge(work.claimant, placement.plain());
+        work.served(placement);
+    }
+
+    private boolean offer(Work work, Placement placement, boolean stoppedTasks) {
+        var rows = placement.parts().entrySet().stream()
+                .map(entry -> new DirectOffers.Row(
+                        entry.getKey().agent,
+                        work.resources(entry.getValue()),
+                        entry.getValue().tasks()))
+                .toList();
+        var outcome = direct++ < DIRECT_DEMANDS_MAX
+                ? offers.offer(work.claimant, Optional.of(work.waiting.key.id()), rows)
+                : DirectOffers.Outcome.WAIT;
+        if (outcome == DirectOffers.Outcome.MADE) {
+            memory.openOffers.add(offers.lastMade(), work.claimant, Optional.of(work.waiting), rows, stoppedTasks);
+        } else if (outcome == DirectOffers.Outcome.WAIT) {
+            decisions.wakeAt(cluster.now.plus(Times.RETRY));
+        }
+        return outcome == DirectOffers.Outcome.MADE;
+    }
+}

@@ -1,0 +1,171 @@
+package io.moorage.engine.sharing;
+
+import io.moorage.api.AgentId;
+import io.moorage.api.FrameworkId;
+import io.moorage.api.TaskKey;
+import io.moorage.api.demand.AgentChoice;
+import io.moorage.api.demand.Demand;
+import io.moorage.api.demand.Shape;
+import io.moorage.engine.change.Claimant;
+import io.moorage.engine.rule.OfferRules;
+import io.moorage.engine.sharing.status.DemandKey;
+import io.moorage.engine.state.LiveAgent;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/** One reported demand, with what the planner remembers about it between passes. */
+final class Waiting {
+    private static final Duration DECLINED_AGENT_AVOIDED = Duration.ofMinutes(1);
+    private static final Duration FIRST_RETRY = Duration.ofMillis(250);
+    private static final int RETRY_DOUBLINGS_MAX = 8;
+    /** Tasks were stopped in vain, so the demand does not describe everything that its tasks need. */
+    private static final Duration DISTRUSTED = Duration.ofMinutes(10);
+
+    final DemandKey key;
+    Demand demand;
+    private List<Predicate<LiveAgent>> choices;
+    private final Map<AgentId, Instant> avoided = new HashMap<>();
+    private int declines;
+
+    /** When this leader first saw it ready. Unlike {@link Demand#since}, launches do not move it. */
+    Instant seenAt;
+
+    Instant retryAt = Instant.MIN;
+    Instant stopsNothingUntil = Instant.MIN;
+    Instant searchAt = Instant.MIN;
+    /** The tasks in its outstanding direct offers. */
+    int offeredTasks;
+
+    boolean wasBlocked;
+    /** Whether tasks have been stopped for it since it last held nothing. */
+    boolean stoppedTasks;
+
+    @Nullable
+    Instant fitsSince;
+
+    @Nullable
+    Instant atShareSince;
+
+    @Nullable
+    Claim claim;
+    /** Tasks without a time limit that were still running when a hold for this demand expired. */
+    final Set<TaskKey> outlasted = new HashSet<>();
+
+    /**
+     * What the last pass held.
+     *
+     * @param units the tasks, or 1 for a gang
+     * @param stopsTasks whether it waits for tasks that were asked to stop or preempted
+     * @param untimed the tasks without a time limit that it waits for
+     * @param readySince present once the work fits but its offers cannot be made yet
+     */
+    record Claim(
+            int units,
+            boolean stopsTasks,
+            Instant since,
+            Instant expiry,
+            Optional<Instant> start,
+            List<TaskKey> untimed,
+            Optional<Instant> readySince) {}
+
+    Waiting(FrameworkId frameworkId, Demand demand, Instant now) {
+        key = new DemandKey(frameworkId, demand.id());
+        this.demand = demand;
+        choices = compile(demand);
+        seenAt = Times.later(now, demand.since());
+    }
+
+    Claimant claimant() {
+        return new Claimant(key.frameworkId(), demand.role());
+    }
+
+    void update(Demand next, Instant now) {
+        if (next.count() < demand.count()) {
+            started(demand.count() - next.count());
+        }
+        if (next.since().isAfter(now) || seenAt.isAfter(now)) {
+            seenAt = Times.later(now, next.since());
+        }
+        if (!each(next, Shape::resources).equals(each(demand, Shape::resources))) {
+            avoided.clear();
+            retryAt = Instant.MIN;
+            stopsNothingUntil = Instant.MIN;
+        }
+        if (!each(next, Shape::agents).equals(each(demand, Shape::agents))) {
+            choices = compile(next);
+        }
+        demand = next;
+    }
+
+    private void started(long tasks) {
+        wasBlocked = false;
+        fitsSince = null;
+        atShareSince = null;
+        declines = 0;
+        outlasted.clear();
+        if (claim != null && !claim.stopsTasks() && tasks >= claim.units()) {
+            claim = null;
+        }
+    }
+
+    void declined(AgentId agentId, boolean stoppedTasks, Instant now) {
+        avoided.values().removeIf(until -> !until.isAfter(now));
+        // A gang's offers are declined together, and count once.
+        declines += retryAt.isAfter(now) ? 0 : 1;
+        long factor = 1L << Math.clamp(declines - 1, 0, RETRY_DOUBLINGS_MAX);
+        avoided.put(agentId, now.plus(DECLINED_AGENT_AVOIDED.multipliedBy(factor)));
+        retryAt = now.plus(FIRST_RETRY.multipliedBy(factor));
+        if (stoppedTasks) {
+            stopsNothingUntil = now.plus(DISTRUSTED);
+        }
+    }
+
+    /** Sets the demand aside, because what was held for it could not be offered. */
+    void giveUp(Instant now) {
+        retryAt = now.plus(Times.REST_MIN);
+        stopsNothingUntil = stoppedTasks ? now.plus(DISTRUSTED) : stopsNothingUntil;
+    }
+
+    /** Returns when the next avoided agent can be tried again. */
+    Optional<Instant> nextAgentRetry(Instant now) {
+        return avoided.values().stream().filter(now::isBefore).min(Comparator.naturalOrder());
+    }
+
+    boolean avoids(AgentId agentId, Instant now) {
+        return !avoided.isEmpty() && avoided.getOrDefault(agentId, Instant.MIN).isAfter(now);
+    }
+
+    boolean accepts(int shape, LiveAgent agent) {
+        return choices.get(shape).test(agent);
+    }
+
+    private static List<Predicate<LiveAgent>> compile(Demand demand) {
+        return each(demand, shape -> compile(shape.agents()));
+    }
+
+    private static Predicate<LiveAgent> compile(AgentChoice choice) {
+        var only = Set.copyOf(choice.only());
+        var except = Set.copyOf(choice.except());
+        var constraints = OfferRules.matcher(choice.constraints());
+        return agent -> (only.isEmpty() || only.contains(agent.id()))
+                && !except.contains(agent.id())
+                && (choice.runtimes().isEmpty()
+                        || Collections.disjoint(choice.runtimes(), agent.info().missingRuntimes()))
+                && constraints.test(agent.info());
+    }
+
+    private static <T> List<T> each(Demand demand, Function<Shape, T> part) {
+        return demand.shapes().stream().map(part).toList();
+    }
+}

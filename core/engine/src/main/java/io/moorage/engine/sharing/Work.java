@@ -1,0 +1,118 @@
+package io.moorage.engine.sharing;
+
+import io.moorage.api.Resources;
+import io.moorage.api.Role;
+import io.moorage.engine.change.Claimant;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/** One demand during a pass of the planner. It is served in units: one task, or the whole gang. */
+final class Work {
+    final Waiting waiting;
+    final Claimant claimant;
+    /** The largest tasks come first. */
+    final List<Piece> pieces = new ArrayList<>();
+    /** The resources of one unit. */
+    final long[] unit;
+    /** The units that this pass has not served yet. */
+    int units;
+
+    private final Cluster cluster;
+    private final Map<AgentSpace, Integer> assigned = new HashMap<>();
+
+    /**
+     * Equal tasks.
+     *
+     * @param count how many of them one unit has
+     * @param ports the specific ports, and any other resources that are not amounts
+     */
+    @SuppressWarnings("ArrayRecordComponent") // never changed or compared
+    record Piece(int shape, long[] size, int count, int perAgentMax, Resources ports) {}
+
+    /** @param served the tasks that already have a place */
+    Work(Cluster cluster, Waiting waiting, int served) {
+        this.cluster = cluster;
+        this.waiting = waiting;
+        claimant = waiting.claimant();
+        var demand = waiting.demand;
+        var sum = cluster.axes.zero();
+        for (var shape : demand.shapes()) {
+            var plain = shape.resources().flattened();
+            var ports = plain.minusUpTo(plain.scalars());
+            var piece = new Piece(
+                    pieces.size(),
+                    cluster.axes.plain(plain),
+                    demand.together() ? shape.count() : 1,
+                    ports.isEmpty() ? shape.agents().tasksPerAgentMax() : 1,
+                    ports);
+            pieces.add(piece);
+            sum = Vectors.plus(sum, Vectors.times(piece.size(), piece.count()));
+        }
+        pieces.sort(Comparator.comparingDouble(piece -> -cluster.axes.dominant(piece.size())));
+        unit = sum;
+        units = demand.together() ? (served > 0 ? 0 : 1) : (int) Math.max(0, demand.count() - served);
+    }
+
+    Role role() {
+        return claimant.role();
+    }
+
+    boolean gang() {
+        return waiting.demand.together();
+    }
+
+    /** Returns whether the cluster has every kind of resource that the work needs. */
+    boolean known() {
+        return waiting.demand.shapes().stream().allMatch(shape -> cluster.axes.knows(shape.resources()));
+    }
+
+    /** Returns when the work ends at the latest if it starts now. */
+    Instant end() {
+        return waiting.demand
+                .timeLimit()
+                .map(limit -> Times.plus(cluster.now, limit))
+                .orElse(Instant.MAX);
+    }
+
+    /** Returns whether the agent suits the tasks, whatever is running there. */
+    boolean suits(Piece piece, AgentSpace space) {
+        var framework = cluster.view
+                .live()
+                .framework(claimant.frameworkId())
+                .orElseThrow()
+                .info();
+        return waiting.accepts(piece.shape(), space.agent)
+                && cluster.rules.mayBeOffered(framework, role(), space.agent.info());
+    }
+
+    boolean mayUse(Piece piece, AgentSpace space) {
+        return space.hasFree(piece.ports()) && !waiting.avoids(space.agent.id(), cluster.now) && suits(piece, space);
+    }
+
+    long[] reserved(AgentSpace space) {
+        return cluster.axes.regular(space.reservedFor(role()));
+    }
+
+    int assigned(AgentSpace space) {
+        return assigned.getOrDefault(space, 0);
+    }
+
+    /** Records that the placed units are served. */
+    void served(Placement placement) {
+        units -= placement.units();
+        placement.parts().forEach((space, part) -> {
+            assigned.merge(space, part.tasks(), Integer::sum);
+            space.reservationsTaken |= !Arrays.equals(part.total(), part.plain());
+        });
+    }
+
+    /** Returns the unreserved resources that the tasks need on one agent. */
+    Resources resources(Placement.Part part) {
+        return cluster.axes.resources(part.plain()).plus(part.ports());
+    }
+}

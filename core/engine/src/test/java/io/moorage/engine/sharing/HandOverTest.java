@@ -1,0 +1,209 @@
+package io.moorage.engine.sharing;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.moorage.api.OfferConstraints;
+import io.moorage.api.demand.AgentChoice;
+import io.moorage.engine.EngineConfig;
+import io.moorage.engine.scene.FakeAgent;
+import io.moorage.engine.scene.Pool;
+import io.moorage.engine.scene.Team;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** Elastic tasks make room on request, and preemptible ones after a delay, but only for work that then fits. */
+class HandOverTest {
+    private static final EngineConfig TAKING_BACK = EngineConfig.DEFAULT.sharingFairlyAfter(Duration.ofSeconds(10));
+
+    private Pool pool = new Pool(2, EngineConfig.DEFAULT);
+
+    private Team holder(String role, int minimum) {
+        var team = pool.team(role);
+        team.submit("workers", 1, 8).elasticAbove(minimum);
+        pool.run(2);
+        return team;
+    }
+
+    private Team preemptibleHolder() {
+        pool.priority("spark", 0, true);
+        var team = pool.team("spark").withoutDemand();
+        team.submit("executors", 1, 8);
+        pool.run(2);
+        return team;
+    }
+
+    @Test
+    void shouldHandOverHalfAndThenStopNothingMore() {
+        var ray = holder("ray", 0);
+        var batch = pool.batch("batch");
+        batch.submit("job", 1, 100);
+
+        pool.run(3);
+        assertThat(batch.cpus()).isEqualTo(4);
+        pool.run(60);
+
+        assertThat(ray.cpus()).isEqualTo(4);
+        assertThat(ray.stopped()).isEqualTo(4);
+    }
+
+    @Test
+    void shouldFollowWeightsAndGiveBackWhenThereIsRoom() {
+        pool.weight("batch", 3);
+        var ray = holder("ray", 0);
+        pool.batch("batch").submit("job", 1, 12).running(10);
+
+        pool.run(4);
+        assertThat(ray.cpus()).isEqualTo(2);
+        pool.run(30);
+
+        assertThat(ray.cpus()).isEqualTo(8);
+        assertThat(ray.stopped()).isEqualTo(6);
+    }
+
+    @Test
+    void shouldHandOverBetweenFrameworksOfOneRole() {
+        var ray = holder("*", 0);
+        pool.batch("*").submit("job", 1, 100);
+
+        pool.run(5);
+
+        assertThat(ray.cpus()).isEqualTo(4);
+    }
+
+    @Test
+    void shouldHandOverUnderAParentsLimit() {
+        pool.limit("eng", 4);
+        var ray = holder("eng/ray", 0);
+        var batch = pool.batch("eng/batch");
+        batch.submit("job", 1, 100);
+
+        pool.run(20);
+
+        assertThat(batch.cpus()).isEqualTo(2);
+        assertThat(ray.stopped()).isEqualTo(2);
+    }
+
+    @Test
+    void shouldRespectTheMinimumAndTheGuarantee() {
+        pool.guarantee("ray", 6);
+        var ray = holder("ray", 7);
+        pool.batch("batch").submit("job", 1, 100);
+        pool.run(10);
+        assertThat(ray.cpus()).isEqualTo(7);
+
+        pool = new Pool(2, EngineConfig.DEFAULT);
+        pool.guarantee("ray", 6);
+        ray = holder("ray", 0);
+        pool.batch("batch").submit("job", 1, 100);
+        pool.run(10);
+        assertThat(ray.cpus()).isEqualTo(6);
+    }
+
+    @Test
+    void shouldTakeIdleTasksWhateverTheSharesAre() {
+        var workers = pool.team("ray").submit("workers", 1, 8).elasticAbove(0);
+        pool.run(2);
+        var batch = pool.batch("batch");
+        batch.submit("job", 1, 100);
+        pool.run(10);
+
+        workers.becomeIdle();
+        pool.run(3);
+
+        assertThat(workers.tasks()).isEmpty();
+    }
+
+    @Test
+    void shouldSettleBetweenTwoEnginesWithAnOddNumberOfSlots() {
+        pool.team("web").submit("service", 1, 1);
+        pool.run(1);
+        var one = holder("one", 0);
+        var other = holder("other", 0);
+
+        pool.run(120);
+
+        assertThat(List.of(one.cpus(), other.cpus())).containsExactly(4.0, 3.0);
+        assertThat(one.stopped() + other.stopped()).isEqualTo(3);
+    }
+
+    @Test
+    void shouldTakeBackOnlyAfterTheDelayAndOnlyDownToTheFairShare() {
+        pool = new Pool(2, TAKING_BACK);
+        var spark = preemptibleHolder();
+        var batch = pool.batch("batch");
+        batch.submit("job", 1, 100);
+
+        pool.run(9);
+        assertThat(spark.stopped()).isZero();
+        pool.run(60);
+
+        assertThat(batch.cpus()).isEqualTo(4);
+        assertThat(spark.stopped()).isEqualTo(4);
+    }
+
+    @Test
+    void shouldTakeNothingBackWithoutTheFlagOrFromAHigherPriority() {
+        var spark = preemptibleHolder();
+        pool.batch("batch").submit("job", 1, 100);
+        pool.run(30);
+        assertThat(spark.stopped()).isZero();
+
+        pool = new Pool(2, TAKING_BACK);
+        spark = preemptibleHolder();
+        pool.priority("spark", 1, true);
+        pool.batch("batch").submit("job", 1, 100);
+        pool.run(30);
+        assertThat(spark.stopped()).isZero();
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"DECLINES", "IGNORES"})
+    void shouldPreemptAnEngineThatDoesNotCooperate(Team.Cooperation cooperation) {
+        pool = new Pool(2, TAKING_BACK);
+        pool.priority("ray", 0, true);
+        var ray = holder("ray", 0).that(cooperation);
+        var batch = pool.batch("batch");
+        batch.submit("job", 1, 100);
+
+        pool.run(40);
+
+        assertThat(batch.cpus()).isEqualTo(4);
+        assertThat(ray.stopped()).isEqualTo(4);
+    }
+
+    @Test
+    void shouldPreemptForAGuaranteeOnlyWhatMakesTheWorkFit() {
+        pool = new Pool(2, EngineConfig.DEFAULT.preemptingAfter(Duration.ofSeconds(3)));
+        var spark = preemptibleHolder();
+        pool.priority("web", 100, false);
+        pool.guarantee("web", 6);
+        var web = pool.team("web");
+        web.submit("too-large", 5, 1);
+        web.submit("too-many", 3, 3).together();
+        var nowhere = pool.agents().stream().map(FakeAgent::id).toList();
+        web.submit("excluded", 1, 1).on(new AgentChoice(OfferConstraints.NONE, List.of(), nowhere, 1, List.of()));
+
+        pool.run(20);
+        assertThat(spark.stopped()).isZero();
+        web.submit("fits", 3, 1);
+        pool.run(20);
+
+        assertThat(web.cpus()).isEqualTo(3);
+        assertThat(spark.stopped()).isEqualTo(3);
+    }
+
+    @Test
+    void shouldStopPreemptingForWorkThatDeclinesTheRoom() {
+        pool = new Pool(2, TAKING_BACK);
+        var spark = preemptibleHolder();
+        pool.batch("batch").submit("job", 1, 1).fussy();
+
+        pool.run(120);
+
+        assertThat(spark.stopped()).isEqualTo(1);
+        assertThat(spark.cpus()).isEqualTo(8);
+    }
+}

@@ -1,0 +1,85 @@
+package io.moorage.engine.sharing;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.moorage.api.Resources;
+import io.moorage.api.demand.SharingLabels;
+import io.moorage.engine.EngineConfig;
+import io.moorage.engine.scene.Pool;
+import io.moorage.engine.scene.Team;
+import java.time.Duration;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** A terminated task's resources wait for its replacement. */
+class ReplacementHoldsTest {
+    private final Pool pool = new Pool(1, EngineConfig.DEFAULT);
+    private final Team web = pool.team("web", SharingLabels.HOLD_SECONDS, "30");
+    private final Team spark = pool.team("spark").withoutDemand();
+
+    /** The service has most of the agent, so the allocator prefers the other framework. */
+    private Team.Job start() {
+        var service = web.submit("service", 1, 3);
+        pool.run(1);
+        spark.submit("executors", 1, 100);
+        pool.run(1);
+        assertThat(spark.cpus()).isEqualTo(1);
+        return service;
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void shouldKeepThePlaceThroughABackoff(boolean reportsDemand) {
+        if (!reportsDemand) {
+            web.withoutDemand();
+        }
+        start().crash(Optional.of(Duration.ofSeconds(10)));
+
+        pool.run(12);
+
+        assertThat(web.cpus()).isEqualTo(3);
+        assertThat(pool.scene().leadership().sharing().holds()).isEmpty();
+    }
+
+    @Test
+    void shouldFreeThePlaceAtOnceIfNoReplacementIsComing() {
+        start().crash(Optional.empty());
+
+        pool.run(0.25);
+
+        assertThat(spark.cpus()).isEqualTo(2);
+    }
+
+    @Test
+    void shouldFreeThePlaceAtOnceIfTheBackoffOutlastsTheHold() {
+        start().crash(Optional.of(Duration.ofMinutes(5)));
+
+        pool.run(0.25);
+
+        assertThat(spark.cpus()).isEqualTo(2);
+    }
+
+    @Test
+    void shouldFreeThePlaceOfAFrameworkWithoutDemandWhenItsTimeIsUp() {
+        web.withoutDemand();
+        start().crash(Optional.empty());
+
+        pool.run(29);
+        assertThat(spark.cpus()).isEqualTo(1);
+        pool.run(2);
+
+        assertThat(spark.cpus()).isEqualTo(2);
+    }
+
+    @Test
+    void shouldFreeThePlaceWhenTheFrameworkStops() {
+        start().crash(Optional.of(Duration.ofSeconds(10)));
+
+        web.framework().stop();
+
+        assertThat(spark.framework().offers())
+                .anyMatch(offer -> offer.resources().units(Resources.CPUS) == 1);
+    }
+}
