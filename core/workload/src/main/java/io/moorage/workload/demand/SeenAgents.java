@@ -3,6 +3,7 @@ package io.moorage.workload.demand;
 import io.moorage.api.AgentId;
 import io.moorage.api.Experimental;
 import io.moorage.api.Offer;
+import io.moorage.api.Resources;
 import io.moorage.api.demand.AgentChoice;
 import io.moorage.api.scheduler.SchedulerEvent;
 import io.moorage.workload.offer.AgentOffer;
@@ -11,6 +12,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Predicate;
 
 /**
@@ -48,6 +50,12 @@ public final class SeenAgents {
                 .filter(test)
                 .map(AgentOffer::agentId)
                 .toList();
+    }
+
+    /** Returns all resources of an agent, with the reservations that it had at its latest offer. */
+    Optional<Resources> resources(AgentId id) {
+        reads++;
+        return Optional.ofNullable(agents.get(id)).map(seen -> seen.idle().remaining());
     }
 
     /** Returns how often the agents were examined, which shows whether a demand depends on them. */

@@ -34,10 +34,10 @@ import java.util.stream.Stream;
 public final class ShapeBuilder {
     private final TaskSpec spec;
     private final SeenAgents agents;
-    private final List<OfferConstraints.Constraint> required = new ArrayList<>();
     private final List<Predicate<AgentOffer>> tests = new ArrayList<>();
     private final Set<AgentId> except = new LinkedHashSet<>();
     private Optional<List<AgentId>> only = Optional.empty();
+    private List<List<OfferConstraints.Constraint>> alternatives = List.of(List.of());
     private Resources resources;
     private List<Peer> peers = List.of();
     private List<Map<String, String>> locations = List.of();
@@ -85,9 +85,13 @@ public final class ShapeBuilder {
         return this;
     }
 
-    /** Adds a condition that every agent must meet. */
-    public ShapeBuilder require(OfferConstraints.Constraint constraint) {
-        required.add(constraint);
+    /** Rules out agents whose fault domain is in another region. An empty region rules out all with a fault domain. */
+    public ShapeBuilder inRegion(Optional<String> region) {
+        alternatives = Stream.<OfferConstraints.Predicate>concat(
+                        Stream.of(new OfferConstraints.NotExists()),
+                        region.map(OfferConstraints.TextEquals::new).stream())
+                .map(predicate -> List.of(new OfferConstraints.Constraint(new OfferConstraints.Region(), predicate)))
+                .toList();
         return this;
     }
 
@@ -118,7 +122,11 @@ public final class ShapeBuilder {
         if (binding.isPresent()) {
             var state = binding.get().state();
             if (state == VolumeBinding.State.BOUND || state == VolumeBinding.State.CREATING) {
-                resources = resources.minus(resources.scalars());
+                // The task is assumed to fit its reservation until an offer shows that it has grown.
+                resources = resources.minusUpTo(agents.resources(binding.get().agentId())
+                        .map(all -> volumes.reservedFor(binding.get(), all))
+                        .filter(reserved -> !reserved.isEmpty())
+                        .orElse(resources.scalars()));
             }
             boolean usable = state != VolumeBinding.State.LOST
                     && volumes.conflict(request).isEmpty();
@@ -182,10 +190,14 @@ public final class ShapeBuilder {
         if (allowed.filter(excluded::containsAll).isPresent() || excluded.size() > AgentChoice.AGENTS_MAX / 2) {
             return Optional.empty();
         }
-        var all = Stream.concat(conditions.translated().stream(), required.stream())
-                .toArray(OfferConstraints.Constraint[]::new);
+        var groups = alternatives.stream()
+                .map(extra -> Stream.concat(conditions.translated().stream(), extra.stream())
+                        .toList())
+                .filter(all -> !all.isEmpty())
+                .map(OfferConstraints.Group::new)
+                .toList();
         var choice = new AgentChoice(
-                all.length == 0 ? OfferConstraints.NONE : OfferConstraints.all(all),
+                new OfferConstraints(groups),
                 allowed.orElse(List.of()).stream()
                         .limit(AgentChoice.AGENTS_MAX / 2)
                         .toList(),

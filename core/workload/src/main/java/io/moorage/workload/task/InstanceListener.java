@@ -14,6 +14,13 @@ public interface InstanceListener<I extends LaunchedTask> {
     /** Called when the agent reports the task as staging, starting or running. */
     void reached(Turn turn, I instance, TaskStatus status);
 
+    /**
+     * Called when the task is being killed for a preemption. Tasks that depend on it may fail before it has terminated.
+     *
+     * @since 0.3
+     */
+    default void preempting(Turn turn, I instance) {}
+
     /** Called when the task's agent is unreachable. The task may still be running. */
     void unreachable(Turn turn, I instance);
 

@@ -2,12 +2,14 @@ package io.moorage.workload.task;
 
 import io.moorage.api.ExecutorReport;
 import io.moorage.api.Experimental;
+import io.moorage.api.StatusReason;
 import io.moorage.api.TaskState;
 import io.moorage.api.TaskStatus;
 import io.moorage.api.scheduler.SchedulerCall;
 import io.moorage.api.scheduler.SchedulerCall.Acknowledge;
 import io.moorage.workload.LaunchedTask;
 import io.moorage.workload.Turn;
+import java.util.Optional;
 
 /**
  * A handler of task status updates. Late and duplicate updates have no effect. Each update is acknowledged in the batch
@@ -75,7 +77,11 @@ public final class StatusUpdates<I extends LaunchedTask> {
     private void applyKnown(Turn turn, I instance, TaskStatus status) {
         switch (status.state()) {
             case TASK_STAGING, TASK_STARTING, TASK_RUNNING -> listener.reached(turn, instance, status);
-            case TASK_KILLING -> {}
+            case TASK_KILLING -> {
+                if (status.reason().equals(Optional.of(StatusReason.CONTAINER_PREEMPTED))) {
+                    listener.preempting(turn, instance);
+                }
+            }
             case TASK_UNREACHABLE -> listener.unreachable(turn, instance);
             case TASK_FINISHED, TASK_FAILED, TASK_KILLED -> {
                 // What the master tells of an end has no exit status; the agent's own word, which does, comes until it

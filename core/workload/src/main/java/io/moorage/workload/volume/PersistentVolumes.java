@@ -269,6 +269,15 @@ public final class PersistentVolumes {
                 == request.volumes().size();
     }
 
+    /**
+     * Returns the amounts among the resources that are reserved for an instance's task, without its volumes.
+     *
+     * @since 0.3
+     */
+    public Resources reservedFor(VolumeBinding binding, Resources resources) {
+        return reservations.reservedFor(binding.id()::equals, resources).flattened();
+    }
+
     private static String unavailable(VolumeBinding binding) {
         return "the volumes of '%s' are on agent %s, which %s"
                 .formatted(

@@ -66,6 +66,25 @@ public final class Agents {
                 Optional.of(window));
     }
 
+    public static Offer heldFor(String demandId, Offer offer) {
+        return new Offer(
+                offer.id(),
+                offer.frameworkId(),
+                offer.agentId(),
+                offer.hostname(),
+                offer.ip(),
+                offer.role(),
+                offer.resources(),
+                offer.attributes(),
+                offer.domain(),
+                offer.unavailability(),
+                offer.missingRuntimes(),
+                offer.executorIds(),
+                offer.agentResources(),
+                offer.quotaLimits(),
+                Optional.of(demandId));
+    }
+
     public static AgentOffer agent(Offer offer) {
         var agent = new AgentOffer(offer, Deliveries.NOW);
         agent.add(offer);
