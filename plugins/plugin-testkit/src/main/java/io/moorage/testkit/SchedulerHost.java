@@ -27,6 +27,7 @@ import io.moorage.api.TaskStatus;
 import io.moorage.api.Unavailability;
 import io.moorage.api.Value;
 import io.moorage.api.demand.ReleaseRequest;
+import io.moorage.api.demand.Demand;
 import io.moorage.api.scheduler.AgentFate;
 import io.moorage.api.scheduler.Batch;
 import io.moorage.api.scheduler.Delivery;
@@ -75,12 +76,13 @@ public final class SchedulerHost {
     public static final Response NO_ANSWER = new Response(0, Map.of(), Blob.EMPTY);
 
     private static final JsonMapper MAPPER = new JsonMapper();
-    private static final FrameworkId FRAMEWORK = new FrameworkId("test-F1");
+    static final FrameworkId FRAMEWORK = new FrameworkId("test-F1");
 
     private final SchedulerFactory factory;
     private final Random random;
     private final TestRequests requests;
     private final CommittedState store = new CommittedState();
+    private final FakeSharing sharing = new FakeSharing(this);
     private final FakeIo io = new FakeIo();
     private final Deque<IoEvent> ioEvents = new ArrayDeque<>();
     private final Map<AgentId, SimAgent> agents = new LinkedHashMap<>();
@@ -155,28 +157,32 @@ public final class SchedulerHost {
                 free = free.plus(revocable(agent));
             }
             if (agent.up && !agent.drained && !free.isEmpty()) {
-                var offer = new Offer(
-                        new OfferId("o-" + number++),
-                        FRAMEWORK,
-                        agent.id,
-                        agent.host,
-                        "10.0.0.1",
-                        role,
-                        free,
-                        agent.attributes,
-                        agent.domain,
-                        agent.unavailability,
-                        List.of(),
-                        List.of(),
-                        Optional.of(agent.total));
-                offers.put(offer.id(), offer);
-                made.add(offer);
+                made.add(newOffer(agent, role, free, Optional.empty()));
             }
         }
         if (!made.isEmpty()) {
             mailbox.add(new SchedulerEvent.Offers(made));
             drain();
         }
+    }
+
+    void offerHeld(Demand demand, List<AgentId> agentIds) {
+        deliver(new SchedulerEvent.Offers(agentIds.stream()
+                .map(this::agent)
+                .map(agent -> newOffer(
+                        agent, demand.role(), free(agent).allocatableTo(demand.role()), Optional.of(demand.id())))
+                .toList()));
+    }
+
+    private Offer newOffer(SimAgent agent, Role role, Resources resources, Optional<String> heldFor) {
+        var offer = agent.offer(new OfferId("o-" + number++), role, resources, heldFor);
+        offers.put(offer.id(), offer);
+        return offer;
+    }
+
+    void deliver(SchedulerEvent event) {
+        mailbox.add(event);
+        drain();
     }
 
     /** Those with tasks of the scheduler and a window, when it is time; these filters are kept. */
@@ -568,6 +574,7 @@ public final class SchedulerHost {
     }
 
     private SerializedScheduler create() {
+        sharing.subscribed();
         roles.subscribed(factory.describe().framework());
         var incarnation = new Incarnation(new Epoch(new ClusterId("test"), 1), ++number);
         var start = new Start(
@@ -611,8 +618,10 @@ public final class SchedulerHost {
                 take(decline.offerIds());
                 lastFilters = decline.filters();
             }
-            case SchedulerCall.AcceptInverseOffers accept -> answer(accept.inverseOfferIds(), accept.filters());
-            case SchedulerCall.DeclineInverseOffers decline -> answer(decline.inverseOfferIds(), decline.filters());
+            case SchedulerCall.AcceptInverseOffers accept ->
+                answer(sharing.answered(accept.inverseOfferIds(), FakeSharing.Answer.ACCEPTED), accept.filters());
+            case SchedulerCall.DeclineInverseOffers decline ->
+                answer(sharing.answered(decline.inverseOfferIds(), FakeSharing.Answer.DECLINED), decline.filters());
             case SchedulerCall.Suppress suppress -> roles.suppress(suppress.roles());
             case SchedulerCall.Revive revive -> roles.revive(revive.roles());
             case SchedulerCall.UpdateFramework update -> roles.updated(update.info());
@@ -629,8 +638,8 @@ public final class SchedulerHost {
             case SchedulerCall.CancelTimer timer -> clock.cancelTimer(timer.name());
             case SchedulerCall.Respond respond -> responses.put(respond.requestId(), respond.response());
             case SchedulerCall.DeclareStored stored -> {}
-            case SchedulerCall.ReportDemand demand -> {}
-            case SchedulerCall.ReportElastic elastic -> {}
+            case SchedulerCall.ReportDemand demand -> sharing.apply(demand);
+            case SchedulerCall.ReportElastic elastic -> sharing.apply(elastic.workload());
             case SchedulerCall.Io wrapped -> perform(wrapped.call());
             case Put durable -> {}
             case SchedulerCall.Delete durable -> {}
@@ -750,6 +759,15 @@ public final class SchedulerHost {
     /** Returns the scheduler's streams, outbound requests and metrics. */
     public FakeIo io() {
         return io;
+    }
+
+    /**
+     * Returns the scheduler's reported demand and elastic tasks.
+     *
+     * @since 0.3
+     */
+    public FakeSharing sharing() {
+        return sharing;
     }
 
     /** Returns and clears the responses that were sent in a later turn than their request. */

@@ -2,10 +2,15 @@ package io.moorage.testkit;
 
 import io.moorage.api.AgentId;
 import io.moorage.api.FaultDomain;
+import io.moorage.api.Offer;
+import io.moorage.api.OfferId;
 import io.moorage.api.Resources;
+import io.moorage.api.Role;
 import io.moorage.api.Unavailability;
 import io.moorage.api.Value;
 import java.time.Instant;
+import java.util.Collections;
+import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 
@@ -28,5 +33,24 @@ final class SimAgent {
         this.host = host;
         this.total = total;
         this.attributes = attributes;
+    }
+
+    Offer offer(OfferId offerId, Role role, Resources resources, Optional<String> heldFor) {
+        return new Offer(
+                offerId,
+                SchedulerHost.FRAMEWORK,
+                id,
+                host,
+                "10.0.0.1",
+                role,
+                resources,
+                attributes,
+                domain,
+                unavailability,
+                List.of(),
+                List.of(),
+                Optional.of(total),
+                Collections.emptySortedMap(),
+                heldFor);
     }
 }
