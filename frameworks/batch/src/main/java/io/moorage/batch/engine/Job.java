@@ -62,6 +62,7 @@ public final class Job {
     private int unreachable;
     private Workflow.Readiness readiness = Workflow.Readiness.READY;
     private boolean removing;
+    private boolean preempted;
     private Optional<Instant> startedAt = Optional.empty();
     private Optional<Instant> endedAt = Optional.empty();
     private Optional<Backoff> pause = Optional.empty();
@@ -176,6 +177,15 @@ public final class Job {
     /** Returns whether this is a gang that has lost a member, so that the others must be killed. */
     public boolean brokenGang() {
         return definition.gang() && !live.isEmpty() && (waitingCount > 0 || failed() > 0);
+    }
+
+    /** Returns whether a member of this gang has been preempted since its launch. In memory only. */
+    boolean preempted() {
+        return preempted;
+    }
+
+    void preempt() {
+        preempted = definition.gang();
     }
 
     Workflow.Readiness readiness() {
@@ -326,6 +336,7 @@ public final class Job {
     }
 
     void launched(LiveTask task) {
+        preempted = false;
         setWaiting(task.ordinal(), false);
         replace(task);
     }

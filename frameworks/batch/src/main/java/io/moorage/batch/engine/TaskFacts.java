@@ -41,6 +41,11 @@ final class TaskFacts implements InstanceListener<LiveTask> {
     }
 
     @Override
+    public void preempting(Turn turn, LiveTask task) {
+        state.jobOf(task).preempt();
+    }
+
+    @Override
     public void unreachable(Turn turn, LiveTask task) {
         state.reached(task, LiveTask.Condition.UNREACHABLE, turn.now());
     }
@@ -162,6 +167,11 @@ final class TaskFacts implements InstanceListener<LiveTask> {
             } else {
                 endAttempt(turn, task, outcome, false);
             }
+            return;
+        }
+        if (outcome.kind().failed() && job.preempted() && outcome.kind() != Outcome.Kind.TIMED_OUT) {
+            // The member has probably failed because its peer is shutting down.
+            requeue(turn, job, task);
             return;
         }
         if (outcome.kind().failed()) {
