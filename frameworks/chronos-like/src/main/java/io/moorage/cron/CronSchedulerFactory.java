@@ -2,6 +2,7 @@ package io.moorage.cron;
 
 import io.moorage.api.Devices;
 import io.moorage.api.FrameworkCapability;
+import io.moorage.api.demand.SharingLabels;
 import io.moorage.api.scheduler.Scheduler;
 import io.moorage.api.scheduler.SchedulerDescription;
 import io.moorage.api.scheduler.SchedulerFactory;
@@ -43,6 +44,7 @@ public final class CronSchedulerFactory implements SchedulerFactory, Configurabl
         return TurnScheduler.describe("chronos", Api.PATH_PREFIXES, Set.of(FrameworkCapability.GPU_RESOURCES))
                 .withKinds("cron")
                 .withLabel(Devices.LABEL, "true")
+                .withLabel(SharingLabels.FINITE, "true")
                 .withTenancy();
     }
 

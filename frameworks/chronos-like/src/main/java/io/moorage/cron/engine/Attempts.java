@@ -46,14 +46,16 @@ final class Attempts {
             state.putProgress(job.get());
             return;
         }
-        if (instance.stopping().isEmpty() && instance.revocable() && status.preempted()) {
-            evictions.count(turn);
+        if (instance.stopping().isEmpty() && status.preempted()) {
+            if (instance.revocable()) {
+                evictions.count(turn);
+            }
             state.put(instance.run().evicted(turn.entropy().hex()));
             return;
         }
         if (instance.stopping().isEmpty() && neverWas(instance, status)) {
             // Nobody's failure: an offer had just been rescinded, the agent had less than it had offered, or it is
-            // being drained or preempted.
+            // being drained.
             state.put(instance.run().anew(turn.entropy().hex()));
             return;
         }

@@ -46,6 +46,7 @@ public final class CronEngine {
     }
 
     public void on(Turn turn, SchedulerEvent event) {
+        steering.on(turn, event);
         if (event instanceof SchedulerEvent.Update update) {
             deferred.add(turn, update.status());
         } else {

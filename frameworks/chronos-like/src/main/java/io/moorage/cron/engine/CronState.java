@@ -59,6 +59,7 @@ public final class CronState {
     private final BackfillActivity backfills = new BackfillActivity();
     private final Alarms<JobName> lateness = new Alarms<>();
     private Set<JobName> touchedJobs = new LinkedHashSet<>();
+    private Set<JobName> requeuedJobs = new LinkedHashSet<>();
     private Set<TaskId> touchedInstances = new LinkedHashSet<>();
     /** When attempts last reported TASK_STARTING. Not stored: after a restart, reconciliation reports it again. */
     private final Map<TaskId, Instant> progress = new HashMap<>();
@@ -277,6 +278,7 @@ public final class CronState {
     void removeJob(JobName name) {
         relate(job(name), Optional.empty());
         jobs.remove(name);
+        requeuedJobs.add(name);
         quarantine.delete(StateKey.JOB.of(name));
         quarantine.delete(StateKey.PROGRESS.of(name));
         histories.remove(name);
@@ -339,6 +341,13 @@ public final class CronState {
     Set<JobName> takeTouchedJobs() {
         var taken = touchedJobs;
         touchedJobs = new LinkedHashSet<>();
+        return taken;
+    }
+
+    /** Returns the jobs whose queued runs may have changed since the last call. */
+    Set<JobName> takeRequeuedJobs() {
+        var taken = requeuedJobs;
+        requeuedJobs = new LinkedHashSet<>();
         return taken;
     }
 
@@ -443,6 +452,7 @@ public final class CronState {
 
     /** Queues the runs that may launch. Without overlap, that is the first one, and only if none is launched. */
     private void requeue(JobName name) {
+        requeuedJobs.add(name);
         var job = jobs.get(name);
         if (job == null) {
             return;

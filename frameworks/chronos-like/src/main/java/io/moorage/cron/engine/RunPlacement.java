@@ -28,6 +28,7 @@ final class RunPlacement implements Placement<Run, Demand, TaskCandidate> {
             new OfferMatcher<>(TaskCandidate.<TaskCandidate>deciders("attributes", Function.identity()));
 
     private final CronState state;
+    private final RunDemand reports;
     private final Turn turn;
     private final OfferRound<Run, Demand, TaskCandidate> round;
     /** Jobs with equal demands are placed alike, so they share a candidate. */
@@ -37,7 +38,8 @@ final class RunPlacement implements Placement<Run, Demand, TaskCandidate> {
 
     private Optional<JobDefinition> definition = Optional.empty();
 
-    RunPlacement(CronState state, Turn turn, List<Offer> offers) {
+    RunPlacement(CronState state, RunDemand reports, Turn turn, List<Offer> offers) {
+        this.reports = reports;
         this.state = state;
         this.turn = turn;
         round = new OfferRound<>(MATCHER, state.ledgers(), this, turn, offers);
@@ -75,6 +77,11 @@ final class RunPlacement implements Placement<Run, Demand, TaskCandidate> {
     }
 
     @Override
+    public String demandId(Run run) {
+        return kind(run).claim().revocable() ? "" : run.job().value();
+    }
+
+    @Override
     public RoleClaim claim(TaskCandidate candidate) {
         return candidate.spec().claim();
     }
@@ -83,6 +90,7 @@ final class RunPlacement implements Placement<Run, Demand, TaskCandidate> {
     public TaskInfo launch(Run run, AgentOffer offer) {
         var location = work(run).place(offer);
         state.remove(run);
+        reports.started(turn, run);
         state.put(new Instance(
                 run.taskId(),
                 run,

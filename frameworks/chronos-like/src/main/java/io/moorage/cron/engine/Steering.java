@@ -2,6 +2,7 @@ package io.moorage.cron.engine;
 
 import io.moorage.api.FrameworkInfo;
 import io.moorage.api.Offer;
+import io.moorage.api.scheduler.SchedulerEvent;
 import io.moorage.cron.model.JobDefinition.Demand;
 import io.moorage.workload.Turn;
 import io.moorage.workload.WakeTimer;
@@ -28,6 +29,7 @@ final class Steering implements EventDispatcher.Planner {
     private final Backfills backfills;
     private final Notifications notifications;
     private final OfferDemand demand;
+    private final RunDemand reports;
     private final WakeTimer timer = new WakeTimer();
 
     Steering(
@@ -46,7 +48,12 @@ final class Steering implements EventDispatcher.Planner {
         deadlines = new Deadlines(state, runs, attempts, reconciliation);
         backfills = new Backfills(state);
         notifications = new Notifications(state);
+        reports = new RunDemand(state);
         demand = new OfferDemand(framework, state.roles(), state::regularWaits);
+    }
+
+    void on(Turn turn, SchedulerEvent event) {
+        reports.on(turn, event);
     }
 
     @Override
@@ -63,13 +70,16 @@ final class Steering implements EventDispatcher.Planner {
     public void offered(Turn turn, List<Offer> offers) {
         var queue = state.queue();
         queue.ripen(turn.now());
-        var wanted = state.outdatedRuns().isEmpty() ? candidates(turn) : List.<Launchable<Run>>of();
-        boolean full = new RunPlacement(state, turn, offers).run(wanted);
+        var wanted = state.outdatedRuns().isEmpty() ? candidates(turn, offers) : List.<Launchable<Run>>of();
+        boolean full = new RunPlacement(state, reports, turn, offers).run(wanted);
         deferred.roundEnded(turn, full, queue.nobodyReady());
     }
 
-    /** Returns the first ready runs of each demand, as many as one round can launch, and opens their ledgers. */
-    private List<Launchable<Run>> candidates(Turn turn) {
+    /**
+     * Returns the first ready runs of each demand, as many as one round can launch, and opens their ledgers. It adds the
+     * runs of jobs for which offers are held.
+     */
+    private List<Launchable<Run>> candidates(Turn turn, List<Offer> offers) {
         var room = new HashMap<>(state.waitingByDemand());
         room.replaceAll((kind, count) -> Math.min(count, OfferRound.LAUNCHES_MAX));
         var wanted = new ArrayList<Launchable<Run>>();
@@ -82,6 +92,11 @@ final class Steering implements EventDispatcher.Planner {
                 wanted.add(new Launchable<>(run, 1));
                 demands.add(kind);
             }
+        }
+        var held = reports.heldRuns(offers, turn.now());
+        if (!held.isEmpty()) {
+            wanted.forEach(launch -> held.remove(launch.key()));
+            held.forEach(run -> wanted.add(new Launchable<>(run, 1)));
         }
         state.ledgers().closeOthers(demands);
         demands.forEach(kind -> state.ledgers().open(kind, turn.now()));
@@ -104,6 +119,7 @@ final class Steering implements EventDispatcher.Planner {
             kills.forEach(turn::kill);
             demand.settle(turn, state.queue());
         }
+        reports.settle(turn);
         state.outbox().send(turn, notifications::webhook);
         setTimer(turn);
         state.flush(turn);

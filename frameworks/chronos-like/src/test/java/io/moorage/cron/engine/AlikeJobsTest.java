@@ -31,7 +31,7 @@ class AlikeJobsTest {
     @Test
     void shouldHoldAlikeJobsAgainstAnOfferOnce() {
         // given
-        var placement = new RunPlacement(state, turn, List.of());
+        var placement = new RunPlacement(state, new RunDemand(state), turn, List.of());
 
         // when
         var first = placement.kind(run("a", 0.5));

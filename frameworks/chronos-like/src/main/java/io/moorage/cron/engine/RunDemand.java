@@ -1,0 +1,90 @@
+package io.moorage.cron.engine;
+
+import io.moorage.api.Offer;
+import io.moorage.api.demand.Demand;
+import io.moorage.api.scheduler.SchedulerEvent;
+import io.moorage.cron.model.JobName;
+import io.moorage.workload.Turn;
+import io.moorage.workload.demand.DemandReporter;
+import io.moorage.workload.demand.ShapeBuilder;
+import java.time.Instant;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/** Reports the queued runs of each job to the master as one demand. */
+final class RunDemand {
+    private final CronState state;
+    private final DemandReporter reporter = new DemandReporter();
+    private Instant now = Instant.MIN;
+
+    RunDemand(CronState state) {
+        this.state = state;
+    }
+
+    void on(Turn turn, SchedulerEvent event) {
+        reporter.on(turn, event);
+    }
+
+    void started(Turn turn, Run run) {
+        reporter.started(turn, run.job().value());
+    }
+
+    /** Returns the ready runs of the jobs for which some of the offers are held. */
+    Set<Run> heldRuns(List<Offer> offers, Instant at) {
+        var runs = new LinkedHashSet<Run>();
+        offers.stream()
+                .flatMap(offer -> offer.heldFor().stream())
+                .distinct()
+                .flatMap(name -> queued(new JobName(name)).stream())
+                .filter(run -> !run.notBefore().isAfter(at))
+                .forEach(runs::add);
+        return runs;
+    }
+
+    void settle(Turn turn) {
+        now = turn.now();
+        for (var name : state.takeRequeuedJobs()) {
+            if (queued(name).isEmpty()) {
+                reporter.remove(name.value());
+            } else {
+                reporter.set(turn, name.value(), since -> state.job(name).flatMap(job -> demand(job, since)));
+            }
+        }
+        reporter.settle(turn);
+    }
+
+    private List<Run> queued(JobName name) {
+        return state.runs(name).stream()
+                .filter(run -> state.queue().count(run) > 0)
+                .toList();
+    }
+
+    /** Describes the runs that are ready first. Regular ones hide the revocable ones. */
+    private Optional<Demand> demand(Job job, Instant since) {
+        var definition = job.definition();
+        var queued = queued(job.name());
+        var regular = queued.stream()
+                .filter(run -> !definition.claim(run.evictions()).revocable())
+                .toList();
+        var runs = regular.isEmpty() ? queued : regular;
+        if (runs.isEmpty()) {
+            return Optional.empty();
+        }
+        var first = Collections.min(runs, Comparator.comparing(Run::notBefore)).notBefore();
+        long ready = runs.stream().filter(run -> !run.notBefore().isAfter(now)).count();
+        var active = state.instances(job.name());
+        return new ShapeBuilder(definition.spec().withRevocable(regular.isEmpty()), reporter.agents())
+                .peers(
+                        active.size() + queued.size(),
+                        active.stream().map(instance -> new ShapeBuilder.Peer(instance.agentId(), instance.location())))
+                .build((int) Math.max(1, ready))
+                .map(shape -> Demand.of(
+                                job.name().value(), definition.role(), shape, first.isAfter(since) ? first : since)
+                        .withPriority(job.policy().highPriority() ? 1 : 0)
+                        .withTimeLimit(job.policy().completionMax()));
+    }
+}

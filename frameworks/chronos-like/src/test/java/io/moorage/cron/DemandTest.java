@@ -1,0 +1,52 @@
+package io.moorage.cron;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.moorage.api.TaskState;
+import io.moorage.api.demand.Demand;
+import org.junit.jupiter.api.Test;
+
+class DemandTest extends CronScenario {
+    private static final String MANUAL = "'schedule':'R/2030-01-01T00:00:00Z/P1D'";
+
+    @Test
+    void shouldReportQueuedRunsAndLaunchOnlyTheNamedJobOnAHeldOffer() {
+        create("urgent", MANUAL + ",'highPriority':true");
+        create("other", MANUAL + ",'maxCompletionTime':60,'concurrent':true");
+        status("PUT", "job/urgent");
+        status("PUT", "job/other");
+        status("PUT", "job/other");
+        host.restart();
+
+        assertThat(host.sharing().demand("urgent").map(Demand::priority)).contains(1);
+        assertThat(host.sharing().demand("other").map(Demand::count)).contains(2L);
+        assertThat(host.sharing().demand("other").flatMap(Demand::timeLimit)).contains(MINUTE);
+        host.sharing().offerHeld("other", agent);
+
+        assertThat(host.live()).extracting(task -> task.info().name()).containsExactly("other", "other");
+        assertThat(host.sharing().demands()).extracting(Demand::id).containsExactly("urgent");
+        status("DELETE", "job/urgent");
+        assertThat(host.sharing().demands()).isEmpty();
+    }
+
+    @Test
+    void shouldReportARetryForTheTimeAtWhichItIsDue() {
+        create("job", MANUAL);
+        run("job", TaskState.TASK_FAILED);
+
+        assertThat(host.sharing().demand("job").map(Demand::since))
+                .contains(host.now().plus(MINUTE));
+    }
+
+    @Test
+    void shouldUseNoRetryAndCountNoFailureForAPreemption() {
+        create("job", MANUAL + ",'retries':0");
+        status("PUT", "job/job");
+
+        host.evict(onlyTask("job").info().taskId(), TaskState.TASK_KILLED);
+        succeed("job");
+
+        assertThat(history("job", "outcome")).containsExactly("SUCCEEDED");
+        assertThat(job("job").path("errorCount").asInt(-1)).isZero();
+    }
+}
