@@ -4,6 +4,7 @@ import io.moorage.api.Blob;
 import io.moorage.api.Devices;
 import io.moorage.api.FrameworkCapability;
 import io.moorage.api.FrameworkId;
+import io.moorage.api.demand.SharingLabels;
 import io.moorage.api.scheduler.Delivery;
 import io.moorage.api.scheduler.Request;
 import io.moorage.api.scheduler.RequestId;
@@ -15,6 +16,7 @@ import io.moorage.api.scheduler.Start;
 import io.moorage.api.settings.Configurable;
 import io.moorage.api.settings.Setting;
 import io.moorage.api.settings.Settings;
+import io.moorage.service.engine.ServiceEngine;
 import io.moorage.service.http.Api;
 import io.moorage.service.http.DefaultNetwork;
 import io.moorage.service.http.PodKind;
@@ -56,6 +58,7 @@ public final class ServiceSchedulerFactory implements SchedulerFactory, Configur
                         Set.of(FrameworkCapability.GPU_RESOURCES, FrameworkCapability.REGION_AWARE))
                 .withKinds("service", PodKind.NAME)
                 .withLabel(Devices.LABEL, "true")
+                .withLabel(SharingLabels.HOLD_SECONDS, Long.toString(ServiceEngine.HOLD.toSeconds()))
                 .withTenancy();
     }
 

@@ -17,8 +17,10 @@ import java.util.Optional;
 /** What facts about instances mean for their apps. */
 final class InstanceFacts implements InstanceListener<Instance> {
     private final ServiceState state;
+    private final AppDemand demands;
 
-    InstanceFacts(ServiceState state) {
+    InstanceFacts(ServiceState state, AppDemand demands) {
+        this.demands = demands;
         this.state = state;
     }
 
@@ -107,6 +109,7 @@ final class InstanceFacts implements InstanceListener<Instance> {
     @Override
     public void gone(Turn turn, Instance instance, TaskStatus status) {
         state.remove(instance);
+        demands.terminated(turn, instance, status);
         recordExit(turn, instance, status);
     }
 
@@ -152,18 +155,20 @@ final class InstanceFacts implements InstanceListener<Instance> {
 
     /** Whether the app is to blame, or may be. An offer that had just been rescinded is nobody's failure. */
     private static boolean delays(TaskStatus status) {
-        return switch (status.state()) {
-            case TASK_FAILED, TASK_ERROR, TASK_FINISHED, TASK_GONE -> true;
-            case TASK_DROPPED -> !status.drained() && !status.reason().equals(Optional.of(StatusReason.INVALID_OFFERS));
-            case TASK_KILLED,
-                    TASK_GONE_BY_OPERATOR,
-                    TASK_LOST,
-                    TASK_UNKNOWN,
-                    TASK_UNREACHABLE,
-                    TASK_KILLING,
-                    TASK_STAGING,
-                    TASK_STARTING,
-                    TASK_RUNNING -> false;
-        };
+        return !status.preempted()
+                && switch (status.state()) {
+                    case TASK_FAILED, TASK_ERROR, TASK_FINISHED, TASK_GONE -> true;
+                    case TASK_DROPPED ->
+                        !status.drained() && !status.reason().equals(Optional.of(StatusReason.INVALID_OFFERS));
+                    case TASK_KILLED,
+                            TASK_GONE_BY_OPERATOR,
+                            TASK_LOST,
+                            TASK_UNKNOWN,
+                            TASK_UNREACHABLE,
+                            TASK_KILLING,
+                            TASK_STAGING,
+                            TASK_STARTING,
+                            TASK_RUNNING -> false;
+                };
     }
 }

@@ -44,6 +44,7 @@ final class InstancePlacement implements Placement<AppId, AppId, Candidate> {
     private static final int ROUND_INSTANCES_PER_OFFER = 2;
 
     private final ServiceState state;
+    private final AppDemand demands;
     private final Turn turn;
 
     private final RegionDecider region;
@@ -53,8 +54,9 @@ final class InstancePlacement implements Placement<AppId, AppId, Candidate> {
     private int launched;
 
     InstancePlacement(
-            ServiceState state, OfferLedgers<AppId> ledgers, RegionDecider region, Turn turn, List<Offer> given) {
-        this.region = region;
+            ServiceState state, OfferLedgers<AppId> ledgers, AppDemand demands, Turn turn, List<Offer> given) {
+        this.demands = demands;
+        region = demands.region();
         this.state = state;
         this.turn = turn;
         residents = new ResidentPlacement(state, turn);
@@ -78,6 +80,11 @@ final class InstancePlacement implements Placement<AppId, AppId, Candidate> {
     @Override
     public AppId kind(AppId id) {
         return id;
+    }
+
+    @Override
+    public String demandId(AppId id) {
+        return id.value();
     }
 
     @Override
@@ -166,6 +173,7 @@ final class InstancePlacement implements Placement<AppId, AppId, Candidate> {
                 InstanceDetails.staged(app.definition(), AppId.instanceOf(taskId.value()), turn.now()),
                 Serving.of(app.definition()));
         state.put(instance);
+        demands.launched(turn, instance);
         launched++;
         var history = state.history(id);
         history.delay().ifPresent(delay -> state.put(id, history.with(Optional.of(delay.afterLaunch(turn.now())))));

@@ -2,6 +2,7 @@ package io.moorage.service.engine;
 
 import io.moorage.service.model.AppDefinition;
 import io.moorage.service.model.AppId;
+import io.moorage.workload.demand.ShapeBuilder;
 import io.moorage.workload.offer.AgentOffer;
 import io.moorage.workload.offer.AttributeConstraint;
 import io.moorage.workload.offer.PlacementNeeds;
@@ -82,6 +83,24 @@ final class ResidentVolumes {
                 .map(VolumeBinding::key)
                 .orElse(newKey);
         return request(app, key);
+    }
+
+    /** Returns the volumes to which waiting instances must return. */
+    List<VolumeRequest> awaited() {
+        return wanted.stream().map(binding -> request(app, binding.key())).toList();
+    }
+
+    VolumeRequest newVolumes() {
+        return request(app, newKey);
+    }
+
+    /** Returns how many instances have no volumes yet. */
+    int missing() {
+        return app.instances() - bindings.size();
+    }
+
+    Stream<ShapeBuilder.Peer> peers() {
+        return bindings.stream().map(binding -> new ShapeBuilder.Peer(binding.agentId(), binding.location()));
     }
 
     /** Returns the agents to which waiting instances must return, or else the resources of a launch with new volumes. */

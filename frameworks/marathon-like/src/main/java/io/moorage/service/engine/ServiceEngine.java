@@ -29,7 +29,11 @@ import java.util.function.BiPredicate;
  * and after each command, {@link #settle} ends the turn.
  */
 public final class ServiceEngine {
+    /** How long the master holds the resources of a terminated instance for its replacement. */
+    public static final Duration HOLD = Duration.ofSeconds(30);
+
     private final ServiceState state;
+    private final AppDemand demands;
     private final Reconciliation<Instance> reconciliation;
     private final ServicePlanner planner;
     private final EventDispatcher<Instance> dispatcher;
@@ -41,12 +45,12 @@ public final class ServiceEngine {
     /** Creates the engine of a master that may have a fault domain. */
     public ServiceEngine(ServiceState state, FrameworkInfo framework, Optional<String> localRegion) {
         this.state = state;
-        var facts = new InstanceFacts(state);
+        demands = new AppDemand(state, new RegionDecider(localRegion));
+        var facts = new InstanceFacts(state, demands);
         reconciliation = new Reconciliation<>(state.tracker(), facts);
         shutdowns = new Shutdowns(state, reconciliation);
         runner = new DeploymentRunner(state);
-        planner =
-                new ServicePlanner(state, reconciliation, framework, shutdowns, runner, new RegionDecider(localRegion));
+        planner = new ServicePlanner(state, reconciliation, framework, shutdowns, runner, demands);
         var updates = new StatusUpdates<>(state.tracker(), reconciliation, facts, state::unreadable);
         dispatcher = new EventDispatcher<>(reconciliation, updates, planner);
         commands = new Commands(state, shutdowns);
@@ -58,6 +62,7 @@ public final class ServiceEngine {
             planner.recovered(turn.now());
         }
         state.volumes().on(turn, event);
+        demands.on(turn, event);
         if (event instanceof SchedulerEvent.AgentRecovered agent && agent.fate() == AgentFate.GONE) {
             state.apps().stream().filter(app -> app.definition().resident()).forEach(app -> state.touch(app.id()));
         }

@@ -3,7 +3,6 @@ package io.moorage.service.engine;
 import io.moorage.api.FrameworkInfo;
 import io.moorage.api.InverseOffer;
 import io.moorage.api.Offer;
-import io.moorage.service.engine.launch.RegionDecider;
 import io.moorage.service.engine.stored.App;
 import io.moorage.service.engine.stored.Instance;
 import io.moorage.service.engine.stored.LaunchDelay;
@@ -43,10 +42,10 @@ final class ServicePlanner implements EventDispatcher.Planner {
     private final LaunchQueue<AppId> queue;
     private final OfferLedgers<AppId> ledgers = new OfferLedgers<>();
     private final OfferDemand demand;
+    private final AppDemand demands;
     private final WakeTimer timer = new WakeTimer();
     private final Alarms<AppId> reviews = new Alarms<>();
     private final Evacuations agents;
-    private final RegionDecider region;
     private final Shutdowns shutdowns;
     private final DeploymentRunner deployments;
     private final VersionHistory history;
@@ -64,8 +63,8 @@ final class ServicePlanner implements EventDispatcher.Planner {
             FrameworkInfo framework,
             Shutdowns shutdowns,
             DeploymentRunner deployments,
-            RegionDecider region) {
-        this.region = region;
+            AppDemand demands) {
+        this.demands = demands;
         this.shutdowns = shutdowns;
         this.deployments = deployments;
         agents = new Evacuations(state);
@@ -110,7 +109,7 @@ final class ServicePlanner implements EventDispatcher.Planner {
         var wanted = queue.ready().stream()
                 .map(ready -> delay(ready.key(), turn.now()).isPresent() ? new Launchable<>(ready.key(), 1) : ready)
                 .toList();
-        new InstancePlacement(state, ledgers, region, turn, state.volumes().cleanUp(turn, offers)).run(wanted);
+        new InstancePlacement(state, ledgers, demands, turn, state.volumes().cleanUp(turn, offers)).run(wanted);
     }
 
     /** How many instances each waiting app may launch. */
@@ -144,6 +143,7 @@ final class ServicePlanner implements EventDispatcher.Planner {
         if (reconciliation.subscribed()) {
             state.volumes().settle(turn, demand, queue.readyRoles(), queue.takeGrown());
         }
+        demands.settle(turn);
         setTimer(turn);
         state.flush(turn);
     }
@@ -155,6 +155,7 @@ final class ServicePlanner implements EventDispatcher.Planner {
         var now = turn.now();
         if (handlingStatus && state.tracker().count(id) > PLANNED_PER_STATUS_MAX) {
             reviews.set(id, Optional.of(now));
+            demands.keepPlaces(turn, id, queue.count(id));
             return;
         }
         var app = state.app(id);
@@ -178,6 +179,7 @@ final class ServicePlanner implements EventDispatcher.Planner {
                 .ifPresent(resident -> new ResidentVolumes(state, resident).release());
         var notBefore = app.flatMap(known -> delay(known, now)).map(LaunchDelay::notBefore);
         wait(turn, id, plan.launch(), notBefore.orElse(now));
+        demands.planned(turn, id, plan.launch(), notBefore);
         evacuate(turn, id, notBefore);
         wakeAt(plan.reviewAt());
         app.ifPresent(known -> recordHealth(known, now));

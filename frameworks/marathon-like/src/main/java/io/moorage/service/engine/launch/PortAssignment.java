@@ -49,6 +49,14 @@ public final class PortAssignment {
         return chosen.stream().filter(port -> port != Networking.UNPUBLISHED).toList();
     }
 
+    /** Returns the specific host ports that an instance needs. */
+    public static Ranges fixed(Networking networking) {
+        return ranges(networking.ports().stream()
+                .map(networking::demanded)
+                .filter(port -> port > 0)
+                .toList());
+    }
+
     /** The ports as ranges of one each. */
     static Ranges ranges(Iterable<Integer> ports) {
         var ranges = new ArrayList<Range>();

@@ -35,6 +35,10 @@ public record RegionDecider(Optional<String> localRegion) implements Decider<Can
     public boolean allows(TaskSpec spec, AgentOffer offer) {
         return offer.domain().isEmpty()
                 || offer.domain().map(FaultDomain::region).equals(localRegion)
-                || spec.constraints().stream().anyMatch(constraint -> DOMAIN_FIELDS.contains(constraint.field()));
+                || allowsRemote(spec);
+    }
+
+    public static boolean allowsRemote(TaskSpec spec) {
+        return spec.constraints().stream().anyMatch(constraint -> DOMAIN_FIELDS.contains(constraint.field()));
     }
 }

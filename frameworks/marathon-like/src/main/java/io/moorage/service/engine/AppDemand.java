@@ -1,0 +1,182 @@
+package io.moorage.service.engine;
+
+import io.moorage.api.AgentId;
+import io.moorage.api.Resources;
+import io.moorage.api.TaskId;
+import io.moorage.api.TaskStatus;
+import io.moorage.api.demand.Demand;
+import io.moorage.api.demand.Shape;
+import io.moorage.api.scheduler.SchedulerEvent;
+import io.moorage.service.engine.launch.PortAssignment;
+import io.moorage.service.engine.launch.RegionDecider;
+import io.moorage.service.engine.stored.App;
+import io.moorage.service.engine.stored.Instance;
+import io.moorage.service.model.AppDefinition;
+import io.moorage.service.model.AppId;
+import io.moorage.workload.Turn;
+import io.moorage.workload.demand.DemandReporter;
+import io.moorage.workload.demand.ShapeBuilder;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** Reports the waiting instances of each app to the master, with the terminated ones whose places they take. */
+final class AppDemand {
+    private final ServiceState state;
+    private final RegionDecider region;
+    private final DemandReporter reporter = new DemandReporter();
+
+    /** The instances whose resources the master may be holding, oldest first. */
+    private final Map<AppId, List<Vacancy>> vacancies = new HashMap<>();
+
+    private record Vacancy(Instance instance, Instant until) {}
+
+    AppDemand(ServiceState state, RegionDecider region) {
+        this.state = state;
+        this.region = region;
+    }
+
+    RegionDecider region() {
+        return region;
+    }
+
+    void on(Turn turn, SchedulerEvent event) {
+        reporter.on(turn, event);
+    }
+
+    /** Notes a place to keep. An instance with volumes has a reservation, and a disrupted one had to leave its place. */
+    void terminated(Turn turn, Instance instance, TaskStatus status) {
+        boolean wanted = state.app(instance.appId())
+                .filter(app ->
+                        app.definition().instances() > 0 && !app.definition().resident())
+                .isPresent();
+        if (wanted && !status.disrupted()) {
+            var places = vacancies.computeIfAbsent(instance.appId(), id -> new ArrayList<>());
+            if (places.size() < Demand.REPLACES_MAX) {
+                places.add(new Vacancy(instance, turn.now().plus(ServiceEngine.HOLD)));
+            }
+        }
+    }
+
+    void launched(Turn turn, Instance instance) {
+        reporter.started(turn, instance.appId().value());
+        var places = vacancies.get(instance.appId());
+        if (places != null) {
+            places.stream()
+                    .filter(place -> place.instance().agentId().equals(instance.agentId()))
+                    .findFirst()
+                    .ifPresent(places::remove);
+        }
+    }
+
+    /**
+     * Reports the result of planning an app, which releases the places that it does not need.
+     *
+     * @param notBefore the end of the launch delay, if there is one; one instance is launched per delay
+     */
+    void planned(Turn turn, AppId id, int count, Optional<Instant> notBefore) {
+        vacancies.computeIfPresent(id, (same, places) -> {
+            places.removeIf(place -> !place.until().isAfter(turn.now()));
+            places.subList(0, Math.max(0, places.size() - count)).clear();
+            return places.isEmpty() ? null : places;
+        });
+        if (count == 0) {
+            reporter.remove(id.value());
+        } else {
+            report(turn, id, notBefore.isPresent() ? 1 : count, notBefore);
+        }
+    }
+
+    /** Keeps the places of an app that is planned only after the status update has been acknowledged. */
+    void keepPlaces(Turn turn, AppId id, int waiting) {
+        var places = vacancies.getOrDefault(id, List.of());
+        if (!places.isEmpty() && !surplus(places.getLast().instance())) {
+            report(turn, id, Math.max(1, waiting), Optional.empty());
+        }
+    }
+
+    private boolean surplus(Instance instance) {
+        return instance.stopping()
+                && state.app(instance.appId())
+                        .filter(app -> app.matches(instance)
+                                && state.tracker().count(app.id())
+                                        >= app.definition().instances())
+                        .isPresent();
+    }
+
+    void settle(Turn turn) {
+        reporter.settle(turn);
+    }
+
+    private void report(Turn turn, AppId id, int count, Optional<Instant> notBefore) {
+        reporter.set(
+                turn,
+                id.value(),
+                since -> state.launchVersion(id)
+                        .flatMap(app -> shape(app, count))
+                        .map(shape -> Demand.of(
+                                        id.value(),
+                                        state.role(id),
+                                        shape,
+                                        notBefore.filter(since::isBefore).orElse(since))
+                                .replacing(replaced(id))));
+    }
+
+    private List<TaskId> replaced(AppId id) {
+        return vacancies.getOrDefault(id, List.of()).stream()
+                .flatMap(place -> place.instance().taskIds().stream())
+                .limit(Demand.REPLACES_MAX)
+                .toList();
+    }
+
+    private Optional<Shape> shape(App app, int count) {
+        var definition = app.definition();
+        if (definition.resident()) {
+            return residentShape(definition, count);
+        }
+        var builder = builder(definition).provenOn(provenAgents(app));
+        if (definition.spec().dependsOnPeers()) {
+            builder.peers(
+                    definition.instances(),
+                    state.instances(app.id()).stream()
+                            .filter(app::matches)
+                            .map(peer -> new ShapeBuilder.Peer(
+                                    peer.agentId(), peer.place().location())));
+        }
+        return builder.build(count);
+    }
+
+    private List<AgentId> provenAgents(App app) {
+        return vacancies.getOrDefault(app.id(), List.of()).stream()
+                .map(Vacancy::instance)
+                .filter(app::matches)
+                .map(Instance::agentId)
+                .toList();
+    }
+
+    /** A demand has one shape, so instances that return to their volumes and lack resources are reported one by one. */
+    private Optional<Shape> residentShape(AppDefinition app, int count) {
+        var volumes = new ResidentVolumes(state, app);
+        int unbound = Math.min(count, volumes.missing());
+        if (unbound > 0) {
+            return builder(app)
+                    .peers(app.instances(), volumes.peers())
+                    .volumes(volumes.newVolumes(), state.volumes())
+                    .build(unbound);
+        }
+        return volumes.awaited().stream()
+                .flatMap(request -> builder(app).volumes(request, state.volumes()).build(1).stream())
+                .filter(shape -> !shape.resources().scalars().isEmpty())
+                .findFirst();
+    }
+
+    /** The sizes of a pod's specification include its executor. */
+    private ShapeBuilder builder(AppDefinition app) {
+        var builder = new ShapeBuilder(app.spec(), reporter.agents())
+                .plus(Resources.NONE.with(Resources.PORTS, PortAssignment.fixed(app.networking())));
+        return RegionDecider.allowsRemote(app.spec()) ? builder : builder.inRegion(region.localRegion());
+    }
+}
