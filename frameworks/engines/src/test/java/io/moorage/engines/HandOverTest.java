@@ -6,6 +6,7 @@ import static io.moorage.engines.template.Supervisor.RETIRING;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.moorage.api.Role;
+import io.moorage.api.TaskId;
 import io.moorage.api.TaskState;
 import io.moorage.api.demand.Demand;
 import io.moorage.api.demand.ElasticTasks;
@@ -217,7 +218,13 @@ class HandOverTest {
     }
 
     private void release(boolean idleOnly, String... workers) {
-        host.requestRelease(new Role("*"), Stream.of(workers).map(engine::task).toList(), idleOnly);
+        host.sharing()
+                .requestRelease(
+                        Role.DEFAULT,
+                        idleOnly,
+                        Stream.of(workers)
+                                .map(name -> engine.task(name).info().taskId())
+                                .toArray(TaskId[]::new));
     }
 
     private List<String> stopping() {

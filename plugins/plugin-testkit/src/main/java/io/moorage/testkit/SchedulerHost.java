@@ -27,7 +27,6 @@ import io.moorage.api.TaskStatus;
 import io.moorage.api.Unavailability;
 import io.moorage.api.Value;
 import io.moorage.api.demand.Demand;
-import io.moorage.api.demand.ReleaseRequest;
 import io.moorage.api.scheduler.AgentFate;
 import io.moorage.api.scheduler.Batch;
 import io.moorage.api.scheduler.Delivery;
@@ -265,28 +264,6 @@ public final class SchedulerHost {
      */
     public void evict(TaskId taskId, TaskState state) {
         update(taskId, state, Optional.of(StatusReason.CONTAINER_PREEMPTED), Optional.empty(), Optional.empty());
-    }
-
-    /**
-     * Requests that the scheduler stop elastic tasks, which must be on one agent.
-     *
-     * @since 0.3
-     */
-    public void requestRelease(Role role, List<SimTask> elastic, boolean idleOnly) {
-        var agent = agent(elastic.getFirst().info().agentId());
-        var resources = elastic.stream().map(task -> task.info().resources()).reduce(Resources::plus);
-        var request = new ReleaseRequest(
-                new OfferId("r-" + number++),
-                FRAMEWORK,
-                agent.id,
-                role,
-                resources.orElseThrow(),
-                elastic.stream().map(task -> task.info().taskId()).toList(),
-                idleOnly,
-                clock.now().plusSeconds(5));
-        inverseOffers.put(request.id(), agent);
-        mailbox.add(new SchedulerEvent.ReleaseRequested(List.of(request)));
-        drain();
     }
 
     /** Starts staging tasks and completes pending kills on agents that are up. */
