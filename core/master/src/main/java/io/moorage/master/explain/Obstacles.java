@@ -1,5 +1,6 @@
 package io.moorage.master.explain;
 
+import io.moorage.engine.rule.OfferRules;
 import io.moorage.api.AgentId;
 import io.moorage.api.FrameworkId;
 import io.moorage.api.Resources;
@@ -37,7 +38,7 @@ final class Obstacles {
     private final Map<Need, Optional<LiveAgent>> closest = new HashMap<>();
     private final List<LiveAgent> agents;
 
-    private record Need(Role role, Resources task, AgentChoice agents) {}
+    private record Need(Role role, Resources task, AgentChoice agents, boolean gang) {}
 
     private record Group(FrameworkId frameworkId, Role role) {}
 
@@ -52,7 +53,7 @@ final class Obstacles {
     Optional<LiveAgent> closest(Demand demand) {
         var shape = demand.shapes().getFirst();
         return closest.computeIfAbsent(
-                new Need(demand.role(), shape.resources().flattened().scalars(), shape.agents()),
+                new Need(demand.role(), shape.resources().flattened().scalars(), shape.agents(), demand.together()),
                 need -> agents.stream()
                         .filter(suits(need))
                         .limit(AGENTS_COMPARED_MAX)
@@ -62,31 +63,30 @@ final class Obstacles {
     private static Predicate<LiveAgent> suits(Need need) {
         var only = Set.copyOf(need.agents().only());
         var except = Set.copyOf(need.agents().except());
+var constraints = OfferRules.matcher(need.agents().constraints());
         return agent -> (only.isEmpty() || only.contains(agent.id()))
-                && !except.contains(agent.id())
+                && !except.contains(agent.id()) && constraints.test(agent.info())
                 && Amounts.lack(need.task(), agent.info().resources().allocatableTo(need.role()))
                         .isEmpty();
     }
 
     private static double shortage(Need need, LiveAgent agent) {
         var lack = Amounts.lack(need.task(), agent.unused().allocatableTo(need.role()));
-        return lack.byName().keySet().stream()
-                .mapToDouble(name -> lack.units(name) / need.task().units(name))
-                .sum();
-    }
+// An agent with room for one member tells little about why a gang waits.
+return lack.isEmpty() && need.gang() ? Double.MAX_VALUE : lack.byName().keySet().stream().mapToDouble(name -> lack.units(name) / need.task().units(name)).sum();
+}
 
-    /** Returns the agent's regular tasks that use what the demand lacks there, or any if a single task of it would fit. */
-    List<LiveTask> tasks(Demand demand, LiveAgent agent) {
-        var lack = Amounts.lack(
-                demand.shapes().getFirst().resources().flattened(),
-                agent.unused().allocatableTo(demand.role()));
-        return agent.tasks().values().stream()
-                .filter(task ->
-                        !task.latest().terminal() && !task.info().resources().anyRevocable())
-                .filter(task -> lack.isEmpty()
-                        || !Amounts.lack(lack, task.info().resources()).equals(lack))
-                .toList();
-    }
+/** Returns the regular tasks that use what the demand lacks on the closest agent. */
+List<LiveTask> tasks(Demand demand) {
+var task = demand.shapes().getFirst().resources().flattened().scalars();
+return closest(demand).stream().flatMap(agent -> {
+ var lack = Amounts.lack(task, agent.unused().allocatableTo(demand.role()));
+ var needed = lack.isEmpty() && demand.together() ? task : lack;
+ return agent.tasks().values().stream()
+  .filter(one -> !one.latest().terminal() && !one.info().resources().anyRevocable())
+  .filter(one -> !Amounts.lack(needed, one.info().resources()).equals(needed));
+}).toList();
+}
 
     /** Returns the running tasks that are to supply these holds. */
     List<LiveTask> awaited(List<Hold> own) {
@@ -131,7 +131,7 @@ final class Obstacles {
     String name(List<LiveTask> tasks) {
         var groups = tasks.stream()
                 .filter(task -> visible(task.key().frameworkId(), task.role()))
-                .sorted(Comparator.comparing(task -> task.key().taskId().value()))
+                .sorted(Comparator.comparing(task -> task.info().name()))
                 .collect(Collectors.groupingBy(
                         task -> new Group(task.key().frameworkId(), task.role()),
                         LinkedHashMap::new,
@@ -144,14 +144,14 @@ final class Obstacles {
         if (named.stream().mapToInt(List::size).sum() < tasks.size()) {
             parts.add("other tasks");
         }
-        return String.join("; ", parts);
+        return String.join(", and ", parts);
     }
 
     private String group(List<LiveTask> tasks) {
         var first = tasks.getFirst();
-        return "task '%s'%s of framework '%s' in role '%s', with %s"
+        return "task '%s'%s of framework '%s' in role '%s' (%s)"
                 .formatted(
-                        first.key().taskId().value(),
+                        first.info().name(),
                         tasks.size() == 1 ? "" : " and %d more".formatted(tasks.size() - 1),
                         frameworkName(first.key().frameworkId()),
                         first.role().value(),

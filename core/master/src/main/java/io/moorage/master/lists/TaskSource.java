@@ -154,10 +154,15 @@ final class TaskSource {
         return List.of(kind(owner, task.info()), workload(owner, task.info()));
     }
 
-    /** Returns the kind and the ID of each workload that a demand may belong to. */
+    /** Returns the kind and the ID of each workload that a demand may belong to. Its ID may name a part: {@code ID/PART} or {@code WORKFLOW--STEP}. */
     List<List<String>> kindsAndWorkloads(FrameworkId frameworkId, String demandId) {
         var owner = owners.getOrDefault(frameworkId, new Owner("", "", ""));
-        return List.of(List.of(owner.kind, demandId));
+        if (owner.plugin.equals("service")) {
+return List.of(List.of("service", demandId), List.of("pod", demandId));
+}
+int end = owner.plugin.equals("batch") ? demandId.lastIndexOf("--") : demandId.indexOf('/');
+var own = List.of(owner.kind, demandId);
+return end > 0 ? List.of(own, List.of(owner.kind, demandId.substring(0, end))) : List.of(own);
     }
 
     private static String kind(Owner owner, TaskInfo task) {

@@ -1,0 +1,147 @@
+package io.moorage.master.explain;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import io.moorage.engine.EngineConfig;
+import io.moorage.master.TenantSight;
+import java.util.List;
+import io.moorage.engine.state.Sight;
+import java.util.Optional;
+import java.time.Duration;
+import org.junit.jupiter.api.Test;
+import io.moorage.api.Role;
+import io.moorage.api.Resources;
+import io.moorage.api.demand.SharingLabels;
+import io.moorage.engine.explain.Question;
+import io.moorage.engine.scene.Pool;
+import io.moorage.engine.scene.Team;
+import io.moorage.protocol.api.SharingApi.WaitingDemand;
+
+/** The messages for the planner's real decisions, on one agent with 4 CPUs. */
+class RemediesTest {
+    private static final Sight TENANT = new TenantSight(new Role("web"));
+
+    private EngineConfig config = EngineConfig.DEFAULT;
+private Pool pool = new Pool(1, config);
+
+    @Test
+    void shouldNameTheHoldItsStartAndTheWorkBehindIt() {
+        pool.batch("batch").submit("old", 3, 1).limitedTo(100);
+        pool.run(1);
+        pool.batch("ml").submit("large", 4, 1).running(5);
+        pool.run(10);
+        var web = pool.team("web");
+        web.submit("small", 1, 1);
+        pool.run(3);
+
+        var large = describe("large", Sight.ALL);
+        assertThat(large.remedy()).isEqualTo("holding");
+        assertThat(large.expectedStart()).isPresent();
+        assertThat(large.message()).contains("holding 4 cpus", "of framework 'team0' in role 'batch' (3 cpus", "expected to start by 2026-01-01T00:01:");
+        assertThat(text("small", Sight.ALL)).contains("are held for 'large' in role 'ml'", "'timeoutSeconds' ends before 2026-01-01T00:01:");
+        assertThat(text("small", TENANT)).endsWith("are held for other work.");
+        assertThat(remedies(TENANT).demands()).extracting(work -> work.demand().id()).containsExactly("small");
+        assertThat(remedies(TENANT).holds()).isEmpty();
+        assertThat(rules(web)).containsExactly("held");
+    }
+
+    @Test
+    void shouldSayThatTheStartIsUnknownWithoutTimeLimits() {
+        pool.batch("batch").submit("old", 4, 1).running(100);
+        pool.run(1);
+        pool.team("web").submit("new", 1, 1);
+        pool.run(6);
+
+        assertThat(text("new", Sight.ALL)).contains("The master is holding 1 cpus", "The start is unknown");
+    }
+
+    @Test
+    void shouldExplainARoleThatIsPausedUnderItsLimit() {
+        pool.limit("batch", 2);
+        var batch = pool.batch("batch");
+        batch.submit("old", 1, 1).running(100);
+        pool.run(1);
+        batch.submit("large", 2, 1);
+        pool.run(6);
+
+        assertThat(rules(batch)).containsExactly("role-paused");
+    }
+
+    @Test
+    void shouldNameTheSettingsThatTakeResourcesBack() {
+        blockBehindAnotherRole();
+        assertThat(text("new", Sight.ALL))
+                .contains("and 3 more of framework 'team0' in role 'spark' (4 cpus")
+                .endsWith("start the master with --fair-share-after and run 'moor priority set spark 0 --preemptible'.");
+        assertThat(text("new", TENANT)).contains("in use by other tasks", "Ask an operator").doesNotContain("spark", "team0", "old");
+
+        // A preemptible role of higher priority is still safe.
+        config = config.sharingFairlyAfter(Duration.ofSeconds(60));
+pool = new Pool(1, config);
+        pool.priority("spark", 5, true);
+        blockBehindAnotherRole();
+        assertThat(text("new", Sight.ALL)).endsWith("share, run 'moor priority set spark 0 --preemptible'.");
+
+        pool.priority("spark", 0, true);
+        assertThat(text("new", Sight.ALL)).contains("preempts tasks after a wait of 60 s");
+        pool.run(65);
+        assertThat(remedies(Sight.ALL).demands().filter(work -> work.demand().id().equals("new"))).isEmpty();
+    }
+
+    @Test
+    void shouldNotAdvisePreemptingARoleWithinItsShare() {
+        pool.team("db").submit("old", 1, 1);
+        pool.run(1);
+        pool.team("web").submit("new", 4, 1);
+        pool.run(6);
+
+        assertThat(text("new", Sight.ALL)).contains("within their fair shares").doesNotContain("--preemptible");
+    }
+
+    @Test
+    void shouldReportAHandOver() {
+        pool.team("ray").that(Team.Cooperation.IGNORES).submit("workers", 1, 4).elasticAbove(0);
+        pool.run(1);
+        pool.team("web").submit("new", 1, 1);
+        pool.run(3);
+
+        assertThat(text("new", Sight.ALL)).startsWith("Elastic tasks were asked to make room");
+    }
+
+    @Test
+    void shouldLeaveWorkThatIsTooLargeToTheScheduler() {
+        pool.team("web").submit("huge", 5, 1);
+        pool.run(6);
+
+        assertThat(describe("huge", Sight.ALL).remedy()).isEqualTo("too-large");
+        assertThat(remedies(Sight.ALL).cause(work("huge"))).isEmpty();
+    }
+
+    private void blockBehindAnotherRole() {
+        pool.team("spark").submit("old", 1, 4);
+        pool.run(1);
+        pool.team("web").submit("new", 1, 1);
+        pool.run(6);
+    }
+
+    private List<String> rules(Team team) {
+        var question = new Question(new Question.Subject.OfFramework(team.framework().id(), Optional.empty()), Optional.empty(), Resources.of(1, 0, 0));
+        return pool.scene().explain(question).orElseThrow().claimants().getFirst().refusals().stream().map(refusal -> refusal.rule()).toList();
+    }
+
+    private String text(String id, Sight sight) {
+        return remedies(sight).cause(work(id)).orElseThrow().text();
+    }
+
+    private WaitingDemand describe(String id, Sight sight) {
+        return remedies(sight).describe(work(id));
+    }
+
+    private Remedies.Reported work(String id) {
+        return remedies(Sight.ALL).demands().filter(work -> work.demand().id().equals(id)).findFirst().orElseThrow();
+    }
+
+    private Remedies remedies(Sight sight) {
+        var scene = pool.scene();
+        return new Remedies(scene.state(), scene.leadership().sharing(), config, sight, scene.now());
+    }
+}
