@@ -1,14 +1,13 @@
 package io.moorage.master;
 
-import java.time.Instant;
-import io.moorage.api.Resources;
-import io.moorage.api.demand.Shape;
-import io.moorage.api.demand.Demand;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.moorage.api.FrameworkCapability;
 import io.moorage.api.FrameworkInfo;
+import io.moorage.api.Resources;
 import io.moorage.api.Role;
+import io.moorage.api.demand.Demand;
+import io.moorage.api.demand.Shape;
 import io.moorage.api.scheduler.Batch;
 import io.moorage.api.scheduler.IoCall;
 import io.moorage.api.scheduler.Metric;
@@ -25,6 +24,7 @@ import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -69,8 +69,12 @@ class ConfinedTokenTest {
                     depth.withLabel("role", "blue"),
                     depth.withLabel("role", "not a role"));
             var task = Shape.of(Resources.of(1, 32, 0), 2);
-var demands = List.of(Demand.of("rose", new Role("pink/web"), task, Instant.EPOCH), Demand.of("navy", new Role("blue"), task, Instant.EPOCH));
-return delivery -> Batch.of(new SchedulerCall.Io(new IoCall.PublishMetrics(metrics)), new SchedulerCall.ReportDemand(demands, List.of(), true));
+            var demands = List.of(
+                    Demand.of("rose", new Role("pink/web"), task, Instant.EPOCH),
+                    Demand.of("navy", new Role("blue"), task, Instant.EPOCH));
+            return delivery -> Batch.of(
+                    new SchedulerCall.Io(new IoCall.PublishMetrics(metrics)),
+                    new SchedulerCall.ReportDemand(demands, List.of(), true));
         }
     }
 
@@ -160,21 +164,30 @@ return delivery -> Batch.of(new SchedulerCall.Io(new IoCall.PublishMetrics(metri
         assertThat(status(ann, "GET /moorage/v1/explain/roles/blue")).isEqualTo(403);
     }
 
-@Test
-void shouldSeeOnlyTheSharesAndDemandOfItsRoles() {
-var ops = Asker.basic(master, "ops");
-var ann = tenant("ann", "pink");
-Await.eventually("the demand is published", () -> ops.json("/moorage/v1/shares").getInteger("waitingInAll") == 2);
+    @Test
+    void shouldSeeOnlyTheSharesAndDemandOfItsRoles() {
+        var ops = Asker.basic(master, "ops");
+        var ann = tenant("ann", "pink");
+        Await.eventually(
+                "the demand is published", () -> ops.json("/moorage/v1/shares").getInteger("waitingInAll") == 2);
 
-var own = ann.json("/moorage/v1/shares");
-assertThat(own.encode()).contains("rose", "pink/web").doesNotContain("navy", "blue", "preemption");
-assertThat(List.of(own.getInteger("rolesInAll"), own.getInteger("waitingInAll"))).containsExactly(2, 1);
-assertThat(own.getJsonArray("roles").getJsonObject(0).getJsonObject("demanded").getDouble("cpus")).isEqualTo(2);
-assertThat(ann.json("/moorage/v1/shares?role=blue").getInteger("rolesInAll")).isZero();
-assertThat(ops.json("/moorage/v1/shares?limit=1").getJsonArray("waiting")).hasSize(1);
-assertThat(ops.ask("GET", "/metrics", "").body()).contains("moorage_role_demand{resource=\"cpus\",role=\"blue\"} 2");
-for (var query : List.of("limit=501", "limit=-1", "limit=x", "role=a//b")) {
-assertThat(status(ops, "GET ~shares?" + query)).as(query).isEqualTo(400);
-}
-}
+        var own = ann.json("/moorage/v1/shares");
+        assertThat(own.encode()).contains("rose", "pink/web").doesNotContain("navy", "blue", "preemption");
+        assertThat(List.of(own.getInteger("rolesInAll"), own.getInteger("waitingInAll")))
+                .containsExactly(2, 1);
+        assertThat(own.getJsonArray("roles")
+                        .getJsonObject(0)
+                        .getJsonObject("demanded")
+                        .getDouble("cpus"))
+                .isEqualTo(2);
+        assertThat(ann.json("/moorage/v1/shares?role=blue").getInteger("rolesInAll"))
+                .isZero();
+        assertThat(ops.json("/moorage/v1/shares?limit=1").getJsonArray("waiting"))
+                .hasSize(1);
+        assertThat(ops.ask("GET", "/metrics", "").body())
+                .contains("moorage_role_demand{resource=\"cpus\",role=\"blue\"} 2");
+        for (var query : List.of("limit=501", "limit=-1", "limit=x", "role=a//b")) {
+            assertThat(status(ops, "GET ~shares?" + query)).as(query).isEqualTo(400);
+        }
+    }
 }

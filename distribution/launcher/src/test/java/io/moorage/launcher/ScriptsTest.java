@@ -41,7 +41,8 @@ class ScriptsTest {
                         "distribution/vm-tests/guest/cgroups",
                         "distribution/vm-tests/guest/control",
                         "distribution/vm-tests/guest/package",
-                        "examples/build-web-image.sh")
+                        "examples/build-web-image.sh",
+                        "examples/pool/run.sh")
                 .directory(root.toFile())
                 .redirectErrorStream(true);
         try (var files = Files.walk(root.resolve("frameworks/engines/src/main/resources"))) {

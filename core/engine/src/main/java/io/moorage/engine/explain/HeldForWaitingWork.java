@@ -1,8 +1,9 @@
 package io.moorage.engine.explain;
 
+import io.moorage.api.Resources;
 import io.moorage.engine.change.MadeOffer;
 import java.util.List;
-import io.moorage.api.Resources;
+
 /** Free resources of the agent are kept out of ordinary offers, and the rest is too little. */
 final class HeldForWaitingWork implements Rule {
     @Override
@@ -15,7 +16,9 @@ final class HeldForWaitingWork implements Rule {
         if (pair.review().withheld(pair.agent().slot()).isEmpty()) {
             return false;
         }
-        var lack = pair.review().worthwhile(pair.free()) ? Amounts.lack(pair.wanted(), pair.usable()) : BelowMinimum.wanted(pair);
+        var lack = pair.review().worthwhile(pair.free())
+                ? Amounts.lack(pair.wanted(), pair.usable())
+                : BelowMinimum.wanted(pair);
         return !Amounts.lack(lack, idle(pair)).equals(lack);
     }
 
@@ -33,7 +36,12 @@ final class HeldForWaitingWork implements Rule {
 
     /** Returns the withheld amounts that no task or offer has. */
     private static Resources idle(Pair pair) {
-        var offered = Resources.sum(pair.offers().stream().map(MadeOffer::resources).toList());
-        return pair.agent().unused().minusUpTo(offered).intersect(pair.review().withheld(pair.agent().slot())).scalars();
+        var offered =
+                Resources.sum(pair.offers().stream().map(MadeOffer::resources).toList());
+        return pair.agent()
+                .unused()
+                .minusUpTo(offered)
+                .intersect(pair.review().withheld(pair.agent().slot()))
+                .scalars();
     }
 }

@@ -1,6 +1,7 @@
 package io.moorage.engine.explain;
 
 import java.util.List;
+
 /** The role gets no ordinary offers, so that later work does not overtake its first waiting workload for ever. */
 final class RolePaused implements Rule {
     @Override

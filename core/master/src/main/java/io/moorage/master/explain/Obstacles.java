@@ -1,6 +1,5 @@
 package io.moorage.master.explain;
 
-import io.moorage.engine.rule.OfferRules;
 import io.moorage.api.AgentId;
 import io.moorage.api.FrameworkId;
 import io.moorage.api.Resources;
@@ -8,6 +7,7 @@ import io.moorage.api.Role;
 import io.moorage.api.demand.AgentChoice;
 import io.moorage.api.demand.Demand;
 import io.moorage.engine.explain.Amounts;
+import io.moorage.engine.rule.OfferRules;
 import io.moorage.engine.sharing.status.DemandKey;
 import io.moorage.engine.sharing.status.Hold;
 import io.moorage.engine.state.ClusterState;
@@ -63,30 +63,39 @@ final class Obstacles {
     private static Predicate<LiveAgent> suits(Need need) {
         var only = Set.copyOf(need.agents().only());
         var except = Set.copyOf(need.agents().except());
-var constraints = OfferRules.matcher(need.agents().constraints());
+        var constraints = OfferRules.matcher(need.agents().constraints());
         return agent -> (only.isEmpty() || only.contains(agent.id()))
-                && !except.contains(agent.id()) && constraints.test(agent.info())
+                && !except.contains(agent.id())
+                && constraints.test(agent.info())
                 && Amounts.lack(need.task(), agent.info().resources().allocatableTo(need.role()))
                         .isEmpty();
     }
 
     private static double shortage(Need need, LiveAgent agent) {
         var lack = Amounts.lack(need.task(), agent.unused().allocatableTo(need.role()));
-// An agent with room for one member tells little about why a gang waits.
-return lack.isEmpty() && need.gang() ? Double.MAX_VALUE : lack.byName().keySet().stream().mapToDouble(name -> lack.units(name) / need.task().units(name)).sum();
-}
+        // An agent with room for one member tells little about why a gang waits.
+        return lack.isEmpty() && need.gang()
+                ? Double.MAX_VALUE
+                : lack.byName().keySet().stream()
+                        .mapToDouble(name -> lack.units(name) / need.task().units(name))
+                        .sum();
+    }
 
-/** Returns the regular tasks that use what the demand lacks on the closest agent. */
-List<LiveTask> tasks(Demand demand) {
-var task = demand.shapes().getFirst().resources().flattened().scalars();
-return closest(demand).stream().flatMap(agent -> {
- var lack = Amounts.lack(task, agent.unused().allocatableTo(demand.role()));
- var needed = lack.isEmpty() && demand.together() ? task : lack;
- return agent.tasks().values().stream()
-  .filter(one -> !one.latest().terminal() && !one.info().resources().anyRevocable())
-  .filter(one -> !Amounts.lack(needed, one.info().resources()).equals(needed));
-}).toList();
-}
+    /** Returns the regular tasks that use what the demand lacks on the closest agent. */
+    List<LiveTask> tasks(Demand demand) {
+        var task = demand.shapes().getFirst().resources().flattened().scalars();
+        return closest(demand).stream()
+                .flatMap(agent -> {
+                    var lack = Amounts.lack(task, agent.unused().allocatableTo(demand.role()));
+                    var needed = lack.isEmpty() && demand.together() ? task : lack;
+                    return agent.tasks().values().stream()
+                            .filter(one -> !one.latest().terminal()
+                                    && !one.info().resources().anyRevocable())
+                            .filter(one -> !Amounts.lack(needed, one.info().resources())
+                                    .equals(needed));
+                })
+                .toList();
+    }
 
     /** Returns the running tasks that are to supply these holds. */
     List<LiveTask> awaited(List<Hold> own) {

@@ -22,7 +22,6 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -138,16 +137,18 @@ public final class Remedies {
 
     /** Returns the cause of a wait that other work is responsible for, once it has lasted long enough to mention. */
     Optional<Cause> cause(Reported work) {
-var demand = work.demand();
-if (!ListEntry.overdue(demand.since(), now) || demand.revocable()) {
-return Optional.empty();
-}
-boolean otherWork = remedy(work).map(remedy -> switch (remedy.kind()) {
-   case HOLDING, RELEASING, PREEMPTING, BLOCKED, AT_FAIR_SHARE -> true;
-   case FITS, TOO_LARGE, OVER_QUOTA -> false;
- }).orElseGet(() -> !inTheWay(work).isEmpty());
-return otherWork ? Optional.of(explain(work)) : Optional.empty();
-}
+        var demand = work.demand();
+        if (!ListEntry.overdue(demand.since(), now) || demand.revocable()) {
+            return Optional.empty();
+        }
+        boolean otherWork = remedy(work)
+                .map(remedy -> switch (remedy.kind()) {
+                    case HOLDING, RELEASING, PREEMPTING, BLOCKED, AT_FAIR_SHARE -> true;
+                    case FITS, TOO_LARGE, OVER_QUOTA -> false;
+                })
+                .orElseGet(() -> !inTheWay(work).isEmpty());
+        return otherWork ? Optional.of(explain(work)) : Optional.empty();
+    }
 
     private Optional<Remedy> remedy(Reported work) {
         return Optional.ofNullable(status.remedies().get(work.key()));
@@ -176,34 +177,38 @@ return otherWork ? Optional.of(explain(work)) : Optional.empty();
                         "A quota limit, or another role's guarantee, leaves too little for role '%s'."
                                 .formatted(demand.role().value()),
                         "See 'moor quota list'.");
-            case BLOCKED -> cause(inTheWay(work) + "No tasks that would make room are expected to end, or may be stopped now.", fix(demand));
+            case BLOCKED ->
+                cause(
+                        inTheWay(work) + "No tasks that would make room are expected to end, or may be stopped now.",
+                        fix(demand));
             case AT_FAIR_SHARE ->
                 cause(
                         "Role '%s' has its fair share, %s of the cluster, and work of other roles is waiting too. %s"
                                 .formatted(
-                                        demand.role().value(),
-                                        percent(shares().fair(demand.role())),
-                                        inTheWay(work)),
+                                        demand.role().value(), percent(shares().fair(demand.role())), inTheWay(work)),
                         "Raise its weight with 'moor weight set', or add capacity.");
         };
     }
 
-private Cause undecided(Reported work) {
-var demand = work.demand();
-if (demand.since().isAfter(now)) {
-return cause("The tasks are delayed until %s.".formatted(seconds(demand.since())), "");
-}
-if (demand.revocable()) {
-return cause("The tasks wait for idle resources. Nothing is held or stopped for revocable work.", "");
-}
-var inTheWay = inTheWay(work);
-var gapEnd = foreignHold(work)
- .filter(hold -> obstacles.visible(hold.frameworkId(), hold.role()))
- .map(hold -> status.remedies().get(new DemandKey(hold.frameworkId(), hold.workload())))
- .flatMap(Remedy::expectedStart);
-return cause(inTheWay.isEmpty() ? "The tasks wait for an offer." : inTheWay,
- gapEnd.map(at -> "A job whose 'timeoutSeconds' ends before %s may use held resources.".formatted(seconds(at))).orElse(""));
-}
+    private Cause undecided(Reported work) {
+        var demand = work.demand();
+        if (demand.since().isAfter(now)) {
+            return cause("The tasks are delayed until %s.".formatted(seconds(demand.since())), "");
+        }
+        if (demand.revocable()) {
+            return cause("The tasks wait for idle resources. Nothing is held or stopped for revocable work.", "");
+        }
+        var inTheWay = inTheWay(work);
+        var gapEnd = foreignHold(work)
+                .filter(hold -> obstacles.visible(hold.frameworkId(), hold.role()))
+                .map(hold -> status.remedies().get(new DemandKey(hold.frameworkId(), hold.workload())))
+                .flatMap(Remedy::expectedStart);
+        return cause(
+                inTheWay.isEmpty() ? "The tasks wait for an offer." : inTheWay,
+                gapEnd.map(at -> "A job whose 'timeoutSeconds' ends before %s may use held resources."
+                                .formatted(seconds(at)))
+                        .orElse(""));
+    }
 
     private String held(Reported work) {
         var own = status.holds().stream()
@@ -232,22 +237,28 @@ return cause(inTheWay.isEmpty() ? "The tasks wait for an offer." : inTheWay,
                 .orElse("The start is unknown, because a task in the way has no time limit.");
     }
 
-private Optional<Hold> foreignHold(Reported work) {
-return obstacles.closest(work.demand()).flatMap(agent -> obstacles.foreignHold(work.key(), work.demand(), agent));
-}
+    private Optional<Hold> foreignHold(Reported work) {
+        return obstacles
+                .closest(work.demand())
+                .flatMap(agent -> obstacles.foreignHold(work.key(), work.demand(), agent));
+    }
 
-/** Returns a sentence each on the hold and the tasks that keep the work off the closest agent. */
-private String inTheWay(Reported work) {
-var tasks = obstacles.tasks(work.demand());
-return foreignHold(work)
-  .map(hold -> "Resources of %s are held for %s. ".formatted(agent(hold.agentId()), obstacles.name(hold)))
-  .orElse("")
- + (tasks.isEmpty() ? "" : "The resources of %s are in use by %s. ".formatted(agent(tasks.getFirst().agentId()), obstacles.name(tasks)));
-}
+    /** Returns a sentence each on the hold and the tasks that keep the work off the closest agent. */
+    private String inTheWay(Reported work) {
+        var tasks = obstacles.tasks(work.demand());
+        return foreignHold(work)
+                        .map(hold -> "Resources of %s are held for %s. "
+                                .formatted(agent(hold.agentId()), obstacles.name(hold)))
+                        .orElse("")
+                + (tasks.isEmpty()
+                        ? ""
+                        : "The resources of %s are in use by %s. "
+                                .formatted(agent(tasks.getFirst().agentId()), obstacles.name(tasks)));
+    }
 
-/** Names the setting that would let the master take resources back from the tasks in the way. */
-private String fix(Demand demand) {
-var tasks = obstacles.tasks(demand);
+    /** Names the setting that would let the master take resources back from the tasks in the way. */
+    private String fix(Demand demand) {
+        var tasks = obstacles.tasks(demand);
         var others = tasks.stream()
                 .filter(task -> !task.role().equals(demand.role()))
                 .toList();
@@ -270,11 +281,14 @@ var tasks = obstacles.tasks(demand);
         if (config.fairShareAfter().isEmpty()) {
             steps.add("start the master with --fair-share-after");
         }
-int own = priorities.of(demand.role()).value();
-if (above.stream().noneMatch(task -> priorities.preemptible(task.role(), task.info()) && priorities.of(task.role()).value() <= own)) {
-var role = above.getFirst().role();
-steps.add("run 'moor priority set %s %d --preemptible'".formatted(role.value(), Math.min(own, priorities.of(role).value())));
-}
+        int own = priorities.of(demand.role()).value();
+        if (above.stream()
+                .noneMatch(task -> priorities.preemptible(task.role(), task.info())
+                        && priorities.of(task.role()).value() <= own)) {
+            var role = above.getFirst().role();
+            steps.add("run 'moor priority set %s %d --preemptible'"
+                    .formatted(role.value(), Math.min(own, priorities.of(role).value())));
+        }
         if (!steps.isEmpty()) {
             return "To take back resources above a fair share, %s.".formatted(String.join(" and ", steps));
         }

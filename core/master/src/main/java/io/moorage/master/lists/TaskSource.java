@@ -158,11 +158,11 @@ final class TaskSource {
     List<List<String>> kindsAndWorkloads(FrameworkId frameworkId, String demandId) {
         var owner = owners.getOrDefault(frameworkId, new Owner("", "", ""));
         if (owner.plugin.equals("service")) {
-return List.of(List.of("service", demandId), List.of("pod", demandId));
-}
-int end = owner.plugin.equals("batch") ? demandId.lastIndexOf("--") : demandId.indexOf('/');
-var own = List.of(owner.kind, demandId);
-return end > 0 ? List.of(own, List.of(owner.kind, demandId.substring(0, end))) : List.of(own);
+            return List.of(List.of("service", demandId), List.of("pod", demandId));
+        }
+        int end = owner.plugin.equals("batch") ? demandId.lastIndexOf("--") : demandId.indexOf('/');
+        var own = List.of(owner.kind, demandId);
+        return end > 0 ? List.of(own, List.of(owner.kind, demandId.substring(0, end))) : List.of(own);
     }
 
     private static String kind(Owner owner, TaskInfo task) {

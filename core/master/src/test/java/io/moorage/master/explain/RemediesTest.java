@@ -1,27 +1,27 @@
 package io.moorage.master.explain;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import io.moorage.engine.EngineConfig;
-import io.moorage.master.TenantSight;
-import java.util.List;
-import io.moorage.engine.state.Sight;
-import java.util.Optional;
-import java.time.Duration;
-import org.junit.jupiter.api.Test;
-import io.moorage.api.Role;
+
 import io.moorage.api.Resources;
-import io.moorage.api.demand.SharingLabels;
+import io.moorage.api.Role;
+import io.moorage.engine.EngineConfig;
 import io.moorage.engine.explain.Question;
 import io.moorage.engine.scene.Pool;
 import io.moorage.engine.scene.Team;
+import io.moorage.engine.state.Sight;
+import io.moorage.master.TenantSight;
 import io.moorage.protocol.api.SharingApi.WaitingDemand;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
 
 /** The messages for the planner's real decisions, on one agent with 4 CPUs. */
 class RemediesTest {
     private static final Sight TENANT = new TenantSight(new Role("web"));
 
     private EngineConfig config = EngineConfig.DEFAULT;
-private Pool pool = new Pool(1, config);
+    private Pool pool = new Pool(1, config);
 
     @Test
     void shouldNameTheHoldItsStartAndTheWorkBehindIt() {
@@ -36,10 +36,17 @@ private Pool pool = new Pool(1, config);
         var large = describe("large", Sight.ALL);
         assertThat(large.remedy()).isEqualTo("holding");
         assertThat(large.expectedStart()).isPresent();
-        assertThat(large.message()).contains("holding 4 cpus", "of framework 'team0' in role 'batch' (3 cpus", "expected to start by 2026-01-01T00:01:");
-        assertThat(text("small", Sight.ALL)).contains("are held for 'large' in role 'ml'", "'timeoutSeconds' ends before 2026-01-01T00:01:");
+        assertThat(large.message())
+                .contains(
+                        "holding 4 cpus",
+                        "of framework 'team0' in role 'batch' (3 cpus",
+                        "expected to start by 2026-01-01T00:01:");
+        assertThat(text("small", Sight.ALL))
+                .contains("are held for 'large' in role 'ml'", "'timeoutSeconds' ends before 2026-01-01T00:01:");
         assertThat(text("small", TENANT)).endsWith("are held for other work.");
-        assertThat(remedies(TENANT).demands()).extracting(work -> work.demand().id()).containsExactly("small");
+        assertThat(remedies(TENANT).demands())
+                .extracting(work -> work.demand().id())
+                .containsExactly("small");
         assertThat(remedies(TENANT).holds()).isEmpty();
         assertThat(rules(web)).containsExactly("held");
     }
@@ -71,12 +78,15 @@ private Pool pool = new Pool(1, config);
         blockBehindAnotherRole();
         assertThat(text("new", Sight.ALL))
                 .contains("and 3 more of framework 'team0' in role 'spark' (4 cpus")
-                .endsWith("start the master with --fair-share-after and run 'moor priority set spark 0 --preemptible'.");
-        assertThat(text("new", TENANT)).contains("in use by other tasks", "Ask an operator").doesNotContain("spark", "team0", "old");
+                .endsWith(
+                        "start the master with --fair-share-after and run 'moor priority set spark 0 --preemptible'.");
+        assertThat(text("new", TENANT))
+                .contains("in use by other tasks", "Ask an operator")
+                .doesNotContain("spark", "team0", "old");
 
         // A preemptible role of higher priority is still safe.
         config = config.sharingFairlyAfter(Duration.ofSeconds(60));
-pool = new Pool(1, config);
+        pool = new Pool(1, config);
         pool.priority("spark", 5, true);
         blockBehindAnotherRole();
         assertThat(text("new", Sight.ALL)).endsWith("share, run 'moor priority set spark 0 --preemptible'.");
@@ -84,7 +94,10 @@ pool = new Pool(1, config);
         pool.priority("spark", 0, true);
         assertThat(text("new", Sight.ALL)).contains("preempts tasks after a wait of 60 s");
         pool.run(65);
-        assertThat(remedies(Sight.ALL).demands().filter(work -> work.demand().id().equals("new"))).isEmpty();
+        assertThat(remedies(Sight.ALL)
+                        .demands()
+                        .filter(work -> work.demand().id().equals("new")))
+                .isEmpty();
     }
 
     @Test
@@ -124,8 +137,13 @@ pool = new Pool(1, config);
     }
 
     private List<String> rules(Team team) {
-        var question = new Question(new Question.Subject.OfFramework(team.framework().id(), Optional.empty()), Optional.empty(), Resources.of(1, 0, 0));
-        return pool.scene().explain(question).orElseThrow().claimants().getFirst().refusals().stream().map(refusal -> refusal.rule()).toList();
+        var question = new Question(
+                new Question.Subject.OfFramework(team.framework().id(), Optional.empty()),
+                Optional.empty(),
+                Resources.of(1, 0, 0));
+        return pool.scene().explain(question).orElseThrow().claimants().getFirst().refusals().stream()
+                .map(refusal -> refusal.rule())
+                .toList();
     }
 
     private String text(String id, Sight sight) {
@@ -137,7 +155,11 @@ pool = new Pool(1, config);
     }
 
     private Remedies.Reported work(String id) {
-        return remedies(Sight.ALL).demands().filter(work -> work.demand().id().equals(id)).findFirst().orElseThrow();
+        return remedies(Sight.ALL)
+                .demands()
+                .filter(work -> work.demand().id().equals(id))
+                .findFirst()
+                .orElseThrow();
     }
 
     private Remedies remedies(Sight sight) {
