@@ -143,6 +143,7 @@ final class HoldTurns {
             // Without time limits any task may be the next to end, so everything that is needed is withheld at once.
             var tasks = found.start().isPresent() ? byAgent.getOrDefault(space, List.of()) : List.<Running>of();
             var idle = space.assign(tasks.stream().map(task -> task.frees).reduce(part.plain(), Vectors::minus));
+            cluster.quota.setAside(idle, 1);
             if (found.start().isPresent()) {
                 space.gap = Vectors.plus(space.gap, idle);
                 space.gapEnd = Times.earlier(space.gapEnd, gapEnd);

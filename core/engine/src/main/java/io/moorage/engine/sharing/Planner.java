@@ -213,8 +213,11 @@ final class Planner {
             var end = work.end();
             Function<AgentSpace, long[]> gap =
                     space -> end.isBefore(Instant.MAX) && !end.isAfter(space.gapEnd) ? space.gap : cluster.axes.zero();
+            var lent = cluster.spaces.stream().map(gap).reduce(cluster.axes.zero(), Vectors::plus);
+            cluster.quota.setAside(lent, -1);
             var placement =
                     withinQuota(work, work.units, List.of(gap, space -> Vectors.plus(space.free, gap.apply(space))));
+            cluster.quota.setAside(lent, 1);
             boolean usesGap = placement.parts().entrySet().stream()
                     .anyMatch(entry -> Vectors.overlap(
                             gap.apply(entry.getKey()), entry.getValue().plain()));
@@ -231,6 +234,7 @@ final class Planner {
                 var fromGap = Vectors.min(gap.apply(space), part.plain());
                 space.gap = Vectors.minus(space.gap, fromGap);
                 space.free = Vectors.plus(space.free, fromGap);
+                cluster.quota.setAside(fromGap, -1);
             });
             assign(work, placement);
         }

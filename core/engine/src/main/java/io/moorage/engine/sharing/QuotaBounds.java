@@ -116,8 +116,13 @@ final class QuotaBounds {
         return Vectors.overlap(Vectors.minus(kept, Vectors.minus(free, amounts)), amounts);
     }
 
+    /** Sets free resources aside for a hold, so that they do not count as room for guarantees. A negative sign returns them. */
+    void setAside(long[] amounts, int sign) {
+        Arrays.setAll(free, i -> free[i] - sign * amounts[i]);
+    }
+
     void take(Role role, long[] amounts) {
-        Arrays.setAll(free, i -> free[i] - amounts[i]);
+        setAside(amounts, 1);
         room.forEach((scope, left) -> Arrays.setAll(left, i -> left[i] - (role.within(scope) ? amounts[i] : 0)));
         var rest = amounts;
         for (var entry : new ArrayList<>(owed.entrySet()).reversed()) {

@@ -57,10 +57,10 @@ class HandOverTest {
 
         pool.run(4);
         assertThat(ray.cpus()).isEqualTo(2);
+        assertThat(ray.stopped()).isEqualTo(6);
         pool.run(30);
 
         assertThat(ray.cpus()).isEqualTo(8);
-        assertThat(ray.stopped()).isEqualTo(6);
     }
 
     @Test
