@@ -8,6 +8,7 @@ import java.util.List;
 /**
  * The agents on which waiting tasks can run. An agent must meet every condition.
  *
+ * @param constraints as for offers, except that scalar, range and set attributes are compared as text
  * @param only the permitted agents, or empty for all
  * @param except agents that the framework has ruled out, for example because they already run the workload
  * @param tasksPerAgentMax how many of the waiting tasks may share an agent

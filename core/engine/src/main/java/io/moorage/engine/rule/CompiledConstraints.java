@@ -22,6 +22,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -46,12 +47,25 @@ final class CompiledConstraints implements AgentTest {
 
     @Override
     public boolean passes(AgentInfo agent) {
+        return passes(constraint -> holds(constraint, agent));
+    }
+
+    /** Also compares scalars, ranges and sets, which pass every text predicate of an offer constraint. */
+    boolean passesAsText(AgentInfo agent) {
+        return passes(constraint ->
+                holds(constraint, value(constraint, agent).map(value -> new Text(value.toString()))));
+    }
+
+    private boolean passes(Predicate<Constraint> holds) {
         return constraints.groups().stream()
-                .anyMatch(group -> group.constraints().stream().allMatch(constraint -> holds(constraint, agent)));
+                .anyMatch(group -> group.constraints().stream().allMatch(holds));
     }
 
     private boolean holds(Constraint constraint, AgentInfo agent) {
-        var value = value(constraint, agent);
+        return holds(constraint, value(constraint, agent));
+    }
+
+    private boolean holds(Constraint constraint, Optional<Value> value) {
         return switch (constraint.predicate()) {
             case Exists() -> value.isPresent();
             case NotExists() -> value.isEmpty();

@@ -44,10 +44,10 @@ public record OfferRules(List<OfferRule> all) {
                 .findFirst();
     }
 
-    /** Returns a test of the constraints. No agent passes if one of their patterns is invalid. */
+    /** Returns a test of a demand's constraints, which compare all attributes as text. No agent passes an invalid pattern. */
     public static Predicate<AgentInfo> matcher(OfferConstraints constraints) {
         try {
-            return constraints.isEmpty() ? agent -> true : new CompiledConstraints(constraints)::passes;
+            return constraints.isEmpty() ? agent -> true : new CompiledConstraints(constraints)::passesAsText;
         } catch (PatternSyntaxException invalid) {
             return agent -> false;
         }

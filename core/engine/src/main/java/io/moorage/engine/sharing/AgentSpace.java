@@ -20,6 +20,9 @@ final class AgentSpace {
     /** Whether this pass has already counted on the agent's free reservations. */
     boolean reservationsTaken;
 
+    /** Whether schedulers are likely to decline the agent, so that making room there would be in vain. */
+    boolean maintenanceSoon;
+
     private final Resources unused;
 
     AgentSpace(LiveAgent agent, int index, Resources unused, Axes axes) {

@@ -50,6 +50,12 @@ final class Cluster {
         var free = axes.zero();
         for (var agent : agents) {
             var space = new AgentSpace(agent, spaces.size(), agent.unused().minusUpTo(unavailable.apply(agent)), axes);
+            space.maintenanceSoon = view.decided()
+                    .maintenance()
+                    .windowOf(agent.info())
+                    .filter(window -> !window.start().isAfter(now.plus(Times.MAINTENANCE_SOON)))
+                    .filter(window -> window.end().map(now::isBefore).orElse(true))
+                    .isPresent();
             spaces.add(space);
             free = Vectors.plus(free, space.free);
             agent.tasks().values().forEach(task -> add(task, space));

@@ -29,11 +29,12 @@ final class DemandTable {
     private static final Comparator<Waiting> IN_FRAMEWORK = Comparator.comparingLong(
                     (Waiting one) -> -(long) one.demand.priority())
             .thenComparing(BY_SINCE)
-            .thenComparing(one -> one.key.id());
+            .thenComparingLong(one -> one.number);
 
     private final Map<FrameworkId, Reporter> reporters = new LinkedHashMap<>();
     private final Map<TaskKey, Waiting> replacers = new HashMap<>();
     private PMap<FrameworkId, PMap<String, Demand>> published = HashTreePMap.empty();
+    private long added;
 
     private static final class Reporter {
         final Map<String, Waiting> byId = new HashMap<>();
@@ -65,7 +66,7 @@ final class DemandTable {
                         keepsPlace ? demand.withSince(Times.earlier(demand.since(), entry.demand.since())) : demand,
                         now);
             } else if (reporter.byId.size() < Demand.PER_FRAMEWORK_MAX) {
-                entry = new Waiting(frameworkId, demand, now);
+                entry = new Waiting(frameworkId, demand, added++, now);
             } else {
                 continue;
             }

@@ -23,6 +23,9 @@ final class Times {
     /** How long resources stay held for work that fits but cannot be offered. */
     static final Duration READY_MAX = Duration.ofSeconds(5);
 
+    /** How long before its maintenance window no room is made on an agent. The bundled frameworks stop launching then. */
+    static final Duration MAINTENANCE_SOON = Duration.ofMinutes(15);
+
     static final Duration RETRY = Duration.ofMillis(20);
 
     private Times() {}

@@ -33,6 +33,10 @@ final class Waiting {
     private static final Duration DISTRUSTED = Duration.ofMinutes(10);
 
     final DemandKey key;
+
+    /** The order of first reports, which decides between demands that have waited equally long. */
+    final long number;
+
     Demand demand;
     private List<Predicate<LiveAgent>> choices;
     private final Map<AgentId, Instant> avoided = new HashMap<>();
@@ -79,7 +83,8 @@ final class Waiting {
             List<TaskKey> untimed,
             Optional<Instant> readySince) {}
 
-    Waiting(FrameworkId frameworkId, Demand demand, Instant now) {
+    Waiting(FrameworkId frameworkId, Demand demand, long number, Instant now) {
+        this.number = number;
         key = new DemandKey(frameworkId, demand.id());
         this.demand = demand;
         choices = compile(demand);

@@ -86,7 +86,8 @@ final class Work {
                 .framework(claimant.frameworkId())
                 .orElseThrow()
                 .info();
-        return waiting.accepts(piece.shape(), space.agent)
+        return !space.maintenanceSoon
+                && waiting.accepts(piece.shape(), space.agent)
                 && cluster.rules.mayBeOffered(framework, role(), space.agent.info());
     }
 
