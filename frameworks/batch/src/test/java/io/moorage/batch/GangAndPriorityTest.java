@@ -2,12 +2,9 @@ package io.moorage.batch;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 class GangAndPriorityTest {
     private final BatchHost host = new BatchHost(1);
@@ -83,25 +80,6 @@ class GangAndPriorityTest {
             assertThat(host.start()).hasSize(4).containsOnly(job);
             host.live().forEach(task -> host.exit(task, 0));
         }
-    }
-
-    @ParameterizedTest
-    @ValueSource(strings = {"'array':1,'cpus':2", "'array':4,'gang':true"})
-    void shouldNotStarveALargeJobWithSmallTasksOfLowerPriority(String size) {
-        submit("small", "'array':100");
-        host.start();
-        submit("large", size + ",'priority':1");
-
-        for (int round = 0; round < 8 && host.live("large").isEmpty(); round++) {
-            var agent = host.world().agentIds().get(round % 2);
-            host.on(agent).stream().limit(1).forEach(task -> host.exit(task, 0));
-            for (int offer = 0; offer < 20; offer++) {
-                host.start();
-                host.world().advance(Duration.ofSeconds(5));
-            }
-        }
-
-        assertThat(host.live("large")).isNotEmpty();
     }
 
     private void submit(String id, String fields) {

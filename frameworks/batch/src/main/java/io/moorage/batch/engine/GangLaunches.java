@@ -63,7 +63,7 @@ final class GangLaunches implements GangLauncher {
         return placer.offered(turn, offers, eligible);
     }
 
-    static Gang gang(Job job) {
+    private static Gang gang(Job job) {
         var spec = job.definition().spec().withRevocable(job.revocable(0));
         var members = IntStream.range(0, job.tasks())
                 .mapToObj(rank -> new Member("rank", rank, spec, 1))

@@ -33,7 +33,6 @@ final class JobQueue {
     private final DemandReporter demands = new DemandReporter();
     private final GangLaunches gangs;
     private final Alarms<Job> pausedGangs = new Alarms<>();
-    private final PriorityHolds holds;
 
     /** Whether the framework was below its limit of live tasks at the end of the last turn. */
     private boolean room = true;
@@ -42,7 +41,6 @@ final class JobQueue {
         this.state = state;
         demand = new OfferDemand(framework, state.roles(), this::regularWaits);
         gangs = new GangLaunches(state, demands);
-        holds = new PriorityHolds(state);
     }
 
     private boolean regularWaits(Role role) {
@@ -90,18 +88,14 @@ final class JobQueue {
     void offered(Turn turn, List<Offer> offers) {
         queue.ripen(turn.now());
         var ready = queue.ready();
-        if (gangs.isEmpty()) {
-            holds.clear();
-        }
         var rest = gangs.isEmpty() ? offers : offerToGangs(turn, ready, offers);
-        new TaskPlacement(state, ledgers, demands, turn, rest).run(ready, holds);
+        new TaskPlacement(state, ledgers, demands, turn, rest).run(ready);
     }
 
     /** A gang skips these offers if an array that is ahead of it can use one of them. */
     private List<Offer> offerToGangs(Turn turn, List<Launchable<TaskClass>> ready, List<Offer> offers) {
         var combined = AgentOffer.combine(
                 offers.stream().filter(offer -> offer.heldFor().isEmpty()).toList(), turn.now());
-        holds.observe(combined, turn.now());
         var first = new HashMap<Role, TaskClass>();
         for (var entry : ready) {
             var definition = entry.key().job().definition();

@@ -5,7 +5,6 @@ import io.moorage.api.TaskInfo;
 import io.moorage.workload.Turn;
 import io.moorage.workload.demand.DemandReporter;
 import io.moorage.workload.offer.AgentOffer;
-import io.moorage.workload.offer.Decider;
 import io.moorage.workload.offer.Launchable;
 import io.moorage.workload.offer.OfferLedgers;
 import io.moorage.workload.offer.OfferMatcher;
@@ -23,25 +22,21 @@ import java.util.function.Function;
 
 /** Launches the tasks of arrays on the offers of one event. */
 final class TaskPlacement implements Placement<TaskClass, TaskClass, TaskCandidate> {
-    private static final List<Decider<TaskCandidate>> DECIDERS =
-            TaskCandidate.deciders("attributes", Function.identity());
-    private static final OfferMatcher<TaskCandidate> MATCHER = new OfferMatcher<>(DECIDERS);
+    private static final OfferMatcher<TaskCandidate> MATCHER =
+            new OfferMatcher<>(TaskCandidate.<TaskCandidate>deciders("attributes", Function.identity()));
 
     private final Turn turn;
     private final Launches launches;
     private final DemandReporter demands;
     private final OfferRound<TaskClass, TaskClass, TaskCandidate> round;
     private final Map<TaskClass, TaskCandidate> candidates = new HashMap<>();
-    private final Map<PriorityHolds.Place, Job> held = new HashMap<>();
 
     TaskPlacement(
             BatchState state, OfferLedgers<TaskClass> ledgers, DemandReporter demands, Turn turn, List<Offer> offers) {
         this.demands = demands;
         this.turn = turn;
         launches = new Launches(state, turn);
-        var deciders = new ArrayList<>(DECIDERS);
-        deciders.add((candidate, offer) -> checkHold(offer));
-        round = new OfferRound<>(new OfferMatcher<>(deciders), ledgers, this, turn, offers);
+        round = new OfferRound<>(MATCHER, ledgers, this, turn, offers);
     }
 
     static TaskCandidate candidate(TaskClass tasks, List<AgentOffer> offers) {
@@ -58,20 +53,12 @@ final class TaskPlacement implements Placement<TaskClass, TaskClass, TaskCandida
                 && MATCHER.match(candidate, offer).verdict() instanceof Verdict.Yes;
     }
 
-    /** Places tasks that are sorted by {@link TaskClass#RANK}, and responds to every offer. Gangs only take part by holding agents. */
-    void run(List<Launchable<TaskClass>> wanted, PriorityHolds holds) {
+    /** Places tasks that are sorted by {@link TaskClass#RANK}, and responds to every offer. It skips gangs. */
+    void run(List<Launchable<TaskClass>> wanted) {
         var level = new ArrayList<TaskClass>();
         for (var next : wanted) {
             if (!level.isEmpty() && TaskClass.RANK.compare(level.getFirst(), next.key()) != 0) {
                 round.place(arrays(level));
-                var unplaced =
-                        level.stream().filter(tasks -> tasks.launchable() > 0).toList();
-                holds.observe(round.offers(), turn.now());
-                if (level.getFirst().revocable() == next.key().revocable()) {
-                    holds.of(unplaced, round.offers(), turn.now()).forEach(held::putIfAbsent);
-                } else {
-                    held.clear(); // Revocable tasks take nothing from regular ones.
-                }
                 level.clear();
             }
             level.add(next.key());
@@ -85,14 +72,6 @@ final class TaskPlacement implements Placement<TaskClass, TaskClass, TaskCandida
                 .filter(tasks -> !tasks.gang() && tasks.launchable() > 0)
                 .map(tasks -> new Launchable<>(tasks, tasks.launchable()))
                 .toList();
-    }
-
-    private Verdict checkHold(AgentOffer offer) {
-        var holder = held.isEmpty() ? null : held.get(PriorityHolds.Place.of(offer));
-        return holder == null
-                ? Verdict.YES
-                : new Verdict.Wait("agent %s is kept for job '%s', which has a higher priority"
-                        .formatted(offer.label(), holder.id()));
     }
 
     @Override
