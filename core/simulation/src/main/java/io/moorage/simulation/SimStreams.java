@@ -63,7 +63,7 @@ final class SimStreams {
 
     void call(Message call, String streamId) {
         requireLegal(call);
-        switch (subscriptions.judge(call, Optional.of(heardAs(streamId)), alive)) {
+        switch (subscriptions.judge(call, Optional.of(heardAs(streamId)), alive, world.now())) {
             case Verdict.Submit ask ->
                 submit.accept(new Command.FrameworkBatch(
                         ask.frameworkId(), ask.incarnation(), ask.batch(), ask.faults(), Optional.empty()));

@@ -7,6 +7,7 @@ import io.moorage.api.InverseOffer;
 import io.moorage.api.Offer;
 import io.moorage.api.Resources;
 import io.moorage.api.Unavailability;
+import io.moorage.api.demand.ReleaseRequest;
 
 /** Offers as Mesos' {@code Offer}. */
 public final class OfferMessages {
@@ -86,6 +87,28 @@ public final class OfferMessages {
                 .set("agent_id", StatusMessages.id("AgentID", offer.agentId()))
                 .set("url", agent.info().map(info -> url(info.hostname(), info.ip(), info.port())))
                 .set("unavailability", unavailability(offer.unavailability()))
+                .build();
+    }
+
+    /** A release request as Mesos' {@code InverseOffer}. A duration of zero marks a request for idle tasks only. */
+    public static Message write(ReleaseRequest request, ResourceMessages.Form form, KnownAgent agent) {
+        var window = Message.builder(UNAVAILABILITY).set("start", StatusMessages.time(request.deadline()));
+        if (request.idleOnly()) {
+            window.set(
+                    "duration", Message.builder(DURATION).set("nanoseconds", 0L).build());
+        }
+        // Without resources, the message would ask for the whole agent, so reservations that the form lacks are only
+        // dropped.
+        var resources = said(request.resources(), form).equals(request.resources())
+                ? request.resources()
+                : request.resources().flattened();
+        return newMessage("InverseOffer")
+                .set("id", StatusMessages.id("OfferID", request.id()))
+                .set("framework_id", StatusMessages.id("FrameworkID", request.frameworkId()))
+                .set("agent_id", StatusMessages.id("AgentID", request.agentId()))
+                .set("url", agent.info().map(info -> url(info.hostname(), info.ip(), info.port())))
+                .set("unavailability", window.build())
+                .set("resources", ResourceMessages.write(resources, form))
                 .build();
     }
 

@@ -199,7 +199,7 @@ public final class SchedulerRoutes implements Feature {
 
     private void judge(RoutingContext context, Epoch epoch, Message call, Permissions permissions) {
         FrameworkAudit.owe(audit, context, call);
-        switch (streams.subscriptions().judge(call, streamId(context), this::owner, permissions)) {
+        switch (streams.subscriptions().judge(call, streamId(context), this::owner, permissions, Instant.now())) {
             case Verdict.Refused refused -> refuse(context, refused.status(), refused.sentence());
             case Verdict.End end -> {
                 chronicle.counts().called(end.frameworkId(), CallRules.type(call), call);

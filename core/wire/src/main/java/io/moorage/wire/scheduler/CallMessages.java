@@ -16,6 +16,7 @@ import io.moorage.wire.ExecutorMessages;
 import io.moorage.wire.Message;
 import io.moorage.wire.StatusMessages;
 import io.moorage.wire.WireException;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -40,9 +41,10 @@ final class CallMessages {
      *
      * @param suppressed roles of the framework that want no offers now
      * @param permissions of who calls
-     * @throws WireException with a sentence if a framework's new description is not legal
+     * @throws WireException with a sentence if a framework's new description or its demand is not legal
      */
-    static ReadCall read(Message call, FrameworkInfo framework, Set<Role> suppressed, Permissions permissions)
+    static ReadCall read(
+            Message call, FrameworkInfo framework, Set<Role> suppressed, Permissions permissions, Instant now)
             throws WireException {
         var type = CallRules.type(call);
         var member = Optional.of(type.toLowerCase(Locale.ROOT))
@@ -65,7 +67,7 @@ final class CallMessages {
             case "UPDATE_FRAMEWORK" -> updateFramework(member.orElseThrow(), suppressed);
             case "ACKNOWLEDGE_OPERATION_STATUS" -> acknowledgeOperation(member.orElseThrow());
             case "RECONCILE_OPERATIONS" -> reconcileOperations(member.orElseThrow());
-            // As in Mesos, REQUEST has no effect.
+            case "REQUEST" -> DemandMessages.read(member.orElseThrow(), framework, now);
             default -> ReadCall.NOTHING;
         };
     }

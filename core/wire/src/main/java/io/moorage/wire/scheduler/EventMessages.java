@@ -66,7 +66,14 @@ final class EventMessages {
                                         .set("data", message.data())
                                         .build())
                         .build());
-            case SchedulerEvent.ReleaseRequested release -> List.of();
+            case SchedulerEvent.ReleaseRequested release ->
+                List.of(with(
+                        "INVERSE_OFFERS",
+                        "inverse_offers",
+                        release.requests().stream()
+                                .map(request -> OfferMessages.write(
+                                        request, form(framework, request.role()), agents.apply(request.agentId())))
+                                .toList()));
             case SchedulerEvent.ExecutorExited exited ->
                 List.of(event("FAILURE")
                         .set(
@@ -141,15 +148,19 @@ final class EventMessages {
 
     private static Message offers(
             SchedulerEvent.Offers offers, FrameworkInfo framework, Function<AgentId, KnownAgent> agents) {
-        boolean multiRole = framework.capabilities().contains(FrameworkCapability.MULTI_ROLE);
-        boolean refined = framework.capabilities().contains(FrameworkCapability.RESERVATION_REFINEMENT);
         var messages = offers.offers().stream()
                 .map(offer -> OfferMessages.write(
                         offer,
-                        new Form(multiRole ? Optional.<Role>of(offer.role()) : Optional.empty(), refined),
+                        form(framework, offer.role()),
                         agents.apply(offer.agentId()).port()))
                 .toList();
         return with("OFFERS", "offers", messages);
+    }
+
+    private static Form form(FrameworkInfo framework, Role role) {
+        boolean multiRole = framework.capabilities().contains(FrameworkCapability.MULTI_ROLE);
+        boolean refined = framework.capabilities().contains(FrameworkCapability.RESERVATION_REFINEMENT);
+        return new Form(multiRole ? Optional.of(role) : Optional.empty(), refined);
     }
 
     /** An event whose member has one field. */

@@ -51,6 +51,7 @@ public final class FrameworkMessages {
             var capabilities = capabilities(info);
             var roles = roles(info, capabilities.contains(FrameworkCapability.MULTI_ROLE));
             var labels = LabelMessages.read(info.message("labels"));
+            DemandMessages.validate(labels);
             return new FrameworkInfo(
                             info.text("name").orElseThrow(),
                             info.text("user").orElseThrow(),

@@ -69,7 +69,7 @@ final class OfferLabels {
         }
     }
 
-    private static IllegalArgumentException wrong(String label, String value, String wanted) {
+    static IllegalArgumentException wrong(String label, String value, String wanted) {
         return new IllegalArgumentException("Label '%s' is '%.60s', but must be %s.".formatted(label, value, wanted));
     }
 }

@@ -128,12 +128,13 @@ public final class Subscriptions {
     }
 
     /** Judges any other legal call of somebody whom nobody asked who they are. */
-    public Verdict judge(Message call, Optional<String> streamIdHeader, Predicate<FrameworkId> alive) {
+    public Verdict judge(Message call, Optional<String> streamIdHeader, Predicate<FrameworkId> alive, Instant now) {
         return judge(
                 call,
                 streamIdHeader,
                 id -> alive.test(id) ? Optional.of(Optional.empty()) : Optional.empty(),
-                Permissions.ALL);
+                Permissions.ALL,
+                now);
     }
 
     /**
@@ -145,7 +146,8 @@ public final class Subscriptions {
             Message call,
             Optional<String> streamIdHeader,
             Function<FrameworkId, Optional<Optional<String>>> owner,
-            Permissions permissions) {
+            Permissions permissions,
+            Instant now) {
         var id = CallMessages.id(call, "framework_id", FrameworkId::new)
                 .filter(named -> owner.apply(named).isPresent());
         if (id.isEmpty()) {
@@ -168,7 +170,7 @@ public final class Subscriptions {
                     "The stream ID '%s' included in this request didn't match the stream ID currently associated with framework ID %s"
                             .formatted(streamIdHeader.get(), id.get().value()));
         }
-        return asks(call, id.get(), subscription.get(), permissions);
+        return asks(call, id.get(), subscription.get(), permissions, now);
     }
 
     private synchronized Optional<Subscription> of(FrameworkId id) {
@@ -176,7 +178,8 @@ public final class Subscriptions {
     }
 
     /** Long calls are read without keeping others waiting. */
-    private Verdict asks(Message call, FrameworkId id, Subscription subscription, Permissions permissions) {
+    private Verdict asks(
+            Message call, FrameworkId id, Subscription subscription, Permissions permissions, Instant now) {
         var type = CallRules.type(call);
         if (type.equals("UNKNOWN")) {
             return new Verdict.Refused(501, "Received 'UNKNOWN' call");
@@ -201,12 +204,13 @@ public final class Subscriptions {
                     return new Verdict.Refused(403, "Not authorized to use roles { %s }".formatted(forbidden.get()));
                 }
             }
-            var read = CallMessages.read(call, before.info(), before.suppressed(), permissions);
+            var read = CallMessages.read(call, before.info(), before.suppressed(), permissions, now);
             follow(subscription, read.batch().calls());
             return new Verdict.Submit(
                     id, subscription.incarnation, read.batch(), read.faults(), read.told(), answer(type));
         } catch (WireException e) {
-            return new Verdict.Refused(400, "FrameworkInfo update is not valid: " + e.getMessage());
+            var prefix = type.equals("REQUEST") ? "Cannot report demand: " : "FrameworkInfo update is not valid: ";
+            return new Verdict.Refused(400, prefix + e.getMessage());
         }
     }
 
