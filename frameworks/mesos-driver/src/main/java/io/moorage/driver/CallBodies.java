@@ -31,6 +31,7 @@ final class CallBodies {
         return body.bytes(3, filters.toByteArray());
     }
 
+    /** Both responses to inverse offers have the same layout. */
     static ProtoWriter decline(Collection<OfferID> offers, Filters filters) {
         return offerIds(offers).bytes(2, filters.toByteArray());
     }

@@ -15,6 +15,8 @@ enum CallType {
     MESSAGE(10, 10),
     REQUEST(11, 11),
     SUPPRESS(12, 16),
+    ACCEPT_INVERSE_OFFERS(13, 13),
+    DECLINE_INVERSE_OFFERS(14, 14),
     UPDATE_FRAMEWORK(17, 19);
 
     private final int number;

@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.apache.mesos.Protos.ExecutorID;
 import org.apache.mesos.Protos.FrameworkID;
+import org.apache.mesos.Protos.InverseOffer;
 import org.apache.mesos.Protos.MasterInfo;
 import org.apache.mesos.Protos.Offer;
 import org.apache.mesos.Protos.OfferID;
@@ -22,12 +23,13 @@ final class Events {
     private static final int MESSAGE = 5;
     private static final int FAILURE = 6;
     private static final int ERROR = 7;
+    private static final int INVERSE_OFFERS = 9;
 
     private Events() {}
 
     static void dispatch(ProtoFields event, Subscription subscription, Session session) throws IOException {
         int type = (int) event.number(1);
-        // For the types above, the field of the body follows from the enum number.
+        // Up to ERROR, the field of the body follows from the enum number.
         ProtoFields body = event.message(type + 1);
         switch (type) {
             case SUBSCRIBED:
@@ -52,8 +54,11 @@ final class Events {
             case ERROR:
                 session.rejected(new String(body.bytes(1), UTF_8));
                 break;
+            case INVERSE_OFFERS:
+                inverseOffers(event.message(INVERSE_OFFERS), session);
+                break;
             default:
-                // Heartbeats, inverse offers and operation updates have no callback.
+                // Heartbeats, rescinded inverse offers and operation updates have no callback.
                 break;
         }
     }
@@ -66,6 +71,18 @@ final class Events {
         if (!offers.isEmpty()) {
             session.offered(offers);
         }
+    }
+
+    private static void inverseOffers(ProtoFields body, Session session) throws IOException {
+        List<InverseOffer> offers = new ArrayList<>();
+        for (byte[] offer : body.repeated(1)) {
+            offers.add(InverseOffer.parseFrom(offer));
+        }
+        session.deliver((scheduler, driver) -> {
+            if (scheduler instanceof InverseOfferScheduler) {
+                ((InverseOfferScheduler) scheduler).inverseOffers((InverseOfferDriver) driver, offers);
+            }
+        });
     }
 
     private static void message(ProtoFields body, Session session) throws IOException {

@@ -26,7 +26,7 @@ import org.apache.mesos.scheduler.Protos.OfferConstraints;
 import org.jspecify.annotations.Nullable;
 
 /** The methods of {@link SchedulerDriver} as v1 HTTP calls. Frameworks use its subclass {@code MesosSchedulerDriver}. */
-public class HttpSchedulerDriver implements SchedulerDriver {
+public class HttpSchedulerDriver implements InverseOfferDriver {
     private final Map<String, String> environment = System.getenv();
     private final String master;
     private final @Nullable Credential credential;
@@ -153,6 +153,16 @@ public class HttpSchedulerDriver implements SchedulerDriver {
     @Override
     public Status declineOffer(OfferID offer) {
         return declineOffer(offer, Filters.getDefaultInstance());
+    }
+
+    @Override
+    public Status acceptInverseOffer(OfferID offer, Filters filters) {
+        return send(CallType.ACCEPT_INVERSE_OFFERS, CallBodies.decline(Collections.singleton(offer), filters));
+    }
+
+    @Override
+    public Status declineInverseOffer(OfferID offer, Filters filters) {
+        return send(CallType.DECLINE_INVERSE_OFFERS, CallBodies.decline(Collections.singleton(offer), filters));
     }
 
     @Override
