@@ -5,7 +5,7 @@ import operator
 import pathlib
 import time
 
-from pyspark import SparkContext
+from pyspark import SparkContext, TaskContext
 from pyspark.sql import SparkSession
 
 context = SparkContext()
@@ -27,15 +27,49 @@ def shuffle():
     return sorted(sums_by_remainder(2).collect())
 
 
+def wait_at(gate):
+    (directory / f"{gate}-{TaskContext.get().partitionId()}.reached").touch()
+    (directory / f"{gate}.reached").touch()
+    await_file(f"{gate}.open")
+
+
 def gated_shuffle(gate, partitions):
     """Holds the reduce stage until the test opens the gate."""
 
     def wait(rows):
-        (directory / f"{gate}.reached").touch()
-        await_file(f"{gate}.open")
+        wait_at(gate)
         return rows
 
     return sorted(sums_by_remainder(int(partitions)).mapPartitions(wait).collect())
+
+
+def meet(gate):
+    """Holds two tasks at the gate, and returns their attempt numbers."""
+
+    def wait(_):
+        wait_at(gate)
+        return TaskContext.get().attemptNumber()
+
+    return context.range(2, numSlices=2).map(wait).collect()
+
+
+def checkpoint():
+    """Stores one block on each of two executors, which only two simultaneous tasks can do."""
+
+    def rendezvous(index, rows):
+        (directory / f"checkpoint-{index}").touch()
+        await_file(f"checkpoint-{1 - index}")
+        return rows
+
+    global stored
+    stored = context.range(1000, numSlices=2).mapPartitionsWithIndex(rendezvous)
+    stored.localCheckpoint()
+    stored.count()
+    return stored.getNumPartitions()
+
+
+def read_checkpoint():
+    return stored.sum()
 
 
 def query(text):

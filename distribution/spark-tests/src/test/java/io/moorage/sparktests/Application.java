@@ -10,6 +10,9 @@ import java.util.regex.Pattern;
 
 /** A running {@code spark-submit jobs.py}. */
 final class Application implements AutoCloseable {
+    /** The numbers below 1,000, summed by their remainder modulo 3. */
+    static final String SUMS = "[(0, 166833), (1, 166167), (2, 166500)]";
+
     private static final Pattern RESULT = Pattern.compile("result: (.*)\n");
 
     final Child process;

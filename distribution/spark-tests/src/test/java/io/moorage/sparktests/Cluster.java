@@ -11,7 +11,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 
-/** A master and its agents, each in its own process. */
+/** A master with the bundled frameworks, and its agents, each in its own process. */
 final class Cluster implements AutoCloseable {
     private static final Path JAR = Path.of(System.getProperty("moorage.launcher", "../launcher/target/moor.jar"))
             .toAbsolutePath();
@@ -20,9 +20,11 @@ final class Cluster implements AutoCloseable {
     private final Path home;
     private final String address = "127.0.0.1:" + Ports.free();
     private final List<Child> processes = new ArrayList<>();
+    private final List<String> masterFlags;
     private Child master;
 
-    Cluster(Path home) throws Exception {
+    Cluster(Path home, String... masterFlags) throws Exception {
+        this.masterFlags = List.of(masterFlags);
         this.home = home;
         startMaster();
     }
@@ -32,7 +34,9 @@ final class Cluster implements AutoCloseable {
     }
 
     void startMaster() throws Exception {
-        master = moor("master", "master", "--http", address, "--agent-reregister-timeout", "20");
+        var flags = new ArrayList<>(masterFlags);
+        Collections.addAll(flags, "--http", address, "--agent-reregister-timeout", "20");
+        master = moor("master", "master", flags.toArray(String[]::new));
         master.await("a ready master", () -> {
             try {
                 return get("/moorage/v1/ready").isObject();
@@ -62,10 +66,11 @@ final class Cluster implements AutoCloseable {
     }
 
     void limitCpus(String role, double cpus) throws Exception {
-        moor(
-                        "quota-" + processes.size(),
-                        List.of("quota", "set", role, "--limit", "cpus=" + cpus, "--force", "--master", address))
-                .expectExit(0);
+        client("quota", "set", role, "--limit", "cpus=" + cpus, "--force").expectExit(0);
+    }
+
+    Child client(String... arguments) throws IOException {
+        return moor(arguments[0], List.of(arguments));
     }
 
     List<JsonNode> tasks() throws IOException {
@@ -101,9 +106,9 @@ final class Cluster implements AutoCloseable {
     private Child moor(String name, List<String> arguments) throws IOException {
         var command = new ArrayList<>(
                 List.of(System.getProperty("java.home") + "/bin/java", "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC"));
-        Collections.addAll(command, "-jar", JAR.toString());
+        Collections.addAll(command, "-Dmoorage.home=" + JAR.getParent(), "-jar", JAR.toString());
         command.addAll(arguments);
-        processes.add(new Child(name, home, Map.of("HOME", home.toString()), command));
+        processes.add(new Child(name, home, Map.of("HOME", home.toString(), "MOOR_MASTER", address), command));
         return processes.getLast();
     }
 

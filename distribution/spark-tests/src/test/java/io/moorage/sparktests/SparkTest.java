@@ -1,5 +1,6 @@
 package io.moorage.sparktests;
 
+import static io.moorage.sparktests.Application.SUMS;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -21,9 +22,6 @@ import org.junit.jupiter.params.provider.EnumSource;
 @Tag("spark")
 class SparkTest {
     private static final String RESOURCES = "cpus:4;mem:8192";
-
-    /** The numbers below 1,000, summed by their remainder modulo 3. */
-    private static final String SUMS = "[(0, 166833), (1, 166167), (2, 166500)]";
 
     @TempDir
     private Path directory;

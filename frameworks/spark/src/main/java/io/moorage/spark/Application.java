@@ -1,5 +1,6 @@
 package io.moorage.spark;
 
+import java.util.Set;
 import org.apache.mesos.Protos.Offer;
 import org.apache.mesos.Protos.TaskInfo;
 
@@ -12,6 +13,12 @@ interface Application {
 
     /** Returns an executor's task, without IDs and resources. */
     TaskInfo.Builder task(String executorId, Offer offer);
+
+    /** Returns the executors with cached blocks or, while jobs run, with shuffle files. */
+    Set<String> executorsWithData();
+
+    /** Stops an idle executor at once, or lets a busy one finish its tasks and migrate its data. */
+    void retire(String executorId, boolean idle);
 
     void executorExited(String executorId, boolean failed, String reason);
 

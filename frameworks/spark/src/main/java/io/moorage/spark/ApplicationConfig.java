@@ -16,6 +16,9 @@ import scala.Option;
 
 /** The Spark properties that describe the framework and the number and size of its executors. */
 final class ApplicationConfig {
+    static final String ELASTIC_LABEL = "moorage.tasks.elastic";
+    static final String DECOMMISSION = "spark.decommission.enabled";
+
     private static final String PREFIX = "spark.moorage.";
     private static final List<String> KEYS = List.of(
             "role",
@@ -24,6 +27,7 @@ final class ApplicationConfig {
             "secretFile",
             "connectTimeout",
             "failoverTimeout",
+            "elastic",
             "executor.home",
             "executor.revocable",
             "docker.image",
@@ -63,16 +67,21 @@ final class ApplicationConfig {
         get("spark.moorage.principal").ifPresent(framework::setPrincipal);
         if (revocable()) {
             framework.addCapabilities(Capability.newBuilder().setType(Capability.Type.REVOCABLE_RESOURCES));
-            framework
-                    .getLabelsBuilder()
-                    .addLabelsBuilder()
-                    .setKey("moorage.offers.revocable")
-                    .setValue("idle-only");
+            label(framework, "moorage.offers.revocable", "idle-only");
+        } else {
+            label(framework, "moorage.demand", "true");
+        }
+        if (elastic()) {
+            label(framework, ELASTIC_LABEL, "true");
         }
         if (webUi.isDefined()) {
             framework.setWebuiUrl(webUi.get());
         }
         return framework.build();
+    }
+
+    private static void label(FrameworkInfo.Builder framework, String key, String value) {
+        framework.getLabelsBuilder().addLabelsBuilder().setKey(key).setValue(value);
     }
 
     /** The secret comes from a file because Spark sends all properties to the executors. */
@@ -94,10 +103,39 @@ final class ApplicationConfig {
 
     /** Returns whether executors run on revocable resources. */
     boolean revocable() {
-        var value = get(PREFIX + "executor.revocable").orElse("false").strip();
+        return flag("executor.revocable", false);
+    }
+
+    /** Returns whether the application gives up executors for other work. */
+    boolean elastic() {
+        boolean able = !revocable() && conf.getBoolean(DECOMMISSION, true);
+        boolean fixed = !dynamic() && conf.contains("spark.executor.instances");
+        boolean elastic = flag("elastic", able && !fixed);
+        if (elastic && !able) {
+            throw new IllegalArgumentException("Cannot use '%selastic=true' with revocable executors or '%s=false'."
+                    .formatted(PREFIX, DECOMMISSION));
+        }
+        return elastic;
+    }
+
+    /** Returns the number of executors that an elastic application never gives up. */
+    int executorsMin() {
+        return dynamic() ? conf.getInt("spark.dynamicAllocation.minExecutors", 0) : 0;
+    }
+
+    int tasksPerExecutor() {
+        return (int) Math.max(1, cores() / conf.getDouble("spark.task.cpus", 1));
+    }
+
+    private boolean dynamic() {
+        return conf.getBoolean("spark.dynamicAllocation.enabled", false);
+    }
+
+    private boolean flag(String name, boolean byDefault) {
+        var value = get(PREFIX + name).orElse(Boolean.toString(byDefault)).strip();
         if (!value.matches("(?i)true|false")) {
             throw new IllegalArgumentException(
-                    "Property '%sexecutor.revocable' must be true or false; got '%s'.".formatted(PREFIX, value));
+                    "Property '%s%s' must be true or false; got '%s'.".formatted(PREFIX, name, value));
         }
         return Boolean.parseBoolean(value);
     }

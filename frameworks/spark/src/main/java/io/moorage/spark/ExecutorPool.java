@@ -20,6 +20,8 @@ final class ExecutorPool {
     enum Phase {
         STARTING,
         CONNECTED,
+        /** Leaving for another framework. It is not replaced before it is gone. */
+        RETIRING,
         KILLING
     }
 
@@ -37,6 +39,7 @@ final class ExecutorPool {
 
     private final boolean revocable;
     private int target;
+    private int limit = Integer.MAX_VALUE;
     private int nextId;
     private int failures;
 
@@ -51,9 +54,18 @@ final class ExecutorPool {
         dropSurplusReplacements();
     }
 
+    int target() {
+        return target;
+    }
+
+    /** Launches no executor beyond this number, even if the target is higher. */
+    void limit(int executors) {
+        limit = executors;
+    }
+
     /** Returns the number of executors to launch; negative if there are too many. */
     int missing() {
-        return target - members.size() + in(Phase.KILLING).size();
+        return Math.min(target, limit) - members.size() + in(Phase.KILLING).size();
     }
 
     List<Member> in(Phase... phases) {

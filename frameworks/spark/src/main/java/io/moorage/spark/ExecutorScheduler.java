@@ -1,45 +1,58 @@
 package io.moorage.spark;
 
+import io.moorage.driver.InverseOfferDriver;
+import io.moorage.driver.InverseOfferScheduler;
 import io.moorage.spark.ExecutorPool.Member;
 import io.moorage.spark.ExecutorPool.Phase;
+import io.moorage.spark.Handover.Departure;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import org.apache.mesos.Protos.ExecutorID;
+import org.apache.mesos.Protos.Filters;
 import org.apache.mesos.Protos.FrameworkID;
+import org.apache.mesos.Protos.InverseOffer;
 import org.apache.mesos.Protos.MasterInfo;
 import org.apache.mesos.Protos.Offer;
 import org.apache.mesos.Protos.OfferID;
+import org.apache.mesos.Protos.Request;
 import org.apache.mesos.Protos.SlaveID;
 import org.apache.mesos.Protos.TaskID;
 import org.apache.mesos.Protos.TaskInfo;
 import org.apache.mesos.Protos.TaskState;
 import org.apache.mesos.Protos.TaskStatus;
-import org.apache.mesos.Scheduler;
 import org.apache.mesos.SchedulerDriver;
 
 /**
  * The Mesos scheduler that keeps an application's executors at their target number.
  *
- * <p>Spark calls in while it holds its own locks, so exits and failures are reported outside this object's monitor.
+ * <p>Spark calls in while it holds its own locks, so exits, failures and releases are reported outside this object's monitor.
  */
-final class ExecutorScheduler implements Scheduler {
+final class ExecutorScheduler implements InverseOfferScheduler {
     private static final Set<TaskState> ACTIVE =
             Set.of(TaskState.TASK_STAGING, TaskState.TASK_STARTING, TaskState.TASK_RUNNING, TaskState.TASK_KILLING);
+
+    /** More waiting executors are reported as the first ones start. */
+    static final int REQUESTS_MAX = 1_000;
 
     private record Placement(Offer offer, OfferedResources unused, List<TaskInfo> tasks) {}
 
     private final ExecutorPool pool;
+    private final Handover handover;
     private final Map<String, Long> executorResources;
     private final Application application;
     private String frameworkId = "";
     private boolean suppressed;
+    private int requested = -1;
 
-    ExecutorScheduler(ExecutorPool pool, Map<String, Long> executorResources, Application application) {
+    ExecutorScheduler(
+            ExecutorPool pool, Handover handover, Map<String, Long> executorResources, Application application) {
+        this.handover = handover;
         this.pool = pool;
         this.executorResources = executorResources;
         this.application = application;
@@ -47,12 +60,28 @@ final class ExecutorScheduler implements Scheduler {
 
     /** Sets the target. Spark itself chooses the executors to kill when it is lowered. */
     synchronized void resize(SchedulerDriver driver, int executors) {
+        if (executors > pool.target()) {
+            handover.liftLimit();
+        }
         pool.resize(executors);
         updateDemand(driver);
     }
 
+    /** Asks for released executors again, although no task waits for them. */
+    synchronized void regrow(SchedulerDriver driver) {
+        handover.liftLimit();
+        updateDemand(driver);
+    }
+
+    synchronized int sizeBeforeReleases() {
+        return handover.formerSize();
+    }
+
     synchronized void connected(String executorId) {
         pool.advance(executorId, Phase.CONNECTED);
+        if (handover.formerSize() > 0 && pool.in(Phase.CONNECTED).size() >= pool.target()) {
+            handover.liftLimit();
+        }
     }
 
     synchronized boolean contains(String executorId) {
@@ -78,7 +107,7 @@ final class ExecutorScheduler implements Scheduler {
 
     synchronized void awaitExits(Duration timeout) throws InterruptedException {
         long deadline = System.nanoTime() + timeout.toNanos();
-        while (!pool.in(Phase.CONNECTED).isEmpty() && deadline - System.nanoTime() > 0) {
+        while (!pool.in(Phase.CONNECTED, Phase.RETIRING).isEmpty() && deadline - System.nanoTime() > 0) {
             TimeUnit.NANOSECONDS.timedWait(this, deadline - System.nanoTime());
         }
     }
@@ -99,6 +128,10 @@ final class ExecutorScheduler implements Scheduler {
     @Override
     public synchronized void reregistered(SchedulerDriver driver, MasterInfo master) {
         reconcile(driver, pool.in(Phase.values()));
+        // The master forgets demand and accepted releases with the subscription.
+        handover.forgetPromises();
+        requested = -1;
+        updateDemand(driver);
     }
 
     @Override
@@ -126,6 +159,26 @@ final class ExecutorScheduler implements Scheduler {
         }
     }
 
+    /** An inverse offer without resources announces maintenance, which needs no answer. */
+    @Override
+    public void inverseOffers(InverseOfferDriver driver, List<InverseOffer> offers) {
+        var requests =
+                offers.stream().filter(offer -> offer.getResourcesCount() > 0).toList();
+        if (!requests.isEmpty()) {
+            var withData = application.executorsWithData();
+            for (var request : requests) {
+                for (var departure : release(driver, request, withData)) {
+                    switch (departure.exit()) {
+                        case STOP -> application.retire(departure.executorId(), true);
+                        case DECOMMISSION -> application.retire(departure.executorId(), false);
+                        case CANCEL -> kill(driver, departure.executorId());
+                        case UNDER_WAY -> {}
+                    }
+                }
+            }
+        }
+    }
+
     @Override
     public void statusUpdate(SchedulerDriver driver, TaskStatus status) {
         var taskId = status.getTaskId().getValue();
@@ -149,7 +202,9 @@ final class ExecutorScheduler implements Scheduler {
             updateDemand(driver);
             notifyAll();
         }
-        var reason = "%s: %s (see 'moor logs --stderr %s')".formatted(status.getState(), status.getMessage(), taskId);
+        var reason = preempted
+                ? "The cluster preempted it: " + status.getMessage()
+                : "%s: %s (see 'moor logs --stderr %s')".formatted(status.getState(), status.getMessage(), taskId);
         application.executorExited(executorId, failed, reason);
         if (giveUp) {
             application.fail("Cannot run executors: too many failed. The last one reported " + reason);
@@ -192,13 +247,45 @@ final class ExecutorScheduler implements Scheduler {
                 .setTaskId(taskId(id))
                 .setSlaveId(offer.getSlaveId())
                 .addAllResources(placement.unused().take(executorResources, revocable));
+        if (handover.pin(id)) {
+            task.getLabelsBuilder()
+                    .addLabelsBuilder()
+                    .setKey(ApplicationConfig.ELASTIC_LABEL)
+                    .setValue("false");
+        }
         placement.tasks().add(task.build());
         return true;
     }
 
-    private void updateDemand(SchedulerDriver driver) {
-        boolean satisfied = pool.missing() <= 0;
-        if (frameworkId.isEmpty() || satisfied == suppressed) {
+    private synchronized List<Departure> release(
+            InverseOfferDriver driver, InverseOffer request, Set<String> withData) {
+        boolean idleOnly = request.getUnavailability().hasDuration();
+        int count = OfferedResources.executorsIn(request.getResourcesList(), executorResources);
+        var departures = handover.release(request.getSlaveId(), count, idleOnly, withData);
+        updateDemand(driver);
+        if (!idleOnly && departures.size() == count) {
+            driver.acceptInverseOffer(request.getId(), Filters.getDefaultInstance());
+        } else if (!idleOnly) {
+            handover.forgetPromises(departures);
+            driver.declineInverseOffer(request.getId(), Filters.getDefaultInstance());
+        }
+        return departures;
+    }
+
+    /** Reports the missing executors to the master, and takes offers only while there are some. */
+    synchronized void updateDemand(SchedulerDriver driver) {
+        pool.limit(handover.limit());
+        if (frameworkId.isEmpty()) {
+            return;
+        }
+        int waiting = Math.max(0, Math.min(pool.missing(), REQUESTS_MAX));
+        if (waiting != requested) {
+            requested = waiting;
+            var request = Request.newBuilder().addAllResources(OfferedResources.unreserved(executorResources));
+            driver.requestResources(Collections.nCopies(waiting, request.build()));
+        }
+        boolean satisfied = waiting == 0;
+        if (satisfied == suppressed) {
             return;
         }
         suppressed = satisfied;

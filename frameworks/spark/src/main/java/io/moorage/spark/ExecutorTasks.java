@@ -33,6 +33,15 @@ final class ExecutorTasks {
             path=$path${HADOOP_CONF_DIR:+:$HADOOP_CONF_DIR}${SPARK_DIST_CLASSPATH:+:$SPARK_DIST_CLASSPATH}
             exec "$java" -cp "$path"\s""";
 
+    /**
+     * Defaults for executors only, which the application's properties override. In the driver, they would also change how
+     * dynamic allocation removes executors. An executor exits only after a round of migration, by default every 30 s.
+     */
+    private static final List<String> DECOMMISSION_OPTIONS = List.of(
+            "-D" + ApplicationConfig.DECOMMISSION + "=true",
+            "-Dspark.storage.decommission.enabled=true",
+            "-Dspark.storage.decommission.replicationReattemptInterval=1s");
+
     private final SparkContext context;
     private final ApplicationConfig config;
     private final Optional<ContainerInfo> container;
@@ -67,6 +76,9 @@ final class ExecutorTasks {
         var conf = context.conf();
         var appId = offer.getFrameworkId().getValue();
         var arguments = new ArrayList<>(List.of("-Xmx" + config.heapMib() + "m"));
+        if (config.elastic()) {
+            arguments.addAll(DECOMMISSION_OPTIONS);
+        }
         // Spark has already merged its module options and spark.executor.defaultJavaOptions into this property.
         var options = Utils.substituteAppNExecIds(conf.get("spark.executor.extraJavaOptions", ""), appId, executorId);
         arguments.addAll(CollectionConverters.asJava(Utils.splitCommandString(options)));

@@ -3,6 +3,8 @@ package io.moorage.spark;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.InstantSource;
+import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -15,15 +17,13 @@ import org.apache.mesos.SchedulerDriver;
 import org.apache.spark.SparkContext;
 import org.apache.spark.resource.ResourceProfile;
 import org.apache.spark.rpc.RpcAddress;
+import org.apache.spark.scheduler.ExecutorDecommissionInfo;
 import org.apache.spark.scheduler.ExecutorExited;
-import org.apache.spark.scheduler.SparkListener;
-import org.apache.spark.scheduler.SparkListenerExecutorAdded;
-import org.apache.spark.scheduler.SparkListenerExecutorRemoved;
-import org.apache.spark.scheduler.SparkListenerTaskEnd;
 import org.apache.spark.scheduler.TaskSchedulerImpl;
 import org.apache.spark.scheduler.cluster.CoarseGrainedSchedulerBackend;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import scala.Option;
 import scala.collection.immutable.Map;
 import scala.collection.immutable.Seq;
 import scala.concurrent.Future;
@@ -41,6 +41,7 @@ final class MoorageBackend extends CoarseGrainedSchedulerBackend {
     private final String masters;
     private final ApplicationConfig config;
     private final Application application;
+    private final Activity activity;
     private final ExecutorScheduler executors;
     private final SchedulerDriver driver;
     private final CompletableFuture<String> frameworkId = new CompletableFuture<>();
@@ -53,8 +54,11 @@ final class MoorageBackend extends CoarseGrainedSchedulerBackend {
         this.masters = masters;
         config = new ApplicationConfig(context.conf());
         application = new SparkApplication();
-        var pool = new ExecutorPool(config.failuresMax(), config.revocable(), InstantSource.system());
-        executors = new ExecutorScheduler(pool, config.executorResources(), application);
+        var clock = InstantSource.system();
+        activity = new Activity(config.tasksPerExecutor(), clock);
+        var pool = new ExecutorPool(config.failuresMax(), config.revocable(), clock);
+        var handover = new Handover(pool, activity, config.executorsMin(), clock);
+        executors = new ExecutorScheduler(pool, handover, config.executorResources(), application);
         var framework = config.framework(context.uiWebUrl());
         driver = config.credential()
                 .map(credential -> new MesosSchedulerDriver(executors, framework, masters, credential))
@@ -64,7 +68,7 @@ final class MoorageBackend extends CoarseGrainedSchedulerBackend {
     @Override
     public void start() {
         super.start();
-        context.listenerBus().addToManagementQueue(new ExecutorListener());
+        context.listenerBus().addToManagementQueue(new ApplicationListener(executors, activity, driver));
         executors.resize(driver, config.initialExecutors());
         driver.start();
         try {
@@ -120,6 +124,21 @@ final class MoorageBackend extends CoarseGrainedSchedulerBackend {
         return totalRegisteredExecutors().get() >= config.initialExecutors() * minRegisteredRatio();
     }
 
+    /** Released executors count, or the next job would have too few partitions to bring them back. */
+    @Override
+    public int defaultParallelism() {
+        return conf().contains("spark.default.parallelism")
+                ? super.defaultParallelism()
+                : Math.max(super.defaultParallelism(), executors.sizeBeforeReleases() * config.cores());
+    }
+
+    /** Spark calls this for a barrier stage, which it submits only once the executors can run all of its tasks. */
+    @Override
+    public synchronized int maxNumConcurrentTasks(ResourceProfile profile) {
+        executors.regrow(driver);
+        return super.maxNumConcurrentTasks(profile);
+    }
+
     /** Spark permits only the default resource profile on external cluster managers. */
     @Override
     public Future<Object> doRequestTotalExecutors(Map<ResourceProfile, Object> totals) {
@@ -146,22 +165,22 @@ final class MoorageBackend extends CoarseGrainedSchedulerBackend {
     private void reconcilePeriodically() {
         if (!stopped) {
             executors.reconcileUnsettled(driver);
+            executors.updateDemand(driver);
             CompletableFuture.delayedExecutor(RECONCILE_SECONDS, TimeUnit.SECONDS)
                     .execute(this::reconcilePeriodically);
         }
     }
 
     /**
-     * An evicted executor disconnects before its status update arrives, and Spark would count its tasks as failed. This
+     * A preempted or evicted executor disconnects before its status update arrives, and Spark would count its tasks as failed. This
      * endpoint only disables the executor, and leaves the cause to the update.
      */
     private final class EvictionAwareEndpoint extends DriverEndpoint {
         @Override
         public void onDisconnected(RpcAddress address) {
             var executor = addressToExecutorId().get(address);
-            if (executor.isEmpty() || !config.revocable()) {
-                super.onDisconnected(address);
-            } else if (disableExecutor(executor.get())) {
+            if (executor.isDefined()) {
+                disableExecutor(executor.get());
                 CompletableFuture.delayedExecutor(LOSS_REASON_SECONDS, TimeUnit.SECONDS)
                         .execute(() -> stopWaiting(executor.get()));
             }
@@ -197,6 +216,25 @@ final class MoorageBackend extends CoarseGrainedSchedulerBackend {
         }
 
         @Override
+        public Set<String> executorsWithData() {
+            return stopped ? Set.of() : DataLocations.executors(context.env(), activity.isBusy());
+        }
+
+        /** Spark refuses to kill an executor that has just received a task. */
+        @Override
+        public void retire(String executorId, boolean idle) {
+            if (stopped) {
+                return;
+            }
+            LOG.info("Releasing {} executor {} for other work.", idle ? "idle" : "busy", executorId);
+            var ids = CollectionConverters.asScala(List.of(executorId)).toSeq();
+            if (!idle || killExecutors(ids, false, false, false).isEmpty()) {
+                var reason = new ExecutorDecommissionInfo("Released for other work in the cluster.", Option.empty());
+                decommissionExecutor(executorId, reason, false, false);
+            }
+        }
+
+        @Override
         public void executorExited(String executorId, boolean failed, String reason) {
             if (!stopped) {
                 if (failed) {
@@ -215,26 +253,6 @@ final class MoorageBackend extends CoarseGrainedSchedulerBackend {
                 } finally {
                     context.stopInNewThread();
                 }
-            }
-        }
-    }
-
-    private final class ExecutorListener extends SparkListener {
-        @Override
-        public void onExecutorAdded(SparkListenerExecutorAdded event) {
-            executors.connected(event.executorId());
-        }
-
-        /** Spark often notices a dead host before the master does, so the replacement can start early. */
-        @Override
-        public void onExecutorRemoved(SparkListenerExecutorRemoved event) {
-            executors.kill(driver, event.executorId());
-        }
-
-        @Override
-        public void onTaskEnd(SparkListenerTaskEnd event) {
-            if (event.taskInfo().successful()) {
-                executors.madeProgress();
             }
         }
     }

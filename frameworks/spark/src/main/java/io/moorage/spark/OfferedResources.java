@@ -20,6 +20,25 @@ final class OfferedResources {
                 .toList();
     }
 
+    static List<Resource> unreserved(Map<String, Long> amounts) {
+        return amounts.entrySet().stream()
+                .map(amount -> Resource.newBuilder()
+                        .setName(amount.getKey())
+                        .setType(Value.Type.SCALAR)
+                        .setScalar(scalar(amount.getValue() * 1000))
+                        .build())
+                .toList();
+    }
+
+    /** Returns how many executors of a size hold the resources. */
+    static int executorsIn(List<Resource> resources, Map<String, Long> size) {
+        long cpus = resources.stream()
+                .filter(resource -> resource.getName().equals("cpus"))
+                .mapToLong(resource -> thousandths(resource.toBuilder()))
+                .sum();
+        return (int) Math.ceil(cpus / (size.getOrDefault("cpus", 1L) * 1000.0));
+    }
+
     boolean covers(Map<String, Long> amounts, boolean revocable) {
         return amounts.entrySet().stream()
                 .allMatch(amount -> named(amount.getKey(), revocable).stream()

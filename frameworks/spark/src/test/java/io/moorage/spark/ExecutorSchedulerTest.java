@@ -2,52 +2,15 @@ package io.moorage.spark;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.lang.reflect.Proxy;
-import java.time.Instant;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import java.util.Optional;
-import org.apache.mesos.Protos.FrameworkID;
 import org.apache.mesos.Protos.MasterInfo;
-import org.apache.mesos.Protos.Offer;
 import org.apache.mesos.Protos.Resource;
-import org.apache.mesos.Protos.SlaveID;
-import org.apache.mesos.Protos.Status;
 import org.apache.mesos.Protos.TaskInfo;
 import org.apache.mesos.Protos.TaskState;
 import org.apache.mesos.Protos.TaskStatus;
-import org.apache.mesos.Protos.Value;
-import org.apache.mesos.SchedulerDriver;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-class ExecutorSchedulerTest {
-    private final List<String> effects = new ArrayList<>();
-    private final List<TaskInfo> launched = new ArrayList<>();
-    private Instant now = Instant.EPOCH;
-    private ExecutorScheduler scheduler;
-    private final SchedulerDriver driver = (SchedulerDriver) Proxy.newProxyInstance(
-            getClass().getClassLoader(), new Class<?>[] {SchedulerDriver.class}, (proxy, method, arguments) -> {
-                effects.add(method.getName());
-                if (method.getName().equals("launchTasks")) {
-                    ((List<?>) arguments[1]).forEach(task -> launched.add((TaskInfo) task));
-                }
-                return Status.DRIVER_RUNNING;
-            });
-
-    @BeforeEach
-    void register() {
-        register(false);
-    }
-
-    private void register(boolean revocable) {
-        scheduler = new ExecutorScheduler(
-                new ExecutorPool(Optional.empty(), revocable, () -> now), Map.of("cpus", 1L), new FakeApplication());
-        scheduler.resize(driver, 1);
-        scheduler.registered(driver, FrameworkID.newBuilder().setValue("f").build(), MasterInfo.getDefaultInstance());
-    }
-
+class ExecutorSchedulerTest extends SchedulerFixture {
     @Test
     void shouldSpreadExecutorsOverUsableAgentsAndThenSuppress() {
         scheduler.resize(driver, 3);
@@ -154,7 +117,7 @@ class ExecutorSchedulerTest {
 
     @Test
     void shouldReplaceAnEvictedExecutorAtOnceAndUseRegularResourcesAfterThreeEvictions() {
-        register(true);
+        register(true, 0);
         for (var state : List.of(TaskState.TASK_KILLED, TaskState.TASK_LOST, TaskState.TASK_FAILED)) {
             scheduler.resourceOffers(driver, List.of(offer("a", cpus(1), revocableCpus(1))));
             scheduler.statusUpdate(
@@ -176,71 +139,5 @@ class ExecutorSchedulerTest {
                 .extracting(TaskInfo::getResourcesList)
                 .isEqualTo(List.of(List.of(cpus(1)), List.of(revocableCpus(1))));
         assertThat(effects).doesNotContain("fail");
-    }
-
-    private void launchOn(String agent) {
-        scheduler.resourceOffers(driver, List.of(offer(agent, cpus(1))));
-        effects.clear();
-    }
-
-    private void report(int executor, TaskState state) {
-        scheduler.statusUpdate(
-                driver,
-                TaskStatus.newBuilder()
-                        .setTaskId(launched.get(executor).getTaskId())
-                        .setState(state)
-                        .build());
-    }
-
-    private void expect(String... expected) {
-        assertThat(effects).containsExactly(expected);
-        effects.clear();
-    }
-
-    private static Offer offer(String agent, Resource... resources) {
-        return Offer.newBuilder()
-                .setSlaveId(SlaveID.newBuilder().setValue(agent))
-                .setHostname(agent)
-                .addAllResources(List.of(resources))
-                .buildPartial();
-    }
-
-    private static Resource revocableCpus(double amount) {
-        return cpus(amount).toBuilder()
-                .setRevocable(Resource.RevocableInfo.getDefaultInstance())
-                .build();
-    }
-
-    private static Resource cpus(double amount) {
-        return Resource.newBuilder()
-                .setName("cpus")
-                .setType(Value.Type.SCALAR)
-                .setScalar(Value.Scalar.newBuilder().setValue(amount))
-                .build();
-    }
-
-    private final class FakeApplication implements Application {
-        @Override
-        public void registered(String frameworkId) {}
-
-        @Override
-        public boolean excludes(String hostname) {
-            return hostname.equals("excluded");
-        }
-
-        @Override
-        public TaskInfo.Builder task(String executorId, Offer offer) {
-            return TaskInfo.newBuilder().setName(executorId);
-        }
-
-        @Override
-        public void executorExited(String executorId, boolean failed, String reason) {
-            effects.add("exited " + executorId);
-        }
-
-        @Override
-        public void fail(String message) {
-            effects.add("fail");
-        }
     }
 }
