@@ -1,6 +1,7 @@
 package io.moorage.browser;
 
 import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThat;
 
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
@@ -24,7 +25,7 @@ class SharesPageTest extends PageTest {
 
     @Test
     void shouldFollowAHoldUntilItsWorkRuns() throws Exception {
-        submit("{'id':'old','role':'%s','cpus':3,'mem':32,'timeoutSeconds':3600,'command':'sleep 3600'}"
+        submit("{'id':'old','array':1,'role':'%s','cpus':3,'mem':32,'timeoutSeconds':3600,'command':'sleep 3600'}"
                 .formatted(ROLE));
         visit("/shares");
         assertThat(table("Shares")).containsText("75%");
@@ -48,6 +49,7 @@ class SharesPageTest extends PageTest {
         visit("/batches/old");
         button("Cancel").click();
         button("Cancel job").click();
+        assertThat(heading("Batches")).isVisible();
         visit("/shares");
         assertThat(page.locator("main")).containsText("No resources are held.");
         assertThat(button("ml 100%")).isVisible();

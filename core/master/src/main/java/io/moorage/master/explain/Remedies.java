@@ -179,7 +179,7 @@ public final class Remedies {
                         "See 'moor quota list'.");
             case BLOCKED ->
                 cause(
-                        inTheWay(work) + "No tasks that would make room are expected to end, or may be stopped now.",
+                        inTheWay(work) + "Nothing that would make room is expected to end or may be stopped now.",
                         fix(demand));
             case AT_FAIR_SHARE ->
                 cause(

@@ -6,10 +6,12 @@ import io.moorage.protocol.api.ExplainApi;
 import io.moorage.protocol.api.ExplainApi.AgentVerdicts;
 import io.moorage.protocol.api.ExplainApi.Claimant;
 import io.moorage.protocol.api.RoleApi;
+import io.moorage.protocol.api.SharingApi.WaitingDemand;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.function.Predicate;
 
 /** Describes why a framework is not offered more. {@code json} is the response as the master sent it. */
 public record OfferExplanation(ExplainApi.OfferExplanation response, JsonNode json) {
@@ -17,17 +19,17 @@ public record OfferExplanation(ExplainApi.OfferExplanation response, JsonNode js
 
     /** Returns a paragraph for each framework and role. */
     public List<String> lines() {
-        return lines(true);
+        return lines(true, demand -> true);
     }
 
-    /** Like {@link #lines}, with one agent per rule, and without shares and recent decisions. */
-    public List<String> summary() {
-        return lines(false);
+    /** Like {@link #lines}, with one agent per rule, only the selected demands, and without shares and recent decisions. */
+    public List<String> summary(Predicate<WaitingDemand> selected) {
+        return lines(false, selected);
     }
 
-    private List<String> lines(boolean details) {
+    private List<String> lines(boolean details, Predicate<WaitingDemand> selected) {
         var lines = new ArrayList<String>();
-        response.claimants().forEach(claimant -> add(lines, claimant, details));
+        response.claimants().forEach(claimant -> add(lines, claimant, details, selected));
         response.nobody().ifPresent(role -> {
             lines.add(role.sentence());
             quotas(lines, role.quotas());
@@ -49,12 +51,12 @@ public record OfferExplanation(ExplainApi.OfferExplanation response, JsonNode js
                         Words.count(claimant.outstanding(), "offer"));
     }
 
-    private static void add(List<String> lines, Claimant claimant, boolean details) {
+    private static void add(List<String> lines, Claimant claimant, boolean details, Predicate<WaitingDemand> selected) {
         lines.add("Framework '%s' in role '%s':%s"
                 .formatted(claimant.frameworkId(), claimant.role(), details ? share(claimant) : ""));
         quotas(lines, claimant.quotas());
-        claimant.waiting()
-                .orElse(List.of())
+        claimant.waiting().orElse(List.of()).stream()
+                .filter(selected)
                 .forEach(demand -> lines.add("  '%s' waits with %s. %s %s"
                         .formatted(demand.id(), Words.count(demand.tasks(), "task"), demand.message(), demand.fix())
                         .stripTrailing()));

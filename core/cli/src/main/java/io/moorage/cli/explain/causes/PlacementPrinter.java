@@ -2,6 +2,7 @@ package io.moorage.cli.explain.causes;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.moorage.cli.command.Verb;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
@@ -20,6 +21,7 @@ public final class PlacementPrinter {
     private final Offering offering;
     private final Optional<String> agent;
     private final boolean details;
+    private final List<String> printed = new ArrayList<>();
     private Causes causes = Causes.NONE;
     private int rows;
     private boolean omitted;
@@ -76,7 +78,10 @@ public final class PlacementPrinter {
 
     public void offers(OfferExplanation explained, ObjectNode json) {
         json.set("offers", explained.json());
-        print(explained.lines(), causes.external() ? List.of() : explained.summary());
+        // A workload's causes include its demand, and so do the lines on a role's workloads.
+        var summary = explained.summary(demand ->
+                causes.all().isEmpty() && printed.stream().noneMatch(line -> line.contains(demand.message())));
+        print(explained.lines(), causes.external() ? List.of() : summary);
     }
 
     public void secrets(List<String> messages, ObjectNode json) {
@@ -95,6 +100,7 @@ public final class PlacementPrinter {
             rows += Math.ceilDiv(line.length() + 2, COLUMNS);
             if (details || first || rows <= ROWS_MAX) {
                 verb.say("  " + line);
+                printed.add(line);
             } else {
                 omitted = true;
             }
