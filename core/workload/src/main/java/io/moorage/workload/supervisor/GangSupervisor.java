@@ -12,6 +12,7 @@ import io.moorage.api.scheduler.SchedulerCall.Decline;
 import io.moorage.api.scheduler.SchedulerEvent;
 import io.moorage.workload.Turn;
 import io.moorage.workload.WakeTimer;
+import io.moorage.workload.demand.DemandReporter;
 import io.moorage.workload.gang.Assignment;
 import io.moorage.workload.gang.Gang;
 import io.moorage.workload.gang.GangPlacer;
@@ -64,6 +65,7 @@ public final class GangSupervisor {
     private final OfferDemand demand;
     private final Reconciliation<MemberTask> reconciliation;
     private final EventDispatcher<MemberTask> dispatcher;
+    private Optional<DemandReporter> reporter = Optional.empty();
 
     /**
      * Loads the tasks and volumes. Call {@link #want} for each stored workload next.
@@ -82,6 +84,17 @@ public final class GangSupervisor {
                 reconciliation,
                 new StatusUpdates<>(tasks.tracker(), reconciliation, tasks, tasks::unreadable),
                 new Planner());
+    }
+
+    /**
+     * Reports missing members to the master, which then holds resources and makes room for them. Call it before the
+     * first event.
+     *
+     * @since 0.3
+     */
+    public void reportDemand() {
+        reporter = Optional.of(new DemandReporter());
+        reporter.ifPresent(placer::reportTo);
     }
 
     /** Throws {@link RejectedException} if the members are too many, are revocable or conflict with existing volumes. */
@@ -167,6 +180,7 @@ public final class GangSupervisor {
 
     /** Handles any event other than an HTTP request. */
     public void on(Turn turn, SchedulerEvent event) {
+        reporter.ifPresent(demands -> demands.on(turn, event));
         placer.on(turn, event);
         dispatcher.on(turn, event);
     }
@@ -184,6 +198,7 @@ public final class GangSupervisor {
             plan(turn, changed.removeFirst());
         }
         placer.settle(turn, demand, Set.of(), Set.of());
+        reporter.ifPresent(demands -> demands.settle(turn));
         timer.wakeAt(
                 turn,
                 Collections.min(List.of(
