@@ -83,6 +83,7 @@ class DemandTest {
         submit("spread", "'array':3,'gang':true,'constraints':[['hostname','UNIQUE']]");
         host.start(); // The host fails the test if an offer is held.
         host.world().advance(Duration.ofSeconds(1));
+        assertThat(host.world().lastFilters().refuse()).isEqualTo(Duration.ofMinutes(10));
         host.world().takeCalls();
 
         host.world().advance(Duration.ofMinutes(5));

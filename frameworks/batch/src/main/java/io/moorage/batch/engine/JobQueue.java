@@ -1,8 +1,10 @@
 package io.moorage.batch.engine;
 
+import io.moorage.api.Filters;
 import io.moorage.api.FrameworkInfo;
 import io.moorage.api.Offer;
 import io.moorage.api.Role;
+import io.moorage.api.scheduler.SchedulerCall.Decline;
 import io.moorage.api.scheduler.SchedulerEvent;
 import io.moorage.batch.model.JobLimits;
 import io.moorage.workload.Turn;
@@ -17,6 +19,7 @@ import io.moorage.workload.offer.OfferLedger;
 import io.moorage.workload.offer.OfferLedgers;
 import io.moorage.workload.offer.PlacementNeeds;
 import io.moorage.workload.offer.WaitingWork;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
@@ -25,6 +28,9 @@ import java.util.Set;
 
 /** The jobs that wait for offers, in {@link TaskClass#ORDER}. It reports them to the master as demand. */
 final class JobQueue {
+    /** The master makes an offer as soon as a reported gang fits, so ordinary offers are only a fallback. */
+    private static final Filters ONLY_GANGS_WAIT = new Filters(Duration.ofMinutes(10));
+
     private final BatchState state;
     private final LaunchQueue<TaskClass> queue =
             new LaunchQueue<>(TaskClass.ORDER, tasks -> tasks.job().definition().role());
@@ -89,7 +95,13 @@ final class JobQueue {
         queue.ripen(turn.now());
         var ready = queue.ready();
         var rest = gangs.isEmpty() ? offers : offerToGangs(turn, ready, offers);
-        new TaskPlacement(state, ledgers, demands, turn, rest).run(ready);
+        if (ready.isEmpty()
+                || ready.stream().anyMatch(entry -> !entry.key().gang())
+                || rest.stream().anyMatch(offer -> offer.heldFor().isPresent())) {
+            new TaskPlacement(state, ledgers, demands, turn, rest).run(ready);
+        } else if (!rest.isEmpty()) {
+            turn.call(new Decline(rest.stream().map(Offer::id).toList(), ONLY_GANGS_WAIT));
+        }
     }
 
     /** A gang skips these offers if an array that is ahead of it can use one of them. */
