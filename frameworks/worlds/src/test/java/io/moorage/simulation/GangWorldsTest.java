@@ -140,6 +140,20 @@ class GangWorldsTest {
         assertThat(host.reserved(agent).persistentVolumes().special()).hasSize(1);
     }
 
+    @Test
+    void shouldReplaceAPreemptedMemberWithoutADelay() {
+        var host = new SchedulerHost(new CrewSchedulerFactory(), 1);
+        host.addAgent("a", 4);
+        host.allowHeldOffers();
+        host.request("POST", CREWS, crew("db", 2, 1));
+        host.settle(3);
+
+        host.evict(host.live().getLast().info().taskId(), TaskState.TASK_KILLED);
+        host.offer();
+
+        assertThat(host.live()).hasSize(3);
+    }
+
     private static void assertWhole(SimulatedCluster cluster, int members) {
         var report = cluster.get(CREWS + "/db").json();
         assertThat(report.path("state").asText()).as("%s", report).isEqualTo("READY");

@@ -99,13 +99,17 @@ final class MemberTasks implements InstanceListener<MemberTask> {
         if (task.stopping()) {
             return;
         }
-        var before = failure(task.workload())
-                .map(Failure::backoff)
-                .filter(backoff -> !backoff.forgotten(BACKOFF, turn.now()));
-        failures.put(
-                task.workload(),
-                new Failure(
-                        task.in(status.state()), status.message(), Backoff.afterFailure(before, BACKOFF, turn.now())));
+        if (!status.preempted()) {
+            var before = failure(task.workload())
+                    .map(Failure::backoff)
+                    .filter(backoff -> !backoff.forgotten(BACKOFF, turn.now()));
+            failures.put(
+                    task.workload(),
+                    new Failure(
+                            task.in(status.state()),
+                            status.message(),
+                            Backoff.afterFailure(before, BACKOFF, turn.now())));
+        }
         if (task.state() != TaskState.TASK_RUNNING) {
             stop(turn, task.workload(), other -> other.launch().equals(task.launch()));
         }
