@@ -30,6 +30,20 @@ class DemandTest extends CronScenario {
     }
 
     @Test
+    void shouldReportOnlyThePartOfABurstThatDoesNotFit() {
+        for (int i = 0; i < 105; i++) {
+            create("job" + i, EVERY_MINUTE + ",'cpus':0.1,'mem':1,'disk':1");
+        }
+        host.advance(MINUTE);
+        assertThat(host.sharing().demands()).isEmpty();
+
+        host.settle(1);
+
+        assertThat(host.live()).hasSize(100);
+        assertThat(host.sharing().demands()).hasSize(5);
+    }
+
+    @Test
     void shouldReportARetryForTheTimeAtWhichItIsDue() {
         create("job", MANUAL);
         run("job", TaskState.TASK_FAILED);

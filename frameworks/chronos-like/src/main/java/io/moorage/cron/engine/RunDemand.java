@@ -7,7 +7,9 @@ import io.moorage.cron.model.JobName;
 import io.moorage.workload.Turn;
 import io.moorage.workload.demand.DemandReporter;
 import io.moorage.workload.demand.ShapeBuilder;
+import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.LinkedHashSet;
@@ -17,9 +19,16 @@ import java.util.Set;
 
 /** Reports the queued runs of each job to the master as one demand. */
 final class RunDemand {
+    /** More jobs than this that become due in one turn are reported only if free resources do not suffice. */
+    private static final int BURST_JOBS = 100;
+
+    private static final Duration BURST_PAUSE = Duration.ofSeconds(1);
+
     private final CronState state;
+    private final Set<JobName> burst = new LinkedHashSet<>();
     private final DemandReporter reporter = new DemandReporter();
     private Instant now = Instant.MIN;
+    private Instant reportBurstAt = Instant.MIN;
 
     RunDemand(CronState state) {
         this.state = state;
@@ -45,16 +54,39 @@ final class RunDemand {
         return runs;
     }
 
+    /** Notes that an offer round reached its limit, so that a burst is still being launched at full speed. */
+    void roundWasFull(Turn turn) {
+        reportBurstAt = turn.now().plus(BURST_PAUSE);
+    }
+
     void settle(Turn turn) {
         now = turn.now();
+        var waiting = new ArrayList<JobName>();
         for (var name : state.takeRequeuedJobs()) {
+            burst.remove(name);
             if (queued(name).isEmpty()) {
                 reporter.remove(name.value());
             } else {
-                reporter.set(turn, name.value(), since -> state.job(name).flatMap(job -> demand(job, since)));
+                waiting.add(name);
             }
         }
+        if (waiting.size() > BURST_JOBS) {
+            reportBurstAt = burst.isEmpty() ? now.plus(BURST_PAUSE) : reportBurstAt;
+            burst.addAll(waiting);
+            waiting.forEach(name -> reporter.remove(name.value()));
+            waiting.clear();
+        }
+        if (!burst.isEmpty() && !reportBurstAt.isAfter(now)) {
+            waiting.addAll(burst);
+            burst.clear();
+        }
+        waiting.forEach(name ->
+                reporter.set(turn, name.value(), since -> state.job(name).flatMap(job -> demand(job, since))));
         reporter.settle(turn);
+    }
+
+    Optional<Instant> wakeAt() {
+        return burst.isEmpty() ? Optional.empty() : Optional.of(reportBurstAt);
     }
 
     private List<Run> queued(JobName name) {

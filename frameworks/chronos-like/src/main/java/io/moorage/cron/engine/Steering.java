@@ -72,6 +72,9 @@ final class Steering implements EventDispatcher.Planner {
         queue.ripen(turn.now());
         var wanted = state.outdatedRuns().isEmpty() ? candidates(turn, offers) : List.<Launchable<Run>>of();
         boolean full = new RunPlacement(state, reports, turn, offers).run(wanted);
+        if (full) {
+            reports.roundWasFull(turn);
+        }
         deferred.roundEnded(turn, full, queue.nobodyReady());
     }
 
@@ -137,6 +140,7 @@ final class Steering implements EventDispatcher.Planner {
                         deadlines.first(),
                         deferred.wakeAt(turn),
                         demand.nextRevival(),
+                        reports.wakeAt(),
                         state.lateness().first(),
                         state.outbox().wakeAt(),
                         Optional.of(reconcileAt)));
