@@ -27,6 +27,7 @@ import io.moorage.engine.scene.FakeAgent;
 import io.moorage.engine.scene.FakeFramework;
 import io.moorage.engine.scene.Pool;
 import io.moorage.engine.scene.PreemptionPlay;
+import io.moorage.engine.scene.RandomDemand;
 import io.moorage.engine.scene.RandomPlay;
 import io.moorage.engine.scene.Scene;
 import io.moorage.engine.scene.StateRules;
@@ -93,11 +94,18 @@ class RandomTurnsTest {
         assertThat(reached).containsAll(CHANGES);
     }
 
+    @Test
+    void shouldKeepTheRulesOfTheStateWithRandomDemand() {
+        for (long seed = 0; seed < TestTier.seeds(4, SEEDS); seed++) {
+            new Play(seed, new TreeSet<>()).demand();
+        }
+    }
+
     private static final class Play {
         private final long seed;
         private final Set<String> reached;
         private final Scene scene =
-                new Scene(new DrfAllocator(), EngineConfig.DEFAULT.preemptingAfter(Duration.ofSeconds(1)));
+                new Scene(new DrfAllocator(), EngineConfig.DEFAULT.preemptingAfter(Duration.ofSeconds(1)).sharingFairlyAfter(Duration.ofSeconds(2)));
         private ClusterState before = scene.state();
         private int steps;
 
@@ -138,6 +146,20 @@ class RandomTurnsTest {
             try {
                 for (; steps < STEPS; steps++) {
                     play.step();
+                }
+            } catch (RuntimeException e) {
+                throw new AssertionError("Seed %d, step %d.".formatted(seed, steps), e);
+            }
+            sameInTheRegistry();
+        }
+
+        void demand() {
+            var play = new RandomPlay(scene, seed).withPriorities().withKinds();
+            var demand = new RandomDemand(scene, play.frameworks(), seed);
+            try {
+                for (; steps < STEPS; steps++) {
+                    play.step();
+                    demand.step();
                 }
             } catch (RuntimeException e) {
                 throw new AssertionError("Seed %d, step %d.".formatted(seed, steps), e);

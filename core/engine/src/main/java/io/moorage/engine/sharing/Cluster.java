@@ -29,7 +29,9 @@ final class Cluster {
     final List<Running> running = new ArrayList<>();
     final QuotaBounds quota;
 
+    private final long[] mostFree;
     private final DemandTable demands;
+    private final Releases releases;
     private final Set<TaskKey> asked;
     private final Map<Claimant, long[]> gained = new HashMap<>();
     private @Nullable FairShares shares;
@@ -42,12 +44,14 @@ final class Cluster {
     Cluster(View view, Memory memory, Set<TaskKey> asked, Function<LiveAgent, Resources> unavailable, Instant now) {
         this.view = view;
         demands = memory.demands;
+        releases = memory.releases;
         this.asked = asked;
         this.now = now;
         rules = OfferRules.of(view.config().allocation());
         var agents = view.state().offerableAgents();
         axes = new Axes(agents);
         var free = axes.zero();
+        var most = axes.zero();
         for (var agent : agents) {
             var space = new AgentSpace(agent, spaces.size(), agent.unused().minusUpTo(unavailable.apply(agent)), axes);
             space.maintenanceSoon = view.decided()
@@ -58,8 +62,10 @@ final class Cluster {
                     .isPresent();
             spaces.add(space);
             free = Vectors.plus(free, space.free);
+            most = Vectors.plus(most, Vectors.minus(axes.regular(agent.unused()), most));
             agent.tasks().values().forEach(task -> add(task, space));
         }
+        mostFree = most;
         spaces.sort(Comparator.comparingDouble((AgentSpace space) -> axes.dominant(space.free))
                 .thenComparingInt(space -> space.agent.slot()));
         // Direct offers are about to become tasks.
@@ -84,7 +90,7 @@ final class Cluster {
         var one = new Running(
                 task, framework.info(), space, axes.plain(task.info().resources()), now);
         if (isLeaving(task)) {
-            if (!ReplacementHolds.length(view.state(), task).isZero()) {
+            if (!ReplacementHolds.length(view.state(), task).isZero() && !releases.isHandingOver(task.key())) {
                 return;
             }
             one.leaving = true;
@@ -95,6 +101,11 @@ final class Cluster {
 
     boolean isLeaving(LiveTask task) {
         return Releases.isStopping(view, task) || asked.contains(task.key());
+    }
+
+    /** Returns false if no agent has enough free for one of the tasks. It spares a full cluster a search for each demand. */
+    boolean mayFitNow(Work work) {
+        return work.pieces.stream().allMatch(piece -> Vectors.covers(mostFree, piece.size()));
     }
 
     List<Running> leaving() {

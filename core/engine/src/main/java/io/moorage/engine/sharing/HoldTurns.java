@@ -61,7 +61,7 @@ final class HoldTurns {
             decisions.wakeAt(cluster.now.plus(Times.ASK_BUSY_AFTER));
             return;
         }
-        search(work).ifPresent(reason -> {
+        searchBesideGuarantees(work).ifPresent(reason -> {
             decisions.note(waiting, reason);
             failures.put(shape, reason);
             failedWork.add(waiting);
@@ -71,8 +71,30 @@ final class HoldTurns {
         });
     }
 
+    /**
+     * A framework that reports no demand cannot displace a hold, so the free resources that its guarantee needs stay out of the search.
+     * They are taken from the fullest agents.
+     */
+    private Optional<Remedy.Kind> searchBesideGuarantees(Work work) {
+        var lacking = cluster.quota.owedBeside(competition.rolesWithoutDemand(), work.role());
+        var kept = new HashMap<AgentSpace, long[]>();
+        for (var space : cluster.spaces) {
+            if (Vectors.overlap(lacking, space.free)) {
+                kept.put(space, Vectors.min(lacking, space.free));
+                lacking = Vectors.minus(lacking, space.free);
+            }
+        }
+        if (Vectors.overlap(lacking, work.unit)) {
+            return Optional.of(Remedy.Kind.OVER_QUOTA);
+        }
+        kept.forEach((space, amounts) -> space.free = Vectors.minus(space.free, amounts));
+        var failure = search(work, kept.keySet());
+        kept.forEach((space, amounts) -> space.free = Vectors.plus(space.free, amounts));
+        return failure;
+    }
+
     /** Returns why no hold can help, or empty if the role's turn has been decided. */
-    private Optional<Remedy.Kind> search(Work work) {
+    private Optional<Remedy.Kind> search(Work work, Set<AgentSpace> shared) {
         var waiting = work.waiting;
         var claim = waiting.claim;
         var now = cluster.now;
@@ -88,16 +110,10 @@ final class HoldTurns {
         if (found.isEmpty()) {
             return Optional.of(search.quotaAllows() ? Remedy.Kind.BLOCKED : Remedy.Kind.OVER_QUOTA);
         }
-        if (cluster.quota.wouldStarve(
-                competition.rolesWithoutDemand(),
-                work.role(),
-                found.get().placement().plain())) {
-            return Optional.of(Remedy.Kind.OVER_QUOTA);
-        }
         decided.add(work.role());
         if (claim != null || mayStart(work)) {
             waiting.atShareSince = null;
-            hold(work, found.get(), expiry);
+            hold(work, found.get(), expiry, shared);
         } else {
             decisions.note(waiting, Remedy.Kind.AT_FAIR_SHARE);
         }
@@ -130,7 +146,8 @@ final class HoldTurns {
         return false;
     }
 
-    private void hold(Work work, HoldSearch.Found found, Instant expiry) {
+    /** @param shared the agents whose free resources are partly kept for a guarantee */
+    private void hold(Work work, HoldSearch.Found found, Instant expiry, Set<AgentSpace> shared) {
         var placement = found.placement();
         var gapEnd = found.start().orElse(Instant.MIN);
         boolean quotaShort = !Vectors.covers(cluster.quota.bound(work.role(), List.of()), placement.plain());
@@ -141,7 +158,10 @@ final class HoldTurns {
         var byAgent = awaited.stream().collect(Collectors.groupingBy(task -> task.space));
         placement.parts().forEach((space, part) -> {
             // Without time limits any task may be the next to end, so everything that is needed is withheld at once.
-            var tasks = found.start().isPresent() ? byAgent.getOrDefault(space, List.of()) : List.<Running>of();
+            var ending = byAgent.getOrDefault(space, List.of());
+            var tasks = found.start().isPresent()
+                    ? ending
+                    : shared.contains(space) ? supplying(ending, Vectors.minus(part.plain(), space.free)) : List.<Running>of();
             var idle = space.assign(tasks.stream().map(task -> task.frees).reduce(part.plain(), Vectors::minus));
             cluster.quota.setAside(idle, 1);
             if (found.start().isPresent()) {
@@ -181,6 +201,18 @@ final class HoldTurns {
             decisions.wakeAt(expiry);
         }
         holding.add(work.role());
+    }
+
+    /** Returns as many leading tasks as it takes to free the amounts. */
+    private static List<Running> supplying(List<Running> tasks, long[] amounts) {
+        var chosen = new ArrayList<Running>();
+        for (var task : tasks) {
+            if (Vectors.overlap(amounts, task.frees)) {
+                chosen.add(task);
+                amounts = Vectors.minus(amounts, task.frees);
+            }
+        }
+        return chosen;
     }
 
     /** Ends a role's turn. The allocator then serves poorer frameworks that report no demand for at least as long. */

@@ -241,7 +241,7 @@ final class Planner {
     }
 
     private Placement placeNow(Work work, int units) {
-        return withinQuota(work, units, List.of(space -> space.free));
+        return cluster.mayFitNow(work) ? withinQuota(work, units, List.of(space -> space.free)) : new Placement(work);
     }
 
     private Placement withinQuota(Work work, int units, List<Function<AgentSpace, long[]>> rooms) {

@@ -110,10 +110,9 @@ final class QuotaBounds {
         return !owed.isEmpty() && Vectors.overlap(owedTo(role::within), need);
     }
 
-    /** Returns whether holding the amounts would leave too little free for what one of the given roles is guaranteed. */
-    boolean wouldStarve(Collection<Role> roles, Role holder, long[] amounts) {
-        var kept = owedTo(other -> !holder.within(other) && roles.stream().anyMatch(role -> role.within(other)));
-        return Vectors.overlap(Vectors.minus(kept, Vectors.minus(free, amounts)), amounts);
+    /** Returns what the given roles lack of their guarantees, without those that include the holder. */
+    long[] owedBeside(Collection<Role> roles, Role holder) {
+        return owedTo(other -> !holder.within(other) && roles.stream().anyMatch(role -> role.within(other)));
     }
 
     /** Sets free resources aside for a hold, so that they do not count as room for guarantees. A negative sign returns them. */

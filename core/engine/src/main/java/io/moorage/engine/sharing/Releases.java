@@ -45,6 +45,9 @@ final class Releases {
     private final Map<FrameworkId, Map<String, ElasticTasks>> reported = new LinkedHashMap<>();
     private final Map<OfferId, Request> requests = new LinkedHashMap<>();
     private final Map<TaskKey, Instant> spared = new HashMap<>();
+    /** Tasks that are stopping because of a request that is now closed. */
+    private final Set<TaskKey> handedOver = new HashSet<>();
+
     private long nextId;
     private long asked;
 
@@ -126,6 +129,7 @@ final class Releases {
         spared.entrySet()
                 .removeIf(entry -> !entry.getValue().isAfter(now)
                         || view.task(entry.getKey()).isEmpty());
+        handedOver.removeIf(key -> view.task(key).filter(task -> isStopping(view, task)).isEmpty());
         var expected = new HashSet<TaskKey>();
         for (var open = requests.entrySet().iterator(); open.hasNext(); ) {
             var entry = open.next();
@@ -133,6 +137,8 @@ final class Releases {
             Predicate<TaskKey> stopping = key -> view.task(key, request.agentId)
                     .filter(task -> !isStopping(view, task))
                     .isEmpty();
+            request.tasks.stream().filter(stopping).forEach(handedOver::add);
+            request.substitutes.stream().filter(stopping).forEach(handedOver::add);
             request.tasks.removeIf(stopping);
             int before = request.substitutes.size();
             request.substitutes.removeIf(stopping);
@@ -150,6 +156,11 @@ final class Releases {
             }
         }
         return expected;
+    }
+
+    /** Returns whether the task was asked to stop, or stops in place of one that was. Its resources are not held for a replacement. */
+    boolean isHandingOver(TaskKey task) {
+        return handedOver.contains(task) || requests.values().stream().anyMatch(open -> open.tasks.contains(task));
     }
 
     static boolean isStopping(View view, LiveTask task) {

@@ -140,7 +140,7 @@ public final class Sharing implements Handler<Command.Share> {
         if (change.latest().terminal()) {
             before.agent(change.agentId())
                     .map(agent -> agent.tasks().get(change.task()))
-                    .filter(task -> !task.latest().terminal())
+                    .filter(task -> !task.latest().terminal() && !memory.releases.isHandingOver(task.key()))
                     .ifPresent(task -> memory.replacements.taskEnded(before, task, now));
             memory.withholding.tasksChanged(change.agentId());
         }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.moorage.api.OfferConstraints;
 import io.moorage.api.demand.AgentChoice;
+import io.moorage.api.demand.SharingLabels;
 import io.moorage.engine.EngineConfig;
 import io.moorage.engine.scene.FakeAgent;
 import io.moorage.engine.scene.Pool;
@@ -47,6 +48,18 @@ class HandOverTest {
 
         assertThat(ray.cpus()).isEqualTo(4);
         assertThat(ray.stopped()).isEqualTo(4);
+    }
+
+    @Test
+    void shouldAskOnlyOnceForTasksWhosePlaceWouldBeHeld() {
+        var ray = pool.team("ray", SharingLabels.HOLD_SECONDS, "30").that(Team.Cooperation.IGNORES);
+        ray.submit("workers", 1, 8).elasticAbove(0);
+        pool.run(2);
+        pool.batch("batch").submit("job", 1, 1);
+
+        pool.run(20);
+
+        assertThat(pool.scene().leadership().sharing().counts().tasksAskedToRelease()).isEqualTo(1);
     }
 
     @Test

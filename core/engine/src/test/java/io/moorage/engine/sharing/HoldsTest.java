@@ -158,6 +158,28 @@ class HoldsTest {
     }
 
     @Test
+    void shouldHoldBesideTheUnusedGuaranteeOfAFrameworkThatReportsNoDemand() {
+        pool.guarantee("web", 2);
+        var web = pool.team("web").withoutDemand();
+        web.submit("too-large", 5, 1);
+        stream(batch, 6);
+        var large = batch.submit("large", 4, 1).running(5);
+
+        pool.run(60);
+        assertThat(large.starts()).hasSize(1);
+        var gang = batch.submit("gang", 1, 6).together();
+        for (int second = 0; second < 120 && gang.remedy().filter(remedy -> remedy.kind() == Remedy.Kind.HOLDING).isEmpty(); second++) {
+            pool.run(1);
+        }
+        assertThat(gang.remedy().map(Remedy::kind)).contains(Remedy.Kind.HOLDING);
+        var guaranteed = web.submit("guaranteed", 1, 2);
+        pool.run(1);
+        assertThat(guaranteed.starts()).hasSize(2);
+        pool.run(40);
+        assertThat(gang.starts()).hasSize(6);
+    }
+
+    @Test
     void shouldNotTakeEverySlotFromAFrameworkThatReportsNoDemand() {
         IntStream.range(0, 100).forEach(i -> batch.submit("job" + i, 1, 1).running(20 + i % 7));
         pool.run(10);
