@@ -104,8 +104,9 @@ class RandomTurnsTest {
     private static final class Play {
         private final long seed;
         private final Set<String> reached;
-        private final Scene scene =
-                new Scene(new DrfAllocator(), EngineConfig.DEFAULT.preemptingAfter(Duration.ofSeconds(1)).sharingFairlyAfter(Duration.ofSeconds(2)));
+        private final Scene scene = new Scene(
+                new DrfAllocator(),
+                EngineConfig.DEFAULT.preemptingAfter(Duration.ofSeconds(1)).sharingFairlyAfter(Duration.ofSeconds(2)));
         private ClusterState before = scene.state();
         private int steps;
 

@@ -1,6 +1,7 @@
 package io.moorage.benchmarks;
 
 import io.moorage.api.allocation.SnapshotAllocator;
+import io.moorage.benchmarks.jobs.JobsBenchmark;
 import io.moorage.benchmarks.report.Report;
 import io.moorage.benchmarks.savings.SavingsBenchmark;
 import io.moorage.benchmarks.savings.TraceFiles;
@@ -29,7 +30,10 @@ import picocli.CommandLine.Option;
             "",
             "The traces are two CSV files, plain or gzipped, with these columns:",
             "  services.csv.gz  cpus, mem (MiB), used_cpus_every_300s (separated by spaces)",
-            "  batch.csv        submit (seconds from the start), seconds, cpus, used_cpus"
+            "  batch.csv        submit (seconds from the start), seconds, cpus, used_cpus",
+            "",
+            "The part 'jobs' compares batch with EASY backfill on each *.swf or *.swf.gz file",
+            "(Standard Workload Format: 18 values per line, of which it reads 2, 4, 5 and 8)."
         })
 final class SavingsCommand extends BenchCommand {
     @Option(names = "--traces", paramLabel = "DIR", description = "directory of traces (default: a generated workload)")
@@ -79,6 +83,7 @@ final class SavingsCommand extends BenchCommand {
         for (var part : selected) {
             switch (part) {
                 case MACHINES -> measureMachines(report, plugin);
+                case JOBS -> JobsBenchmark.measure(report, jobLists(), plugin);
             }
         }
     }
@@ -105,9 +110,16 @@ final class SavingsCommand extends BenchCommand {
         }
     }
 
+    private List<Path> jobLists() {
+        return traces.map(directory -> TraceFiles.matching(directory, Part.JOBS.files))
+                .filter(files -> !files.isEmpty())
+                .orElseThrow(() -> invalid("The part 'jobs' needs --traces with a directory that has a .swf file."));
+    }
+
     /** An independent measurement, with the glob of its trace files. */
     private enum Part {
-        MACHINES("{services,batch}.csv{,.gz}");
+        MACHINES("{services,batch}.csv{,.gz}"),
+        JOBS("*.swf{,.gz}");
 
         private final String files;
 

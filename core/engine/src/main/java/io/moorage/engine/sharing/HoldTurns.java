@@ -161,7 +161,9 @@ final class HoldTurns {
             var ending = byAgent.getOrDefault(space, List.of());
             var tasks = found.start().isPresent()
                     ? ending
-                    : shared.contains(space) ? supplying(ending, Vectors.minus(part.plain(), space.free)) : List.<Running>of();
+                    : shared.contains(space)
+                            ? supplying(ending, Vectors.minus(part.plain(), space.free))
+                            : List.<Running>of();
             var idle = space.assign(tasks.stream().map(task -> task.frees).reduce(part.plain(), Vectors::minus));
             cluster.quota.setAside(idle, 1);
             if (found.start().isPresent()) {

@@ -129,7 +129,8 @@ final class Releases {
         spared.entrySet()
                 .removeIf(entry -> !entry.getValue().isAfter(now)
                         || view.task(entry.getKey()).isEmpty());
-        handedOver.removeIf(key -> view.task(key).filter(task -> isStopping(view, task)).isEmpty());
+        handedOver.removeIf(
+                key -> view.task(key).filter(task -> isStopping(view, task)).isEmpty());
         var expected = new HashSet<TaskKey>();
         for (var open = requests.entrySet().iterator(); open.hasNext(); ) {
             var entry = open.next();

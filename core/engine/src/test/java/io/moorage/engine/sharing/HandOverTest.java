@@ -59,7 +59,8 @@ class HandOverTest {
 
         pool.run(20);
 
-        assertThat(pool.scene().leadership().sharing().counts().tasksAskedToRelease()).isEqualTo(1);
+        assertThat(pool.scene().leadership().sharing().counts().tasksAskedToRelease())
+                .isEqualTo(1);
     }
 
     @Test

@@ -168,7 +168,12 @@ class HoldsTest {
         pool.run(60);
         assertThat(large.starts()).hasSize(1);
         var gang = batch.submit("gang", 1, 6).together();
-        for (int second = 0; second < 120 && gang.remedy().filter(remedy -> remedy.kind() == Remedy.Kind.HOLDING).isEmpty(); second++) {
+        for (int second = 0;
+                second < 120
+                        && gang.remedy()
+                                .filter(remedy -> remedy.kind() == Remedy.Kind.HOLDING)
+                                .isEmpty();
+                second++) {
             pool.run(1);
         }
         assertThat(gang.remedy().map(Remedy::kind)).contains(Remedy.Kind.HOLDING);

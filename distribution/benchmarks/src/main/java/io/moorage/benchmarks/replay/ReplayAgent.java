@@ -34,6 +34,7 @@ public final class ReplayAgent {
 
     private final ReplayCluster cluster;
     private final ReplayClock clock;
+    private final Duration sampleInterval;
     private final long session;
     private final AgentInfo info;
     private final Function<TaskInfo, TaskProgram> programs;
@@ -46,6 +47,7 @@ public final class ReplayAgent {
         this.cluster = cluster;
         this.programs = programs;
         clock = cluster.clock();
+        sampleInterval = cluster.sampleInterval();
         session = number + 1L;
         host = new SimulatedHost(resources.scalars());
         info = new AgentInfo(
@@ -58,15 +60,15 @@ public final class ReplayAgent {
                 Optional.empty(),
                 Capabilities.AGENT);
         register();
-        clock.every(SAMPLE_INTERVAL, () -> update(onSample));
+        clock.every(sampleInterval, () -> update(onSample));
     }
 
     /** Turns reclaim on. */
     public void reclaim(ResourceEstimator estimator, QosController controller) {
         var reports = new EstimateReports();
-        host.sample(SAMPLE_INTERVAL); // Discards the earlier use.
+        host.sample(sampleInterval); // Discards the earlier use.
         onSample = () -> {
-            var sample = host.sample(SAMPLE_INTERVAL);
+            var sample = host.sample(sampleInterval);
             var reclaimed = estimator.estimate(sample);
             for (var eviction : controller.evictions(sample, reclaimed)) {
                 exit(
@@ -107,7 +109,7 @@ public final class ReplayAgent {
         change.run();
         double seconds = host.shareCpus();
         // The next sample schedules a later exit.
-        if (seconds <= SAMPLE_INTERVAL.toSeconds()) {
+        if (seconds <= sampleInterval.toSeconds()) {
             clock.at(clock.millis() + (long) Math.ceil(seconds * 1000), this::exitIfFinished);
         }
     }

@@ -37,15 +37,23 @@ public final class ReplayCluster {
 
     private final ReplayClock clock = new ReplayClock();
     private final Leadership leadership;
+    private final Duration sampleInterval;
     private final Map<Incarnation, ReplayScheduler> schedulers = new HashMap<>();
     private final Map<RequestId, Consumer<Response>> requests = new HashMap<>();
     private final List<ReplayAgent> agents = new ArrayList<>();
     private long nextRequest;
     private long commits;
+    private long wakeMillis;
     private boolean appending;
 
     /** @param allocator replaces the default allocator, as {@code --allocator} does */
     public ReplayCluster(Optional<SnapshotAllocator> allocator) {
+        this(allocator, ReplayAgent.SAMPLE_INTERVAL);
+    }
+
+    /** @param sampleInterval how often agents read the CPU use of their tasks */
+    public ReplayCluster(Optional<SnapshotAllocator> allocator, Duration sampleInterval) {
+        this.sampleInterval = sampleInterval;
         var outside = allocator.map(plugin -> new Allocators.Outside(
                 "replay",
                 snapshot -> {
@@ -70,6 +78,10 @@ public final class ReplayCluster {
         return clock;
     }
 
+    Duration sampleInterval() {
+        return sampleInterval;
+    }
+
     /** Starts a scheduler with an empty state. */
     public ReplayScheduler install(SchedulerFactory factory) {
         var incarnation = new Incarnation(EPOCH, schedulers.size() + 1);
@@ -86,8 +98,8 @@ public final class ReplayCluster {
     }
 
     /**
-     * Passes time until the condition holds. The master's deadlines wait for the next event, at most one {@link
-     * ReplayAgent#SAMPLE_INTERVAL}. Otherwise most of a replay would repeat unchanged offers each time a filter expires.
+     * Passes time until the condition holds. Except for the planner's, the master's deadlines wait for the next event, at most one
+     * sample interval. Otherwise most of a replay would repeat unchanged offers each time a filter expires.
      */
     public void runUntil(BooleanSupplier done) {
         while (!done.getAsBoolean()) {
@@ -99,6 +111,15 @@ public final class ReplayCluster {
                 // A cycle that only rescinds or filters can make another one due.
                 clock.send(() -> {});
             }
+            leadership.nextSharing().map(ReplayClock::millisOf).ifPresent(this::wakeAt);
+        }
+    }
+
+    private void wakeAt(long millis) {
+        long at = Math.max(millis, clock.millis() + 1);
+        if (at < wakeMillis || wakeMillis <= clock.millis()) {
+            wakeMillis = at;
+            clock.at(at, () -> {});
         }
     }
 

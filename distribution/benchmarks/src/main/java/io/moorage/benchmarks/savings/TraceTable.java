@@ -21,7 +21,7 @@ import java.util.zip.GZIPInputStream;
  * A reader of CSV files that have a header and one record per line. It detects gzip, a byte order mark and the separator,
  * and skips empty lines and any title above the header.
  */
-final class TraceTable {
+public final class TraceTable {
     static final int BYTES_MAX = 256 << 20;
 
     private static final Pattern NUMBER = Pattern.compile("\\+?(\\d+\\.?\\d*|\\.\\d+)([eE][-+]?\\d+)?");
@@ -89,7 +89,8 @@ final class TraceTable {
         return cells;
     }
 
-    private static String text(Path file) {
+    /** Returns the text of a file, which may be gzipped. */
+    public static String text(Path file) {
         try (var raw = new BufferedInputStream(Files.newInputStream(file))) {
             raw.mark(2);
             boolean gzipped = (raw.read() | raw.read() << 8) == GZIPInputStream.GZIP_MAGIC;
@@ -113,7 +114,7 @@ final class TraceTable {
         }
     }
 
-    static FailedException invalid(Path file, String cause) {
+    public static FailedException invalid(Path file, String cause) {
         return FailedException.usage(
                 "Cannot read trace '%s'.".formatted(file), cause, "Run 'moor bench savings --help' for the format.");
     }

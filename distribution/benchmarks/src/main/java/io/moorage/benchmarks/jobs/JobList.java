@@ -1,0 +1,19 @@
+package io.moorage.benchmarks.jobs;
+
+import java.util.Comparator;
+import java.util.List;
+
+/**
+ * Parallel jobs for a machine of a given size.
+ *
+ * @param jobs at least one, in the order of submission
+ * @param skipped the records that describe no job that could run
+ */
+record JobList(int processors, List<Job> jobs, int skipped) {
+    /** Times are in seconds. */
+    record Job(long submit, long seconds, int processors) {}
+
+    JobList {
+        jobs = jobs.stream().sorted(Comparator.comparingLong(Job::submit)).toList();
+    }
+}
