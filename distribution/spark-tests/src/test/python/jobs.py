@@ -63,9 +63,11 @@ def checkpoint():
 
     global stored
     stored = context.range(1000, numSlices=2).mapPartitionsWithIndex(rendezvous)
+    # Unless it is cached, PySpark merges this step into the next one and stores nothing.
+    stored.cache()
     stored.localCheckpoint()
     stored.count()
-    return stored.getNumPartitions()
+    return stored.isCheckpointed()
 
 
 def read_checkpoint():

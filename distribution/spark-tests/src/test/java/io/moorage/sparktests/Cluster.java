@@ -11,7 +11,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 
-/** A master with the bundled frameworks, and its agents, each in its own process. */
+/** A master and its agents, each in its own process. */
 final class Cluster implements AutoCloseable {
     private static final Path JAR = Path.of(System.getProperty("moorage.launcher", "../launcher/target/moor.jar"))
             .toAbsolutePath();
@@ -20,13 +20,24 @@ final class Cluster implements AutoCloseable {
     private final Path home;
     private final String address = "127.0.0.1:" + Ports.free();
     private final List<Child> processes = new ArrayList<>();
+    private final boolean frameworks;
     private final List<String> masterFlags;
     private Child master;
 
-    Cluster(Path home, String... masterFlags) throws Exception {
+    Cluster(Path home) throws Exception {
+        this(home, false);
+    }
+
+    private Cluster(Path home, boolean frameworks, String... masterFlags) throws Exception {
+        this.frameworks = frameworks;
         this.masterFlags = List.of(masterFlags);
         this.home = home;
         startMaster();
+    }
+
+    /** Returns a cluster that also runs services and batch jobs, and so takes longer to start. */
+    static Cluster withFrameworks(Path home, String... masterFlags) throws Exception {
+        return new Cluster(home, true, masterFlags);
     }
 
     String address() {
@@ -106,7 +117,7 @@ final class Cluster implements AutoCloseable {
     private Child moor(String name, List<String> arguments) throws IOException {
         var command = new ArrayList<>(
                 List.of(System.getProperty("java.home") + "/bin/java", "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC"));
-        Collections.addAll(command, "-Dmoorage.home=" + JAR.getParent(), "-jar", JAR.toString());
+        Collections.addAll(command, "-Dmoorage.home=" + (frameworks ? JAR.getParent() : ""), "-jar", JAR.toString());
         command.addAll(arguments);
         processes.add(new Child(name, home, Map.of("HOME", home.toString(), "MOOR_MASTER", address), command));
         return processes.getLast();

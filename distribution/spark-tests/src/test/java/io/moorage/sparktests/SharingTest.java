@@ -22,7 +22,7 @@ class SharingTest {
 
     @Test
     void shouldHandOverIdleAndBusyExecutorsOfSpark4AndTakeThemBack() throws Exception {
-        try (var cluster = new Cluster(directory);
+        try (var cluster = Cluster.withFrameworks(directory);
                 var app = start(Spark.V4, cluster, "spark.task.maxFailures=1", "spark.executor.maxNumFailures=1")) {
             assertThat(app.run("shuffle")).isEqualTo(Application.SUMS);
             awaitTasks(app, cluster, "spark", 2);
@@ -35,7 +35,7 @@ class SharingTest {
                     .hasSize(2);
 
             // Both executors return for two tasks. A local checkpoint cannot be recomputed, so it must migrate.
-            assertThat(app.run("checkpoint")).isEqualTo("2");
+            assertThat(app.run("checkpoint")).isEqualTo("True");
             app.submit("meet busy");
             app.process.await("two tasks", () -> reached("busy-0") && reached("busy-1"));
             var batch = cluster.client("batch", "run", "--role=batch", "--cpus=1", "--", "true");
@@ -52,7 +52,7 @@ class SharingTest {
 
     @Test
     void shouldCountNoPreemptionAsAFailureOfSpark4AndNotAskAFixedCount() throws Exception {
-        try (var cluster = new Cluster(directory, "--preempt-after=3");
+        try (var cluster = Cluster.withFrameworks(directory, "--preempt-after=3");
                 var app = start(
                         Spark.V4,
                         cluster,
@@ -74,7 +74,7 @@ class SharingTest {
 
     @Test
     void shouldTakeBackAnExecutorOfSpark3ForARoleBelowItsFairShare() throws Exception {
-        try (var cluster = new Cluster(directory, "--fair-share-after=3");
+        try (var cluster = Cluster.withFrameworks(directory, "--fair-share-after=3");
                 var app = start(Spark.V3, cluster)) {
             holdTwoTasks(app);
             cluster.client("priority", "set", "spark", "0", "--preemptible").expectExit(0);
@@ -85,7 +85,7 @@ class SharingTest {
 
     @Test
     void shouldKeepTheCpuOfACrashedServiceFromSpark3() throws Exception {
-        try (var cluster = new Cluster(directory)) {
+        try (var cluster = Cluster.withFrameworks(directory)) {
             cluster.addAgent("process", RESOURCES);
             runService(cluster).expectExit(0);
             try (var app =
