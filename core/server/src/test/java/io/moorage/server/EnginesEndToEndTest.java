@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.moorage.cli.Terminal;
+import io.moorage.testing.Await;
 import io.moorage.testing.LocalCluster;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -19,7 +20,7 @@ class EnginesEndToEndTest {
     @BeforeAll
     static void start() throws IOException {
         up = new LocalCluster("engines");
-        up.start();
+        up.start("--resources=cpus:4");
     }
 
     @AfterAll
@@ -53,6 +54,33 @@ class EnginesEndToEndTest {
         // then
         assertThat(up.home().resolve("journal")).hasContent("installed\nit's $0 of toy");
         assertThat(Terminal.at(up).run("rm", "toy").output()).contains("--purge");
+    }
+
+    @Test
+    void shouldHandAnIdleWorkerOverWhileItsEngineIsSparedTheSignal() throws IOException {
+        // given an added worker that holds most CPUs, and whose program would exit at SIGTERM
+        var head = run("holder", """
+                env: {OUT: %s, MOORAGE_SIGTERM: session}
+                command: echo $$ >pid; exec env --default-signal=TERM sleep 600
+                ready: test -s pid
+                components:
+                  head:
+                    monitor: echo demand 1; until [ -e $OUT/added ]; do sleep 0.1; done; echo demand 0; exec sleep 600
+                  worker:
+                    {scalable: true, count: 0, max: 1, demandFrom: head, cpus: 2.5,
+                     monitor: touch $OUT/added; echo idle; exec sleep 600,
+                     stop: sleep 0.2; grep -q sleeping /proc/$(cat pid)/status && touch $OUT/drained}
+                """.formatted(up.home()));
+        assertThat(head.errors()).isEmpty();
+        Await.until("the worker", () -> Files.exists(up.home().resolve("added")));
+
+        // when
+        var newcomer = run("newcomer", "components: {head: {cpus: 2.5, command: exec sleep 600}}", "role: other");
+
+        // then
+        assertThat(newcomer.exitCode()).as(newcomer.errors()).isZero();
+        assertThat(up.home().resolve("drained")).exists();
+        assertThat(Terminal.at(up).run("describe", "holder").output()).contains("handed over to other work: 1");
     }
 
     @Test
@@ -98,10 +126,10 @@ class EnginesEndToEndTest {
         assertThat(process.waitFor()).as(output).isZero();
     }
 
-    private static Terminal.Result run(String id, String template) throws IOException {
+    private static Terminal.Result run(String id, String template, String... fields) throws IOException {
         var file = Files.writeString(
                 up.home().resolve(id + ".yaml"),
-                "kind: engine\nid: %s\ncpus: 0.1\ntemplate:\n%s".formatted(id, template.indent(2)));
+                "kind: engine\nid: %s\n%s\ntemplate:\n  cpus: 0.1\n%s".formatted(id, String.join("\n", fields), template.indent(2)));
         return Terminal.at(up).run("run", file.toString());
     }
 }

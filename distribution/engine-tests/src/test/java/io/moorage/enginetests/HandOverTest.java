@@ -78,17 +78,17 @@ class HandOverTest {
     void shouldNotUseUpARayTasksRetriesWhenItsWorkerIsKilled() throws Exception {
         try (var host = new OfflineHost("ray")) {
             // given
-            var ray = host.run(Example.of("ray").with("{'components': {'worker': {'max': 1}}}"));
+            var ray = host.run(Example.of("ray").with("{'components': {'worker': {'count': 1, 'max': 0}}}"));
             var brake = Files.createFile(host.file("brake"));
             var job = submit(ray, "stubborn.py");
 
-            // when its worker is killed more often than the task may be retried
+            // when its worker is killed, with the grace period of a preemption, more often than the task may be retried
             for (int kills = 0; kills < 2; kills++) {
                 job.await("a busy worker", () -> markedWorkers(ray) == 1);
                 var worker = ray.tasks("worker").getFirst();
-                host.shell.run("moor kill " + worker);
-                job.await("the worker's exit", () -> host.processes(worker).isEmpty());
-                Files.delete(host.file(worker));
+                host.shell.run("moor scale --force ray 0");
+                assertThat(host.processes(worker)).isEmpty();
+                host.shell.run("moor scale ray 1");
             }
             job.await("a busy worker", () -> markedWorkers(ray) == 1);
             Files.delete(brake);
