@@ -129,7 +129,8 @@ class EnginesEndToEndTest {
     private static Terminal.Result run(String id, String template, String... fields) throws IOException {
         var file = Files.writeString(
                 up.home().resolve(id + ".yaml"),
-                "kind: engine\nid: %s\n%s\ntemplate:\n  cpus: 0.1\n%s".formatted(id, String.join("\n", fields), template.indent(2)));
+                "kind: engine\nid: %s\n%s\ntemplate:\n  cpus: 0.1\n%s"
+                        .formatted(id, String.join("\n", fields), template.indent(2)));
         return Terminal.at(up).run("run", file.toString());
     }
 }

@@ -249,6 +249,7 @@ class HandOverTest {
                 .createObjectNode()
                 .put("id", id)
                 .put("role", "newcomer")
+                .put("array", 1)
                 .put("cpus", 0.1)
                 .put("disk", shares * SHARE)
                 .put("command", "touch %1$s; while [ -e %1$s ]; do sleep 0.2; done".formatted(host.file(id)));

@@ -274,6 +274,7 @@ public final class AgentEngine {
                 case Timers.Resend due -> streams.resend(turn, session, due.task());
                 case Timers.Completion due -> kills.outOfTime(turn, due.task());
                 case Timers.Sigkill due -> executors.sigkill(turn, due.container());
+                case Timers.Warning due -> turn.order(new AgentOutput.Signal(due.container(), SignalNames.SIGUSR2));
                 case Timers.Subscription due -> executorCalls.subscriptionTimedOut(turn, due.container());
                 case Timers.Shrink due -> executorTasks.resize(turn, due.container());
             }

@@ -3,7 +3,9 @@ package io.moorage.agent.engine;
 import io.moorage.api.ContainerId;
 import io.moorage.api.ExitStatus;
 import io.moorage.api.TaskState;
+import io.moorage.api.containerizer.ContainerConfig;
 import io.moorage.api.containerizer.ContainerEvent;
+import io.moorage.api.containerizer.SigtermScope;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
@@ -57,7 +59,7 @@ final class ExecutorLifecycle {
         var running = turn.image().runningContainers();
         for (var container : running) {
             var id = container.containerId();
-            find(turn, id).flatMap(Executor::killDeadline).ifPresent(at -> timers.set(new Timers.Sigkill(id), at));
+            find(turn, id).flatMap(Executor::killDeadline).ifPresent(at -> scheduleSigkill(turn, container, at));
         }
         turn.order(new AgentOutput.Recover(running));
         turn.image()
@@ -145,12 +147,20 @@ final class ExecutorLifecycle {
                 return;
             }
             turn.journal(executor.stopping(deadline));
-            timers.setNoLaterThan(new Timers.Sigkill(id), deadline);
+            scheduleSigkill(turn, executor.container(), deadline);
             if (before.isEmpty()) {
                 executor.requestStop(turn);
                 followNested(turn, id);
             }
         });
+    }
+
+    private void scheduleSigkill(Turn turn, ContainerConfig container, Instant deadline) {
+        timers.setNoLaterThan(new Timers.Sigkill(container.containerId()), deadline);
+        var warning = deadline.minus(SigtermScope.WARNING);
+        if (SigtermScope.sessionOnly(container) && warning.isAfter(turn.now())) {
+            timers.setNoLaterThan(new Timers.Warning(container.containerId()), warning);
+        }
     }
 
     /** Kills a container after {@code delay}, without asking it to exit. Its tasks fail with the violation. */
@@ -182,6 +192,7 @@ final class ExecutorLifecycle {
         var task = turn.image().containers().get(id);
         var termination = new Termination(exit, message, started, Optional.ofNullable(violations.remove(id)));
         timers.cancel(new Timers.Sigkill(id));
+        timers.cancel(new Timers.Warning(id));
         progressReported.remove(id);
         find(turn, id).ifPresent(executor -> executor.terminated(turn, termination));
         turn.order(new AgentOutput.Remove(id));

@@ -5,6 +5,7 @@ import java.util.List;
 /** The words of strsignal(3) on Linux, which Mesos' messages use. */
 final class SignalNames {
     static final int SIGKILL = 9;
+    static final int SIGUSR2 = 12;
     static final int SIGTERM = 15;
 
     private static final List<String> BY_NUMBER = List.of(

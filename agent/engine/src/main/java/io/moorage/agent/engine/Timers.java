@@ -25,6 +25,9 @@ final class Timers {
     /** A container must get SIGKILL. */
     record Sigkill(ContainerId container) implements Timer {}
 
+    /** A container must get SIGUSR2, because SIGKILL is near. */
+    record Warning(ContainerId container) implements Timer {}
+
     /** A custom executor must have subscribed. */
     record Subscription(ContainerId container) implements Timer {}
 

@@ -5,15 +5,18 @@ import static io.moorage.agent.engine.EngineHarness.task;
 import static io.moorage.agent.engine.EngineHarness.told;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.moorage.api.CommandInfo;
 import io.moorage.api.ExitStatus;
 import io.moorage.api.Role;
 import io.moorage.api.TaskId;
 import io.moorage.api.TaskState;
+import io.moorage.api.containerizer.SigtermScope;
 import io.moorage.link.ExponentialBackoff;
 import io.moorage.link.LaunchTerms;
 import io.moorage.link.ToAgent;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
@@ -96,6 +99,26 @@ class KillsTest {
         assertThat(longer).isEmpty();
         assertThat(shorter).isEqualTo("+KillAsked");
         assertThat(told(hard)).isEqualTo("signal9");
+    }
+
+    @Test
+    void shouldWarnOfSigkillOnlyATaskThatSparesOtherSessions() {
+        // given
+        var harness = EngineHarness.registered();
+        harness.launch(
+                task("t").toBuilder()
+                        .command(CommandInfo.shell("run", Map.of(SigtermScope.VARIABLE, SigtermScope.SESSION)))
+                        .build(),
+                task("other"));
+
+        // when a long grace period is shortened
+        kill(harness, Duration.ofMinutes(10));
+        kill(harness, Duration.ofSeconds(3));
+        harness.kill("other");
+
+        // then
+        assertThat(told(harness.after(Duration.ofSeconds(1)))).isEqualTo("signal12");
+        assertThat(told(harness.after(Duration.ofSeconds(2)))).isEqualTo("signal9 signal9");
     }
 
     @Test

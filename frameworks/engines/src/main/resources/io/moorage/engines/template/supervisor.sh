@@ -82,7 +82,13 @@ watch_engine() {
 stop_engine() {
   trap '' TERM USR1
   if [ -e .engine/stop ]; then
-    [ "$(cat .engine/status)" = 1 ] || sh -e .engine/stop
+    if [ -n "$stop_signal" ]; then
+      # The agent's warning of SIGKILL ends the wait for the hook.
+      trap : USR2
+      [ "$(cat .engine/status)" = 1 ] || { sh -e .engine/stop & wait $!; }
+    else
+      [ "$(cat .engine/status)" = 1 ] || sh -e .engine/stop
+    fi
     kill "-${stop_signal:-HUP}" "$engine" 2>/dev/null
     (sleep 10 && kill -KILL "$engine") &
     wait "$engine"

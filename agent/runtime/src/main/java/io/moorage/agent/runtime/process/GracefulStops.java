@@ -2,10 +2,10 @@ package io.moorage.agent.runtime.process;
 
 import io.moorage.agent.keeper.LaunchToken;
 import io.moorage.agent.runtime.IsolatorChain;
-import io.moorage.agent.runtime.SigtermScope;
 import io.moorage.agent.runtime.Turns;
 import io.moorage.api.ContainerId;
 import io.moorage.api.containerizer.ContainerConfig;
+import io.moorage.api.containerizer.SigtermScope;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.HashMap;

@@ -3,7 +3,6 @@ package io.moorage.agent.runtime.contract;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.moorage.agent.runtime.SigtermScope;
 import io.moorage.agent.runtime.isolation.ContainerUsage;
 import io.moorage.api.AgentId;
 import io.moorage.api.CommandInfo;
@@ -18,6 +17,7 @@ import io.moorage.api.TerminalSize;
 import io.moorage.api.containerizer.ContainerConfig;
 import io.moorage.api.containerizer.ContainerEvent;
 import io.moorage.api.containerizer.Containerizer;
+import io.moorage.api.containerizer.SigtermScope;
 import io.moorage.testing.Await;
 import io.moorage.testing.Processes;
 import java.io.IOException;

@@ -151,7 +151,7 @@ def drain(gcs, node):
     draining = False
     while reachable(env["HEAD_IP"], env["HEAD_PORT_GCS"]):
         with contextlib.suppress(RayError):
-            # Ray retries the tasks of a node that dies after its deadline without counting an attempt.
+            # If the node must stop early, Ray retries its tasks without counting an attempt.
             deadline = int(time.time() * 1000)
             reason = pb.DRAIN_NODE_REASON_PREEMPTION
             draining = draining or gcs.drain_node(node.node_id.hex(), reason, "stopped by Moorage", deadline)[0]
