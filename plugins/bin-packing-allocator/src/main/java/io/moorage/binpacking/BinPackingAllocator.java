@@ -18,6 +18,8 @@ import org.pf4j.Extension;
  * A best-fit allocator. The claimant furthest below its fair share is offered the in-use agent with the fewest free
  * resources. It is offered an idle agent only if it has declined, or is ineligible for, every agent in use.
  *
+ * <p>If the claimant has reported waiting tasks, {@link AgentRanking} chooses the agent for the first of them that fits.
+ *
  * <p>Each claimant gets one offer at a time. With several offers, the framework would choose the agent itself. Agents
  * that have run out of CPUs or memory are offered together: hardly any task fits, and declining each in turn would take
  * one cycle per agent.
@@ -30,19 +32,34 @@ public final class BinPackingAllocator implements SnapshotAllocator {
     public List<Grant> plan(AllocationSnapshot snapshot) {
         var draft = new PlanDraft(snapshot);
         var shares = new ShareOrder(snapshot);
-        var agents = new LinkedList<>(byFit(snapshot, shares));
+        var ranking = new AgentRanking(snapshot);
+        var agents = new LinkedList<OfferableAgent>();
         snapshot.claimants().stream()
                 .filter(Claimant::wants)
                 .filter(claimant -> draft.offers(claimant) < OFFERS_AT_ONCE)
                 .sorted(Comparator.<Claimant, Boolean>comparing(claimant -> !draft.isOwed(claimant))
                         .thenComparing(shares))
-                .forEach(claimant -> offer(draft, agents, claimant));
+                .forEach(claimant -> {
+                    var best = claimant.waiting().stream()
+                            .map(shape -> shape.resources().scalars())
+                            .distinct()
+                            .flatMap(task -> ranking.best(draft, claimant, task, shares).stream())
+                            .findFirst();
+                    if (best.isPresent()) {
+                        draft.grant(best.get(), claimant);
+                    } else {
+                        if (agents.isEmpty()) {
+                            agents.addAll(byFit(snapshot, shares));
+                        }
+                        offer(draft, agents, claimant);
+                    }
+                });
         return draft.plan();
     }
 
     /**
      * Explains the only case in which an eligible claimant is skipped: it has an outstanding offer. Every other
-     * claimant gets the fullest agent for which it is eligible.
+     * claimant gets the best agent for which it is eligible.
      */
     @Override
     public Optional<LeftReason> whyLeft(AllocationSnapshot snapshot, OfferableAgent agent, Claimant claimant) {

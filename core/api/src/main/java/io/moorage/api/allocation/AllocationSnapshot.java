@@ -2,6 +2,7 @@ package io.moorage.api.allocation;
 
 import io.moorage.api.Experimental;
 import io.moorage.api.Value.Scalar;
+import io.moorage.api.demand.Shape;
 import java.util.Collections;
 import java.util.List;
 import java.util.Set;
@@ -18,6 +19,8 @@ import java.util.TreeMap;
  * @param total the total resources of all agents, by name
  * @param excluded the names of resources excluded from fair-share calculations
  * @param frameworkOffersMax the maximum number of outstanding offers per framework, across all its roles
+ * @param typical the sizes of the running tasks that use GPUs or other units, most frequent first and at most {@link #TYPICAL_MAX};
+ *     since 0.3
  * @since 0.1
  */
 @Experimental(since = "0.1")
@@ -28,12 +31,29 @@ public record AllocationSnapshot(
         List<RoleStanding> roles,
         SortedMap<String, Scalar> total,
         Set<String> excluded,
-        int frameworkOffersMax) {
+        int frameworkOffersMax,
+        List<Shape> typical) {
+    /** The number of task sizes that a snapshot has. */
+    public static final int TYPICAL_MAX = 64;
+
     public AllocationSnapshot {
         agents = List.copyOf(agents);
         claimants = List.copyOf(claimants);
         roles = List.copyOf(roles);
         total = Collections.unmodifiableSortedMap(new TreeMap<>(total));
         excluded = Set.copyOf(excluded);
+        typical = List.copyOf(typical);
+    }
+
+    /** Creates a snapshot without typical tasks. */
+    public AllocationSnapshot(
+            long number,
+            List<OfferableAgent> agents,
+            List<Claimant> claimants,
+            List<RoleStanding> roles,
+            SortedMap<String, Scalar> total,
+            Set<String> excluded,
+            int frameworkOffersMax) {
+        this(number, agents, claimants, roles, total, excluded, frameworkOffersMax, List.of());
     }
 }

@@ -8,7 +8,9 @@ import io.moorage.api.OfferSlice;
 import io.moorage.api.Resources;
 import io.moorage.api.Role;
 import io.moorage.api.Value.Scalar;
+import io.moorage.api.demand.Shape;
 import java.util.Collections;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
@@ -26,6 +28,8 @@ import java.util.TreeMap;
  * @param minimum the minimum offer size
  * @param capabilities the framework's capabilities; revocable and shared resources require REVOCABLE_RESOURCES and
  *     SHARED_RESOURCES respectively
+ * @param waiting the shapes of the first {@link #WAITING_MAX} demands that the framework has reported for the role, in their order,
+ *     without revocable ones; since 0.3
  * @since 0.1
  */
 @Experimental(since = "0.1")
@@ -39,10 +43,30 @@ public record Claimant(
         int offersHeld,
         Optional<OfferSlice> slice,
         MinAllocatable minimum,
-        Set<FrameworkCapability> capabilities) {
+        Set<FrameworkCapability> capabilities,
+        List<Shape> waiting) {
+    /** The number of demands that a snapshot has for each claimant. */
+    public static final int WAITING_MAX = 8;
+
     public Claimant {
         held = Collections.unmodifiableSortedMap(new TreeMap<>(held));
         capabilities = Set.copyOf(capabilities);
+        waiting = List.copyOf(waiting);
+    }
+
+    /** Creates a claimant that reports no demand. */
+    public Claimant(
+            int number,
+            FrameworkId frameworkId,
+            Role role,
+            boolean wants,
+            SortedMap<String, Scalar> held,
+            long offersMade,
+            int offersHeld,
+            Optional<OfferSlice> slice,
+            MinAllocatable minimum,
+            Set<FrameworkCapability> capabilities) {
+        this(number, frameworkId, role, wants, held, offersMade, offersHeld, slice, minimum, capabilities, List.of());
     }
 
     /** Returns the part of the given resources that this claimant's role and capabilities allow it to receive. */

@@ -2,6 +2,7 @@ package io.moorage.api.allocation;
 
 import io.moorage.api.AgentId;
 import io.moorage.api.AgentInfo;
+import io.moorage.api.Devices;
 import io.moorage.api.Experimental;
 import io.moorage.api.Resources;
 import java.util.List;
@@ -13,13 +14,19 @@ import java.util.List;
  * @param free the resources not held by tasks or outstanding offers; never empty
  * @param barred the claimants excluded from this agent by allocation rules or their own offer constraints
  * @param refused the resources that claimants have declined on this agent
+ * @param devices what the agent's tasks leave of its devices; since 0.3
  * @since 0.1
  */
 @Experimental(since = "0.1")
 public record OfferableAgent(
-        AgentId id, AgentInfo info, Resources free, ClaimantSet barred, List<RefusedBundle> refused) {
+        AgentId id, AgentInfo info, Resources free, ClaimantSet barred, List<RefusedBundle> refused, Devices devices) {
     public OfferableAgent {
         refused = List.copyOf(refused);
+    }
+
+    /** Creates an agent without devices. */
+    public OfferableAgent(AgentId id, AgentInfo info, Resources free, ClaimantSet barred, List<RefusedBundle> refused) {
+        this(id, info, free, barred, refused, Devices.NONE);
     }
 
     /** Returns whether a decline filter of the claimant covers the given resources. */

@@ -7,6 +7,8 @@ import java.util.Arrays;
 import java.util.BitSet;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
+import java.util.function.BiConsumer;
 import java.util.function.IntConsumer;
 import java.util.function.IntPredicate;
 import org.jspecify.annotations.Nullable;
@@ -42,6 +44,7 @@ final class AgentTable {
     private final BitSet measuredWorthwhile = new BitSet();
     private final BitSet stale = new BitSet();
     private final BitSet tasksChanged = new BitSet();
+    private final BitSet recounted = new BitSet();
     private final BitSet due = new BitSet();
     private final BitSet kept = new BitSet();
     private final BitSet changed = new BitSet();
@@ -131,6 +134,7 @@ final class AgentTable {
         slots.remove(id);
         forHolds.remove(slot);
         ids[slot] = null;
+        recounted.set(slot);
         unused(slot, Resources.NONE);
         free(slot, Resources.NONE);
         offers[slot] = NO_OFFERS;
@@ -171,7 +175,14 @@ final class AgentTable {
 
     void tasksChanged(int slot) {
         tasksChanged.set(slot);
+        recounted.set(slot);
         stale.set(slot);
+    }
+
+    /** Passes the slots whose tasks have changed since the last call, each with its agent unless that was removed. */
+    void takeRecounted(BiConsumer<Integer, Optional<AgentId>> consumer) {
+        recounted.stream().forEach(slot -> consumer.accept(slot, Optional.ofNullable(ids[slot])));
+        recounted.clear();
     }
 
     /** An offer was made of it. */

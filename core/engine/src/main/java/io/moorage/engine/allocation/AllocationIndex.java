@@ -4,6 +4,7 @@ import io.moorage.api.AgentId;
 import io.moorage.api.FrameworkId;
 import io.moorage.api.Resources;
 import io.moorage.api.Role;
+import io.moorage.api.demand.Shape;
 import io.moorage.engine.AllocationConfig;
 import io.moorage.engine.Sorters;
 import io.moorage.engine.change.Change;
@@ -22,6 +23,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.function.BooleanSupplier;
+import java.util.function.Function;
 
 /**
  * What a cycle reads, kept up change by change so that a cycle begins with nothing to gather: what is free of each agent, who refuses
@@ -50,6 +52,8 @@ public final class AllocationIndex {
     private final OfferRules rules;
     private final FollowedChanges changes;
     private final EndedOffers ended = new EndedOffers();
+    private final DeviceTable devices = new DeviceTable();
+
     private long[] refusing = new long[1];
 
     public AllocationIndex(AllocationConfig config) {
@@ -170,7 +174,17 @@ public final class AllocationIndex {
 
     /** What an allocator elsewhere decides on; of a settled index. */
     public Snapshot snapshot(ClusterState state, long number) {
-        return new Snapshot(this, state, number);
+        return snapshot(state, number, claimant -> List.of());
+    }
+
+    /** Returns a snapshot that also has each claimant's waiting tasks. */
+    public Snapshot snapshot(ClusterState state, long number, Function<Claimant, List<Shape>> waiting) {
+        devices.refresh(agents, state);
+        return new Snapshot(this, state, number, waiting);
+    }
+
+    DeviceTable devices() {
+        return devices;
     }
 
     EndedOffers ended() {

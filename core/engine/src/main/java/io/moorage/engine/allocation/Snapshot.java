@@ -1,6 +1,7 @@
 package io.moorage.engine.allocation;
 
 import io.moorage.api.AgentId;
+import io.moorage.api.Devices;
 import io.moorage.api.FrameworkId;
 import io.moorage.api.Quota;
 import io.moorage.api.Resources;
@@ -11,15 +12,18 @@ import io.moorage.api.allocation.Claimant;
 import io.moorage.api.allocation.ClaimantSet;
 import io.moorage.api.allocation.OfferableAgent;
 import io.moorage.api.allocation.RoleStanding;
+import io.moorage.api.demand.Shape;
 import io.moorage.engine.change.MadeOffer;
 import io.moorage.engine.state.ClusterState;
 import io.moorage.engine.state.DecidedRole;
 import java.util.ArrayList;
 import java.util.IdentityHashMap;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
@@ -37,10 +41,16 @@ public final class Snapshot {
     private final long[] total;
     private final Set<String> excluded;
     private final int frameworkOffersMax;
+    private final List<Shape> typical;
 
-    private record FreeAgent(int slot, AgentId id, Resources free, ClaimantSet barred) {}
+    private record FreeAgent(
+            int slot, AgentId id, Resources free, ClaimantSet barred, Optional<DeviceTable.Entry> devices) {}
 
-    Snapshot(AllocationIndex index, ClusterState state, long number) {
+    Snapshot(
+            AllocationIndex index,
+            ClusterState state,
+            long number,
+            Function<io.moorage.engine.change.Claimant, List<Shape>> waiting) {
         this.number = number;
         this.state = state;
         names = index.dimensions().names();
@@ -50,11 +60,15 @@ public final class Snapshot {
                         slot,
                         index.agents().agentAt(slot),
                         index.agents().free(slot),
-                        barred.computeIfAbsent(index.barred(slot), ClaimantSet::ofWords))));
+                        barred.computeIfAbsent(index.barred(slot), ClaimantSet::ofWords),
+                        index.devices().of(slot))));
+        typical = index.devices().typical();
         refused = index.filters().refused();
         for (int claimant = 0; claimant < index.claimants().numbers(); claimant++) {
             if (index.claimants().known(claimant)) {
-                claimants.add(claimant(index, claimant));
+                boolean wants = index.claimants().wants(claimant);
+                claimants.add(claimant(
+                        index, claimant, wants ? waiting.apply(index.claimants().claimant(claimant)) : List.of()));
             }
         }
         roles = roles(index);
@@ -76,7 +90,8 @@ public final class Snapshot {
                 roles,
                 amounts(total),
                 excluded,
-                frameworkOffersMax);
+                frameworkOffersMax,
+                typical);
     }
 
     /** The offers that the framework had not answered in that role. */
@@ -87,11 +102,19 @@ public final class Snapshot {
     }
 
     private OfferableAgent agent(FreeAgent agent) {
-        var info = state.agent(agent.id()).orElseThrow().info();
-        return new OfferableAgent(agent.id(), info, agent.free(), agent.barred(), refused.of(agent.slot()));
+        var info = agent.devices()
+                .map(DeviceTable.Entry::info)
+                .orElseGet(() -> state.agent(agent.id()).orElseThrow().info());
+        return new OfferableAgent(
+                agent.id(),
+                info,
+                agent.free(),
+                agent.barred(),
+                refused.of(agent.slot()),
+                agent.devices().map(DeviceTable.Entry::devices).orElse(Devices.NONE));
     }
 
-    private Supplier<Claimant> claimant(AllocationIndex index, int number) {
+    private Supplier<Claimant> claimant(AllocationIndex index, int number, List<Shape> waiting) {
         var claimant = index.claimants().claimant(number);
         int leaf = index.claimants().leaf(number);
         boolean wants = index.claimants().wants(number);
@@ -101,6 +124,7 @@ public final class Snapshot {
         var slice = index.slices().slice(number);
         var minimum = index.minimums().stated(number);
         var capabilities = index.known().of(number);
+
         return () -> new Claimant(
                 number,
                 claimant.frameworkId(),
@@ -111,7 +135,8 @@ public final class Snapshot {
                 offersHeld,
                 slice,
                 minimum,
-                capabilities);
+                capabilities,
+                waiting);
     }
 
     private List<RoleStanding> roles(AllocationIndex index) {

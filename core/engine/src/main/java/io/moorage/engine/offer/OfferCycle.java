@@ -1,5 +1,6 @@
 package io.moorage.engine.offer;
 
+import io.moorage.api.demand.Shape;
 import io.moorage.engine.allocation.AllocationIndex;
 import io.moorage.engine.allocation.Plan;
 import io.moorage.engine.change.Change;
@@ -22,15 +23,22 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiFunction;
 
 /** Offers what is free to those whom the allocator names: one change for all offers, one event for each framework. */
 public final class OfferCycle implements Handler<MakeOffers> {
     private final Allocators allocators;
     private final OutsidePlans outside;
     private final AllocationIndex index;
+    private final BiFunction<Claimant, Instant, List<Shape>> waiting;
 
     /** @param index settled whenever a cycle is handled; read here, written by whoever applies the changes */
-    public OfferCycle(Allocators allocators, OutsidePlans outside, AllocationIndex index) {
+    public OfferCycle(
+            Allocators allocators,
+            OutsidePlans outside,
+            AllocationIndex index,
+            BiFunction<Claimant, Instant, List<Shape>> waiting) {
+        this.waiting = waiting;
         this.allocators = allocators;
         this.outside = outside;
         this.index = index;
@@ -47,7 +55,7 @@ public final class OfferCycle implements Handler<MakeOffers> {
             if (!index.anythingToGrant()) {
                 return outcome(view, joined, index, new Plan(), now);
             }
-            outside.ask(now, number -> index.snapshot(view.state(), number));
+            outside.ask(now, number -> index.snapshot(view.state(), number, claimant -> waiting.apply(claimant, now)));
             return outcome(view, joined, List.of(), Optional.empty(), now);
         }
         var outcome = outcome(view, joined, index, allocators.bundled().plan(index), now);

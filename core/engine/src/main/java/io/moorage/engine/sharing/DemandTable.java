@@ -4,7 +4,9 @@ import io.moorage.api.FrameworkId;
 import io.moorage.api.Role;
 import io.moorage.api.TaskKey;
 import io.moorage.api.demand.Demand;
+import io.moorage.api.demand.Shape;
 import io.moorage.api.scheduler.SchedulerCall.ReportDemand;
+import io.moorage.engine.change.Claimant;
 import io.moorage.engine.sharing.status.DemandKey;
 import java.time.Duration;
 import java.time.Instant;
@@ -20,6 +22,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.pcollections.HashTreePMap;
 import org.pcollections.PMap;
 
@@ -135,6 +138,19 @@ final class DemandTable {
 
     boolean reports(FrameworkId frameworkId) {
         return reporters.containsKey(frameworkId);
+    }
+
+    /** Returns the shapes of a claimant's first demands that are ready and not revocable. */
+    List<Shape> first(Claimant claimant, Instant now) {
+        return Stream.ofNullable(reporters.get(claimant.frameworkId()))
+                .flatMap(reporter -> reporter.ordered.stream())
+                .map(entry -> entry.demand)
+                .filter(demand -> demand.role().equals(claimant.role())
+                        && !demand.revocable()
+                        && !demand.since().isAfter(now))
+                .flatMap(demand -> demand.shapes().stream())
+                .limit(io.moorage.api.allocation.Claimant.WAITING_MAX)
+                .toList();
     }
 
     Optional<Waiting> find(DemandKey key) {

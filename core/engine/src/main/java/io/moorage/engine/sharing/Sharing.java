@@ -6,6 +6,7 @@ import io.moorage.api.FrameworkId;
 import io.moorage.api.OfferId;
 import io.moorage.api.Resources;
 import io.moorage.api.demand.ElasticTasks;
+import io.moorage.api.demand.Shape;
 import io.moorage.api.scheduler.SchedulerCall;
 import io.moorage.engine.allocation.QuotaGate;
 import io.moorage.engine.change.Change;
@@ -64,6 +65,11 @@ public final class Sharing implements Handler<Command.Share> {
     public Sharing(Function<ClusterState, QuotaGate> gates, Predicate<AgentId> nominated) {
         this.gates = gates;
         this.nominated = nominated;
+    }
+
+    /** Returns what an allocator should place first for the claimant. */
+    public List<Shape> waiting(Claimant claimant, Instant now) {
+        return memory.demands.first(claimant, now);
     }
 
     public boolean reportsDemand(FrameworkId frameworkId) {

@@ -67,7 +67,7 @@ final class Engine {
         starved = new StarvedRoles(config.preemptAfter());
         sharing = new Sharing(current -> new QuotaGate(allocation, current), starved::isNominated);
         handlers = new Handlers(
-                new OfferCycle(allocators, outside, allocation),
+                new OfferCycle(allocators, outside, allocation, sharing::waiting),
                 new PlanMadeHandler(outside, allocation),
                 new PreemptHandler(starved, sharing::reportsDemand),
                 new ExplainHandler(new Explainer(now -> planner(allocators, now), allocation, recent, starved::note)),

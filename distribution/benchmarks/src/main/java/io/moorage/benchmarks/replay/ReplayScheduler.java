@@ -36,7 +36,7 @@ public final class ReplayScheduler {
         clock = cluster.clock();
         entropy = new Random(incarnation.startNumber());
         var framework = factory.describe().framework();
-        id = new PluginId(framework.name());
+        id = new PluginId(framework.name() + "-" + incarnation.startNumber());
         scheduler = factory.create(new Start(incarnation, new TreeMap<>(), clock.now(), entropy.nextLong(), Map.of()));
         cluster.send(new Command.SubscribePlugin(id, incarnation, framework));
     }

@@ -139,7 +139,7 @@ final class WorkloadReplay {
         }
     }
 
-    private static void requireSuccess(Response response) {
+    static void requireSuccess(Response response) {
         if (response.status() >= 300) {
             throw FailedException.refused(
                     "Cannot replay the workload.",
