@@ -64,6 +64,16 @@ public record DevicePool(UnitPolicy policy, int idle, int lent, List<Room> devic
         return largest;
     }
 
+    /** Returns how many regular requests of this amount fit. */
+    public long howMany(long amount) {
+        if (amount == 0 || policy == UnitPolicy.WHOLE || !allows(amount)) {
+            return allows(amount) ? Long.MAX_VALUE : 0;
+        }
+        long count = amount < UNIT ? wholeUnits(false) * (UNIT / amount) : wholeUnits(false) * UNIT / amount;
+        return count
+                + devices.stream().mapToLong(room -> room.regular() / amount).sum();
+    }
+
     /** Returns the number of shareable units that are entirely free. */
     public int wholeUnits(boolean revocable) {
         return policy == UnitPolicy.SHARED ? Math.max(0, revocable ? idle - lent : idle) : 0;

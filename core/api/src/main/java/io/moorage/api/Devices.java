@@ -116,6 +116,14 @@ public record Devices(SortedMap<String, DevicePool> pools) {
         return misfit(wanted).isEmpty();
     }
 
+    /** Returns for how many equal, regular tasks the devices have room. */
+    public long howMany(Resources wanted) {
+        return pools.entrySet().stream()
+                .mapToLong(entry -> entry.getValue().howMany(amount(wanted, entry.getKey())))
+                .min()
+                .orElse(Long.MAX_VALUE);
+    }
+
     /** Returns the name of a resource for which the devices have no room. */
     public Optional<String> misfit(Resources wanted) {
         for (var entry : pools.entrySet()) {

@@ -1,10 +1,10 @@
 package io.moorage.benchmarks;
 
-import io.moorage.benchmarks.savings.GpuBenchmark;
-import io.moorage.benchmarks.savings.GpuTrace;
 import io.moorage.api.allocation.SnapshotAllocator;
 import io.moorage.benchmarks.jobs.JobsBenchmark;
 import io.moorage.benchmarks.report.Report;
+import io.moorage.benchmarks.savings.GpuBenchmark;
+import io.moorage.benchmarks.savings.GpuTrace;
 import io.moorage.benchmarks.savings.SavingsBenchmark;
 import io.moorage.benchmarks.savings.TraceFiles;
 import io.moorage.benchmarks.savings.WorkloadGenerator;
@@ -36,10 +36,10 @@ import picocli.CommandLine.Option;
             "",
             "The part 'jobs' compares batch with EASY backfill on each *.swf or *.swf.gz file",
             "(Standard Workload Format: 18 values per line, of which it reads 2, 4, 5 and 8).",
-"",
-"The part 'gpus' measures how many GPUs an overloaded cluster allocates:",
-"  *pod_list*.csv   cpu_milli, memory_mib, num_gpu, gpu_milli (share of one GPU)",
-"  *node_list*.csv  cpu_milli, memory_mib, gpu"
+            "",
+            "The part 'gpus' measures how many GPUs an overloaded cluster allocates:",
+            "  *pod_list*.csv   cpu_milli, memory_mib, num_gpu, gpu_milli (share of one GPU)",
+            "  *node_list*.csv  cpu_milli, memory_mib, gpu"
         })
 final class SavingsCommand extends BenchCommand {
     @Option(names = "--traces", paramLabel = "DIR", description = "directory of traces (default: a generated workload)")
@@ -52,8 +52,8 @@ final class SavingsCommand extends BenchCommand {
             description = "seed of the generated workload, and first seed of the part 'gpus' (default: 1)")
     private long seed;
 
-@Option(names = "--seeds", paramLabel = "N", description = "number of seeds of the part 'gpus' (default: 10)")
-private int seeds = 10;
+    @Option(names = "--seeds", paramLabel = "N", description = "number of seeds of the part 'gpus' (default: 10)")
+    private int seeds = 10;
 
     @Option(
             names = "--allocator",
@@ -84,9 +84,9 @@ private int seeds = 10;
             throw invalid("--plot must name a file in an existing directory; got '%s'.".formatted(plot.get()));
         }
         if (seeds < 1) {
-throw invalid("--seeds must be at least 1; got %d.".formatted(seeds));
-}
-var selected = selected();
+            throw invalid("--seeds must be at least 1; got %d.".formatted(seeds));
+        }
+        var selected = selected();
         if (plot.isPresent() && !selected.contains(Part.MACHINES)) {
             throw invalid("--plot needs the part 'machines'.");
         }
@@ -96,7 +96,13 @@ var selected = selected();
             switch (part) {
                 case MACHINES -> measureMachines(report, plugin);
                 case JOBS -> JobsBenchmark.measure(report, jobLists(), plugin);
-case GPUS -> GpuBenchmark.measure(report, traces.orElseThrow(() -> invalid("The part 'gpus' needs --traces.")), seed, seeds, plugin);
+                case GPUS ->
+                    GpuBenchmark.measure(
+                            report,
+                            traces.orElseThrow(() -> invalid("The part 'gpus' needs --traces.")),
+                            seed,
+                            seeds,
+                            plugin);
             }
         }
     }
@@ -133,7 +139,7 @@ case GPUS -> GpuBenchmark.measure(report, traces.orElseThrow(() -> invalid("The 
     private enum Part {
         MACHINES("{services,batch}.csv{,.gz}"),
         JOBS("*.swf{,.gz}"),
-GPUS(GpuTrace.TASK_FILES);
+        GPUS(GpuTrace.TASK_FILES);
 
         private final String files;
 

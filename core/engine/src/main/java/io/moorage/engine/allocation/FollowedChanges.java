@@ -1,7 +1,6 @@
 package io.moorage.engine.allocation;
 
 import io.moorage.api.AgentId;
-import io.moorage.api.Devices;
 import io.moorage.api.FrameworkId;
 import io.moorage.api.FrameworkInfo;
 import io.moorage.api.MinAllocatable;
@@ -313,11 +312,9 @@ final class FollowedChanges {
 
     /** A filter compares totals, but the same total may now be on fewer devices. */
     private void deviceFreed(LiveAgent agent, LiveTask ended) {
-        if (Devices.anyOn(agent.info())
+        if (agent.hasDeviceTasks()
                 && !Resources.BUILT_IN.containsAll(
-                        ended.info().resources().flattened().byName().keySet())
-                && agent.tasks().values().stream()
-                        .anyMatch(task -> !task.info().devices().isEmpty())) {
+                        ended.info().resources().flattened().byName().keySet())) {
             filters.forgetAgent(agent.slot());
             agents.due(agent.slot());
         }

@@ -124,7 +124,18 @@ final class ClusterLook {
                 candidates.add(new Candidate(task.key(), task.role(), priority(task.role()), frees));
             }
         }
-        return new AgentRoom(agent.id(), agent.slot(), free, candidates);
+        if (!agent.hasDeviceTasks()) {
+            return new AgentRoom(agent.id(), agent.slot(), free, candidates);
+        }
+        return new AgentRoom(
+                agent.id(),
+                agent.slot(),
+                free,
+                candidates,
+                victims -> agent.devicesWithout(task ->
+                        state.decided().killIntents().containsKey(task.key())
+                                || victims.stream()
+                                        .anyMatch(victim -> victim.task().equals(task.key()))));
     }
 
     private boolean mayBeEnded(LiveTask task, Role starved) {

@@ -38,9 +38,11 @@ final class PreemptionPlan {
     private void pieces(long wanted, Resources size) {
         long missing = wanted;
         for (int i = 0; i < agents.size() && missing > 0; i++) {
-            long there = whole(agents.get(i).free(), size);
+            long there = Math.min(
+                    whole(agents.get(i).free(), size),
+                    agents.get(i).devices().apply(List.of()).howMany(size));
             missing -= there;
-            agents.set(i, rest(agents.get(i), times(size, there)));
+            agents.set(i, rest(agents.get(i), size, there));
         }
         while (missing-- > 0 && place(size)) {
             continue;
@@ -60,8 +62,19 @@ final class PreemptionPlan {
         return Resources.of(amounts);
     }
 
-    private static AgentRoom rest(AgentRoom agent, Resources used) {
-        return new AgentRoom(agent.agentId(), agent.slot(), agent.free().minusUpTo(used), agent.candidates());
+    private static AgentRoom rest(AgentRoom agent, Resources size, long count) {
+        return new AgentRoom(
+                agent.agentId(),
+                agent.slot(),
+                agent.free().minusUpTo(times(size, count)),
+                agent.candidates(),
+                agent.devices().andThen(free -> {
+                    var left = free;
+                    for (long i = 0; i < count && left.restricts(); i++) {
+                        left = left.after(size);
+                    }
+                    return left;
+                }));
     }
 
     private void whole(Resources need) {

@@ -38,19 +38,30 @@ public final class VictimSearch {
     private Optional<Victims> spare(AgentRoom agent, Resources need, Comparator<Candidate> importantFirst) {
         var allowed = allowed(agent, importantFirst);
         var room = allowed.stream().map(Candidate::frees).reduce(agent.free(), Resources::plus);
-        if (!covers(room, need)) {
+        var devices = agent.devices().apply(allowed);
+        if (!covers(room, need) || !devices.fits(need)) {
             return Optional.empty();
         }
         var victims = new ArrayList<Candidate>();
+        var gone = new ArrayList<>(allowed);
         for (var candidate : allowed) {
             var less = room.minusUpTo(candidate.frees());
-            if (covers(less, need)) {
+            if (covers(less, need) && (!devices.restricts() || fitsBeside(agent, need, gone, candidate))) {
                 room = less;
+                if (devices.restricts()) {
+                    gone.remove(candidate);
+                }
             } else {
                 victims.add(candidate);
             }
         }
         return Optional.of(new Victims(agent.agentId(), agent.slot(), victims, part(room, need)));
+    }
+
+    private static boolean fitsBeside(AgentRoom agent, Resources need, List<Candidate> gone, Candidate spared) {
+        return agent.devices()
+                .apply(gone.stream().filter(other -> !other.equals(spared)).toList())
+                .fits(need);
     }
 
     /** Those that may be ended together, the most important first; where a role may not lose them all, its least important. */
@@ -64,10 +75,13 @@ public final class VictimSearch {
     Resources most(AgentRoom agent, Resources need) {
         var order = Comparator.comparingInt((Candidate candidate) -> -candidate.priority())
                 .thenComparing(candidate -> candidate.task().toString());
-        return allowed(agent, order).stream()
-                .map(Candidate::frees)
-                .reduce(agent.free(), Resources::plus)
-                .intersect(need);
+        var allowed = allowed(agent, order);
+        return agent.devices()
+                .apply(allowed)
+                .whole(allowed.stream()
+                        .map(Candidate::frees)
+                        .reduce(agent.free(), Resources::plus)
+                        .intersect(need));
     }
 
     /** How many times the need it is, over all resources that are needed. */

@@ -1,9 +1,15 @@
 package io.moorage.engine.sharing;
 
+import io.moorage.api.Devices;
 import io.moorage.api.Resources;
 import io.moorage.api.Role;
+import io.moorage.api.Value.Scalar;
 import io.moorage.engine.state.LiveAgent;
+import io.moorage.engine.state.LiveTask;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Predicate;
 
 /** One agent during a pass of the planner. Its vectors shrink as the pass assigns them to work. */
 final class AgentSpace {
@@ -22,6 +28,9 @@ final class AgentSpace {
 
     /** Whether schedulers are likely to decline the agent, so that making room there would be in vain. */
     boolean maintenanceSoon;
+
+    /** The units of each task that already has a place here, but does not run yet. */
+    final List<Resources> promised = new ArrayList<>(0);
 
     private final Resources unused;
 
@@ -44,6 +53,41 @@ final class AgentSpace {
                         && kind.reservation()
                                 .filter(owner -> owner.labels().isEmpty())
                                 .isPresent());
+    }
+
+    /** Returns what is free on the devices once the given tasks have gone and the promised ones have started. */
+    Devices devices(Predicate<LiveTask> gone) {
+        return after(agent.devicesWithout(gone), promised);
+    }
+
+    /** Places the tasks that fit. The others wait for tasks that have not gone yet. */
+    static Devices after(Devices devices, List<Resources> tasks) {
+        var rest = devices;
+        for (var task : tasks) {
+            rest = rest.fits(task) ? rest.after(task) : rest;
+        }
+        return rest;
+    }
+
+    /**
+     * Returns what to withhold for work that needs these amounts. While no device has room for it, that is all of the resource: offers
+     * name no device, so any new task could land on the one that is being emptied.
+     */
+    Resources withholdFor(Work work, Resources amounts, Axes axes) {
+        var held = amounts;
+        for (var piece : work.pieces) {
+            for (var name : piece.units().byName().keySet()) {
+                long size = piece.units().thousandths(name);
+                var pool = agent.hasDeviceTasks() ? agent.devices().pools().get(name) : null;
+                if (pool != null && pool.howMany(size) < amounts.thousandths(name) / size) {
+                    var all = Resources.NONE.with(
+                            name, new Scalar(agent.info().resources().thousandths(name)));
+                    held = held.minusUpTo(all).plus(all);
+                    free = Vectors.minus(free, axes.plain(all));
+                }
+            }
+        }
+        return held;
     }
 
     boolean hasFree(Resources ports) {

@@ -1,5 +1,6 @@
 package io.moorage.engine.sharing;
 
+import io.moorage.api.Devices;
 import io.moorage.api.Resources;
 import io.moorage.api.TaskKey;
 import io.moorage.engine.change.Claimant;
@@ -9,8 +10,10 @@ import io.moorage.engine.state.LiveAgent;
 import io.moorage.engine.state.LiveTask;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -53,7 +56,11 @@ final class Cluster {
         var free = axes.zero();
         var most = axes.zero();
         for (var agent : agents) {
-            var space = new AgentSpace(agent, spaces.size(), agent.unused().minusUpTo(unavailable.apply(agent)), axes);
+            var taken = unavailable.apply(agent);
+            var space = new AgentSpace(agent, spaces.size(), agent.unused().minusUpTo(taken), axes);
+            if (!taken.isEmpty()) {
+                space.promised.add(taken);
+            }
             space.maintenanceSoon = view.decided()
                     .maintenance()
                     .windowOf(agent.info())
@@ -106,6 +113,18 @@ final class Cluster {
     /** Returns false if no agent has enough free for one of the tasks. It spares a full cluster a search for each demand. */
     boolean mayFitNow(Work work) {
         return work.pieces.stream().allMatch(piece -> Vectors.covers(mostFree, piece.size()));
+    }
+
+    /** Returns the devices of each agent once the given tasks have gone. */
+    static Function<AgentSpace, Devices> devicesWithout(Collection<Running> gone) {
+        var keys = new HashSet<TaskKey>();
+        return space -> {
+            // Filled on first use, because most work needs no device.
+            if (keys.isEmpty()) {
+                gone.forEach(task -> keys.add(task.task.key()));
+            }
+            return space.devices(task -> keys.contains(task.key()));
+        };
     }
 
     List<Running> leaving() {

@@ -73,7 +73,7 @@ final class Decisions {
                 work.role(),
                 work.waiting.key.id(),
                 false,
-                resources,
+                work.withheld(space, resources),
                 awaited));
     }
 

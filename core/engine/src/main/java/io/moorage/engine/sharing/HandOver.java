@@ -219,7 +219,8 @@ final class HandOver {
                 work,
                 Math.min(work.units, IDLE_REQUEST_AGENTS_MAX),
                 cluster.spaces,
-                List.of(space -> Vectors.plus(space.free, released.getOrDefault(space, cluster.axes.zero()))));
+                List.of(space -> Vectors.plus(space.free, released.getOrDefault(space, cluster.axes.zero()))),
+                Cluster.devicesWithout(tasks));
         if (tasks.isEmpty()
                 || placement.units() == 0
                 || !Vectors.covers(cluster.quota.bound(work.role(), tasks), work.unit)) {

@@ -1,5 +1,6 @@
 package io.moorage.engine.sharing;
 
+import io.moorage.api.Devices;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Arrays;
@@ -77,7 +78,8 @@ final class HoldSearch {
                     work,
                     1,
                     cluster.spaces,
-                    List.of(space -> released[space.index], space -> Vectors.plus(space.free, released[space.index])));
+                    List.of(space -> released[space.index], space -> Vectors.plus(space.free, released[space.index])),
+                    devicesAfter(ended));
             var start = ended.isEmpty() ? cluster.now : Times.later(cluster.now, ended.getLast().end);
             return new Found(placement, ended, Optional.of(start));
         });
@@ -94,7 +96,7 @@ final class HoldSearch {
                 .toList();
         List<Function<AgentSpace, long[]>> rooms =
                 List.of(space -> space.free, space -> Vectors.plus(space.free, released[space.index]));
-        var placement = Placement.of(work, 1, nearest, rooms);
+        var placement = Placement.of(work, 1, nearest, rooms, devicesAfter(ended));
         return new Found(placement.units() > 0 ? placement : place(ended), ended, Optional.empty());
     }
 
@@ -134,7 +136,21 @@ final class HoldSearch {
 
     private Placement place(List<Running> ended) {
         var released = released(ended);
-        return Placement.of(work, 1, cluster.spaces, List.of(space -> Vectors.plus(space.free, released[space.index])));
+        return Placement.of(
+                work,
+                1,
+                cluster.spaces,
+                List.of(space -> Vectors.plus(space.free, released[space.index])),
+                devicesAfter(ended));
+    }
+
+    private Function<AgentSpace, Devices> devicesAfter(List<Running> ended) {
+        boolean matters = work.pieces.stream().anyMatch(piece -> !piece.units().isEmpty());
+        return Cluster.devicesWithout(
+                matters
+                        ? Stream.concat(cluster.leaving().stream(), ended.stream())
+                                .toList()
+                        : List.of());
     }
 
     private List<Running> withLeaving(List<Running> ended) {

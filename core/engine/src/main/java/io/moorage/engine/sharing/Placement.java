@@ -1,6 +1,9 @@
 package io.moorage.engine.sharing;
 
+import io.moorage.api.Devices;
 import io.moorage.api.Resources;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -9,6 +12,7 @@ import java.util.function.Function;
 /** An assignment of some units of work to agents. Making one changes nothing. */
 final class Placement {
     private final Work work;
+    private final Function<AgentSpace, Devices> devices;
     private final Map<AgentSpace, Part> parts = new LinkedHashMap<>();
     private long tasks;
 
@@ -16,17 +20,25 @@ final class Placement {
      * The tasks on one agent.
      *
      * @param plain what the role's reservations do not cover of the total
+     * @param units the units of each task that needs any
      */
     @SuppressWarnings("ArrayRecordComponent") // never changed or compared
-    record Part(long[] total, long[] plain, Resources ports, int tasks) {}
+    record Part(long[] total, long[] plain, Resources ports, int tasks, List<Resources> units) {}
 
-    Placement(Work work) {
+    /** @param devices what is free on each agent's devices when the tasks start */
+    Placement(Work work, Function<AgentSpace, Devices> devices) {
         this.work = work;
+        this.devices = devices;
     }
 
     /** Places up to the given number of units in the order of the agents. Each room is tried on all agents before the next, larger one. */
-    static Placement of(Work work, int units, List<AgentSpace> spaces, List<Function<AgentSpace, long[]>> rooms) {
-        var placement = new Placement(work);
+    static Placement of(
+            Work work,
+            int units,
+            List<AgentSpace> spaces,
+            List<Function<AgentSpace, long[]>> rooms,
+            Function<AgentSpace, Devices> devices) {
+        var placement = new Placement(work, devices);
         var left = work.pieces.stream()
                 .mapToLong(piece -> (long) piece.count() * units)
                 .toArray();
@@ -48,13 +60,13 @@ final class Placement {
         }
         // Small tasks in an earlier room can take the place of a large one.
         return rooms.size() > 1 && left.length > 1
-                ? of(work, units, spaces, List.of(rooms.getLast()))
-                : new Placement(work);
+                ? of(work, units, spaces, List.of(rooms.getLast()), devices)
+                : new Placement(work, devices);
     }
 
     /** Returns whether one unit would fit if the agents were empty. */
     static boolean possible(Work work, Cluster cluster) {
-        var placement = new Placement(work);
+        var placement = new Placement(work, space -> Devices.of(space.agent.info()));
         for (var piece : work.pieces) {
             long left = piece.count();
             for (int at = 0; at < cluster.spaces.size() && left > 0; at++) {
@@ -74,7 +86,16 @@ final class Placement {
     /** Returns how many more of the tasks fit the agent, given its unreserved room. */
     long capacity(Work.Piece piece, AgentSpace space, long[] room) {
         long count = Vectors.howMany(left(space, room), piece.size());
+        if (count > 0 && !piece.units().isEmpty()) {
+            count = Math.min(count, beside(space, devices.apply(space)).howMany(piece.units()));
+        }
         return count == 0 ? 0 : Math.min(count, slots(piece, space));
+    }
+
+    /** Returns what the tasks that are already placed leave of an agent's devices. */
+    Devices beside(AgentSpace space, Devices free) {
+        var part = parts.get(space);
+        return part == null ? free : AgentSpace.after(free, part.units());
     }
 
     long slots(Work.Piece piece, AgentSpace space) {
@@ -94,13 +115,16 @@ final class Placement {
         var added = Vectors.times(piece.size(), count);
         var total = before == null ? added : Vectors.plus(before.total(), added);
         var ports = before == null ? piece.ports() : before.ports().plus(piece.ports());
+        var units = new ArrayList<>(before == null ? List.<Resources>of() : before.units());
+        units.addAll(Collections.nCopies(piece.units().isEmpty() ? 0 : count, piece.units()));
         parts.put(
                 space,
                 new Part(
                         total,
                         Vectors.minus(total, work.reserved(space)),
                         ports,
-                        count + (before == null ? 0 : before.tasks())));
+                        count + (before == null ? 0 : before.tasks()),
+                        units));
         tasks += count;
     }
 

@@ -1,5 +1,6 @@
 package io.moorage.engine.sharing;
 
+import io.moorage.api.Devices;
 import io.moorage.api.Resources;
 import io.moorage.api.Role;
 import io.moorage.engine.sharing.status.Remedy;
@@ -241,15 +242,16 @@ final class Planner {
     }
 
     private Placement placeNow(Work work, int units) {
-        return cluster.mayFitNow(work) ? withinQuota(work, units, List.of(space -> space.free)) : new Placement(work);
+        return cluster.mayFitNow(work) ? withinQuota(work, units, List.of(space -> space.free)) : new Placement(work, space -> Devices.NONE);
     }
 
     private Placement withinQuota(Work work, int units, List<Function<AgentSpace, long[]>> rooms) {
         var bound = cluster.quota.bound(work.role(), List.of());
+        var devices = Cluster.devicesWithout(List.of());
         // One unit may need no quota, because it fits the role's reservations.
-        var placement =
-                Placement.of(work, Math.clamp(Vectors.howMany(bound, work.unit), 1, units), cluster.spaces, rooms);
-        return Vectors.covers(bound, placement.plain()) ? placement : new Placement(work);
+        var placement = Placement.of(
+                work, Math.clamp(Vectors.howMany(bound, work.unit), 1, units), cluster.spaces, rooms, devices);
+        return Vectors.covers(bound, placement.plain()) ? placement : new Placement(work, devices);
     }
 
     private void assign(Work work, Placement placement) {

@@ -251,6 +251,7 @@ final class ReplacementHolds {
         boolean possible = (room.contains(need) || own.contains(need))
                 && waiting.filter(entry -> entry.offeredTasks >= entry.demand.count())
                         .isEmpty()
+                && agent.devices().fits(need)
                 && DirectOffers.wantsOffers(view, place.owner)
                 && OfferRules.of(view.config().allocation()).mayBeOffered(framework, place.owner.role(), agent.info());
         var rows = List.of(new DirectOffers.Row(agent, need, 1));

@@ -1,5 +1,6 @@
 package io.moorage.engine.sharing;
 
+import io.moorage.api.Devices;
 import io.moorage.api.Role;
 import io.moorage.api.RolePriority;
 import io.moorage.api.TaskKey;
@@ -13,6 +14,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -20,6 +22,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.PriorityQueue;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -136,7 +139,7 @@ final class RoomSearch {
     Optional<Found> next() {
         owed = cluster.quota.owes(work.role(), work.unit);
         chosen.clear();
-        var placement = new Placement(work);
+        var placement = new Placement(work, space -> devices(space, List.of()));
         boolean fits = work.pieces.stream().allMatch(piece -> place(piece, placement));
         var all = Stream.concat(leaving.stream(), chosen.stream()).toList();
         if (!fits || !Vectors.covers(cluster.quota.bound(work.role(), all), placement.plain())) {
@@ -206,10 +209,17 @@ final class RoomSearch {
                 space.agent.id(),
                 space.agent.slot(),
                 cluster.axes.resources(room),
-                tasks.stream().map(this::candidate).toList());
+                tasks.stream().map(this::candidate).toList(),
+                victims -> piece.units().isEmpty() ? Devices.NONE : placement.beside(space, devices(space, victims)));
         return new VictimSearch(this::allowed)
                 .on(agent, cluster.axes.resources(piece.size()))
                 .map(victims -> new Option(space, victims));
+    }
+
+    private Devices devices(AgentSpace space, List<Candidate> victims) {
+        var gone = victims.stream().map(Candidate::task).collect(Collectors.toCollection(HashSet::new));
+        Stream.concat(leaving.stream(), chosen.stream()).forEach(task -> gone.add(task.task.key()));
+        return space.devices(task -> gone.contains(task.key()));
     }
 
     private Candidate candidate(Running task) {

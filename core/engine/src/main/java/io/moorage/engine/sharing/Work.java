@@ -10,6 +10,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 
 /** One demand during a pass of the planner. It is served in units: one task, or the whole gang. */
 final class Work {
@@ -30,9 +31,10 @@ final class Work {
      *
      * @param count how many of them one unit has
      * @param ports the specific ports, and any other resources that are not amounts
+     * @param units the GPUs and custom amounts, which must also fit the agent's devices
      */
     @SuppressWarnings("ArrayRecordComponent") // never changed or compared
-    record Piece(int shape, long[] size, int count, int perAgentMax, Resources ports) {}
+    record Piece(int shape, long[] size, int count, int perAgentMax, Resources ports, Resources units) {}
 
     /** @param served the tasks that already have a place */
     Work(Cluster cluster, Waiting waiting, int served) {
@@ -49,13 +51,20 @@ final class Work {
                     cluster.axes.plain(plain),
                     demand.together() ? shape.count() : 1,
                     ports.isEmpty() ? shape.agents().tasksPerAgentMax() : 1,
-                    ports);
+                    ports,
+                    units(plain));
             pieces.add(piece);
             sum = Vectors.plus(sum, Vectors.times(piece.size(), piece.count()));
         }
         pieces.sort(Comparator.comparingDouble(piece -> -cluster.axes.dominant(piece.size())));
         unit = sum;
         units = demand.together() ? (served > 0 ? 0 : 1) : (int) Math.max(0, demand.count() - served);
+    }
+
+    private static Resources units(Resources plain) {
+        var amounts = new TreeMap<>(plain.scalars().byName());
+        amounts.keySet().removeAll(Resources.BUILT_IN);
+        return amounts.isEmpty() ? Resources.NONE : new Resources(amounts);
     }
 
     Role role() {
@@ -108,8 +117,14 @@ final class Work {
         units -= placement.units();
         placement.parts().forEach((space, part) -> {
             assigned.merge(space, part.tasks(), Integer::sum);
+            space.promised.addAll(part.units());
             space.reservationsTaken |= !Arrays.equals(part.total(), part.plain());
         });
+    }
+
+    /** Returns what to withhold on an agent for tasks that need these resources. */
+    Resources withheld(AgentSpace space, Resources resources) {
+        return space.withholdFor(this, resources, cluster.axes);
     }
 
     /** Returns the unreserved resources that the tasks need on one agent. */

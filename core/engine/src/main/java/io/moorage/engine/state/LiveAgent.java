@@ -81,6 +81,14 @@ public record LiveAgent(
         return devicesWithout(task -> false);
     }
 
+    /** Returns whether an active task is on a particular device, so that the free totals may be spread over several. */
+    public boolean hasDeviceTasks() {
+        return Devices.anyOn(info)
+                && tasks.values().stream()
+                        .anyMatch(task -> !task.latest().terminal()
+                                && !task.info().devices().isEmpty());
+    }
+
     /** Returns the devices as they will be when the given tasks have terminated. */
     public Devices devicesWithout(Predicate<LiveTask> leaving) {
         if (!Devices.anyOn(info)) {

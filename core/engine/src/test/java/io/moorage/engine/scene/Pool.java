@@ -1,6 +1,8 @@
 package io.moorage.engine.scene;
 
 import io.moorage.api.AgentId;
+import io.moorage.api.Devices;
+import io.moorage.api.FrameworkCapability;
 import io.moorage.api.Quota;
 import io.moorage.api.Resources;
 import io.moorage.api.Role;
@@ -46,6 +48,23 @@ public final class Pool {
         }
         var team = new Team(this, new Role(role), framework.subscribe());
         teams.add(team);
+        return team;
+    }
+
+    /** Adds an agent with many CPUs and that many GPUs. */
+    public void addGpus(int count) {
+        agents.add(new FakeAgent(scene, "gpu" + agents.size())
+                .advertises(Devices.CAPABILITY)
+                .has(Resources.of(64, 4096, 0).with(Resources.GPUS, Scalar.of(count)))
+                .register());
+    }
+
+    /** Adds a team that is offered shares of GPUs. */
+    public Team gpuTeam(String role, boolean finite) {
+        var team = team(role, Devices.LABEL, "true", SharingLabels.FINITE, Boolean.toString(finite));
+        team.framework()
+                .capableOf(FrameworkCapability.PARTITION_AWARE, FrameworkCapability.GPU_RESOURCES)
+                .update();
         return team;
     }
 

@@ -8,6 +8,7 @@ import io.moorage.api.TaskId;
 import io.moorage.api.TaskInfo;
 import io.moorage.api.TaskKey;
 import io.moorage.api.TaskState;
+import io.moorage.api.Value.Scalar;
 import io.moorage.api.demand.AgentChoice;
 import io.moorage.api.demand.Demand;
 import io.moorage.api.demand.ElasticTasks;
@@ -51,7 +52,7 @@ public final class Team {
     /** Equal tasks. They run forever unless they have a run time. */
     public final class Job {
         private final String id;
-        private final Resources size;
+        private Resources size;
         private final List<Instant> starts = new ArrayList<>();
         private final List<TaskId> replaces = new ArrayList<>();
         private int waiting;
@@ -79,6 +80,11 @@ public final class Team {
         public Job limitedTo(long seconds) {
             limited = true;
             return running(seconds);
+        }
+
+        public Job withGpus(double amount) {
+            size = size.with(Resources.GPUS, Scalar.of(amount));
+            return this;
         }
 
         public Job together() {
@@ -263,13 +269,16 @@ public final class Team {
         var now = pool.scene().now();
         var agent = pool.agent(offer.agentId());
         var left = offer.resources();
+        // The team uses its offers one by one, so their devices would be outdated.
+        var devices = pool.scene().live(agent.id()).devices();
         var tasks = new ArrayList<TaskInfo>();
         for (var job : jobs.values()) {
             boolean allowed = offer.heldFor().map(job.id::equals).orElse(!job.gang)
                     && !job.fussy
                     && !job.since.isAfter(now)
                     && !job.agents.except().contains(offer.agentId());
-            while (allowed && job.waiting > 0 && left.contains(job.size)) {
+            while (allowed && job.waiting > 0 && left.contains(job.size) && devices.fits(job.size)) {
+                devices = devices.after(job.size);
                 left = left.minus(job.size);
                 var task = NewTask.named(job.id + "." + launches++).on(offer).with(job.size).build().toBuilder()
                         .maxCompletionTime(job.runTime.filter(time -> job.limited))
