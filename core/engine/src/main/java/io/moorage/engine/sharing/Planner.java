@@ -242,7 +242,9 @@ final class Planner {
     }
 
     private Placement placeNow(Work work, int units) {
-        return cluster.mayFitNow(work) ? withinQuota(work, units, List.of(space -> space.free)) : new Placement(work, space -> Devices.NONE);
+        return cluster.mayFitNow(work)
+                ? withinQuota(work, units, List.of(space -> space.free))
+                : new Placement(work, space -> Devices.NONE);
     }
 
     private Placement withinQuota(Work work, int units, List<Function<AgentSpace, long[]>> rooms) {
