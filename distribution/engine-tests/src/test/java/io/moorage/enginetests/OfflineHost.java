@@ -25,6 +25,7 @@ final class OfflineHost implements AutoCloseable {
     /** An address for the agent that is not loopback, from the range for documentation (RFC 5737). */
     static final String HOST_IP = "192.0.2.1";
 
+    private static final String RESOURCES = "cpus:8;mem:16384;disk:16384;gpus:2";
     private static final String OWN_PROCESS = ".*(/launcher/target/|keeper).*";
 
     final Shell shell;
@@ -37,15 +38,20 @@ final class OfflineHost implements AutoCloseable {
 
     /** Starts a host whose agent is on 127.0.0.1, as with {@code moor up}. */
     OfflineHost(String... engines) throws Exception {
-        this("127.0.0.1", List.of(engines));
+        this("127.0.0.1", RESOURCES, List.of(engines));
     }
 
     /** Starts a host whose agent is on {@link #HOST_IP}, as in a real cluster. */
     static OfflineHost onHostAddress(String... engines) throws Exception {
-        return new OfflineHost(HOST_IP, List.of(engines));
+        return new OfflineHost(HOST_IP, RESOURCES, List.of(engines));
     }
 
-    private OfflineHost(String agentIp, List<String> engines) throws Exception {
+    /** Starts a host on 127.0.0.1 whose agent has these resources. */
+    static OfflineHost with(String resources, String... engines) throws Exception {
+        return new OfflineHost("127.0.0.1", resources, List.of(engines));
+    }
+
+    private OfflineHost(String agentIp, String resources, List<String> engines) throws Exception {
         this.agentIp = agentIp;
         lock = FileChannel.open(
                 Files.createDirectories(Shell.CACHE).resolve("tests.lock"),
@@ -81,8 +87,7 @@ final class OfflineHost implements AutoCloseable {
             }
             assertThat(shell.run("ip route")).isEmpty();
             cluster.inside(inside)
-                    .startMasterAndAgent(
-                            "--ip=" + agentIp, "--runtime=process", "--resources=cpus:8;mem:16384;disk:16384;gpus:2");
+                    .startMasterAndAgent("--ip=" + agentIp, "--runtime=process", "--resources=" + resources);
             awaitReady();
         } catch (AssertionError notStarted) {
             close();

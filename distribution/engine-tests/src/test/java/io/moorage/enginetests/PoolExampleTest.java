@@ -17,11 +17,8 @@ class PoolExampleTest {
     void shouldRunAServiceRaySparkAndABatchJobTogether() throws Exception {
         var spark = Shell.ROOT.resolve(".build/spark/pyspark-4.3.0/pyspark");
         assumeTrue(Files.exists(spark), "PySpark is not installed. Run './moor test --full spark' first.");
-        try (var host = new OfflineHost("ray")) {
-            // given the four CPUs that the example is written for
-            host.shell.run(
-                    "echo '{\"id\":\"rest\",\"role\":\"rest\",\"cmd\":\"sleep 9999\",\"cpus\":4,\"mem\":32}' | moor run -");
-            host.shell.run("moor weight set rest 100");
+        try (var host = OfflineHost.with("cpus:4;mem:16384", "ray")) {
+            // given
             var variables = Map.of(
                     "SPARK_HOME",
                     spark.toString(),

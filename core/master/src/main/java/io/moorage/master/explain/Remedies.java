@@ -171,7 +171,7 @@ public final class Remedies {
                         demand.together()
                                 ? "The suitable agents could not run these tasks together even if they were empty."
                                 : "No suitable agent could run a task even if it were empty.",
-                        "Request less, relax the constraints, or add agents.");
+                        "Request less, relax the constraints, or add agents. 'moor explain' shows whether a rule for GPUs or regions excludes agents.");
             case OVER_QUOTA ->
                 cause(
                         "A quota limit, or another role's guarantee, leaves too little for role '%s'."
