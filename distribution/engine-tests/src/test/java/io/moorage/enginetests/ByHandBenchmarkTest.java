@@ -98,7 +98,7 @@ class ByHandBenchmarkTest {
             var directory = Files.createTempDirectory(host.shell.home(), "by-hand");
             host.shell
                     .start(
-                            "tar -C $MESOS_SANDBOX --anchored --exclude=./tmp --exclude=./data --exclude=./logs --exclude=./ray -c . | tar -C %s -x"
+                            "tar -C $MESOS_SANDBOX --anchored --exclude=./tmp --exclude=./data --exclude=./logs --exclude=./ray --exclude=./watch -c . | tar -C %s -x"
                                     .formatted(directory),
                             task)
                     .expect(0);
