@@ -64,7 +64,7 @@ final class CallMessages {
             case "KILL" -> kill(member.orElseThrow());
             case "ACKNOWLEDGE" -> acknowledge(member.orElseThrow());
             case "RECONCILE" -> reconcile(member.orElseThrow());
-            case "UPDATE_FRAMEWORK" -> updateFramework(member.orElseThrow(), suppressed);
+            case "UPDATE_FRAMEWORK" -> updateFramework(member.orElseThrow(), framework, suppressed);
             case "ACKNOWLEDGE_OPERATION_STATUS" -> acknowledgeOperation(member.orElseThrow());
             case "RECONCILE_OPERATIONS" -> reconcileOperations(member.orElseThrow());
             case "REQUEST" -> DemandMessages.read(member.orElseThrow(), framework, now);
@@ -178,13 +178,14 @@ final class CallMessages {
     }
 
     /** Which roles are suppressed is said anew, too. */
-    private static ReadCall updateFramework(Message update, Set<Role> suppressed) throws WireException {
+    private static ReadCall updateFramework(Message update, FrameworkInfo before, Set<Role> suppressed) throws WireException {
         var info = FrameworkMessages.read(update);
         var wanted = FrameworkMessages.suppressed(update, info);
         var revived = new HashSet<>(suppressed);
         revived.removeAll(wanted);
         revived.retainAll(info.roles());
         var calls = new ArrayList<SchedulerCall>(List.of(new SchedulerCall.UpdateFramework(info)));
+        DemandMessages.withdrawal(before, info).ifPresent(calls::add);
         if (!wanted.isEmpty()) {
             calls.add(new SchedulerCall.Suppress(wanted));
         }

@@ -5,7 +5,9 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.moorage.api.AgentId;
 import io.moorage.api.FrameworkInfo;
 import io.moorage.api.OfferConstraints;
+import io.moorage.api.Resource;
 import io.moorage.api.ResourceKind;
+import io.moorage.api.ResourceRules;
 import io.moorage.api.Resources;
 import io.moorage.api.Role;
 import io.moorage.api.demand.AgentChoice;
@@ -30,6 +32,9 @@ final class DemandMessages {
     static final String DEMAND = "moorage.demand";
 
     static final int REQUESTS_MAX = Demand.PER_FRAMEWORK_MAX;
+
+    /** Each name becomes a metric series. */
+    static final int NAMES_MAX = 100;
 
     private record WaitingTask(Role role, Resources resources, Optional<AgentId> agent) {
         /** The master keeps a demand's place in line by its ID, so the ID depends on neither the count nor the order. */
@@ -58,9 +63,20 @@ final class DemandMessages {
         }
     }
 
+    /** Returns the call that withdraws the demand of a framework that opts out, because it can no longer send one itself. */
+    static Optional<SchedulerCall> withdrawal(FrameworkInfo before, FrameworkInfo after) {
+        return optedIn(before) && !optedIn(after)
+                ? Optional.of(new SchedulerCall.ReportDemand(List.of(), List.of(), true))
+                : Optional.empty();
+    }
+
+    private static boolean optedIn(FrameworkInfo framework) {
+        return "true".equals(framework.profile().labels().get(DEMAND));
+    }
+
     /** Reads the body of a REQUEST. As in Mesos, it has no effect unless the framework has opted in. */
     static ReadCall read(Message body, FrameworkInfo framework, Instant now) throws WireException {
-        if (!"true".equals(framework.profile().labels().get(DEMAND))) {
+        if (!optedIn(framework)) {
             return ReadCall.NOTHING;
         }
         var requests = body.messages("requests");
@@ -75,6 +91,14 @@ final class DemandMessages {
             } catch (WireException | IllegalArgumentException e) {
                 throw new WireException("'requests[%d]': %s".formatted(i, e.getMessage()), e);
             }
+        }
+        long names = counts.keySet().stream()
+                .flatMap(task -> task.resources().stream())
+                .map(Resource::name)
+                .distinct()
+                .count();
+        if (names > NAMES_MAX) {
+            throw new WireException("The call names %d different resources (limit %d).".formatted(names, NAMES_MAX));
         }
         var demands = counts.entrySet().stream()
                 .map(entry -> entry.getKey().demand(entry.getValue(), now))
@@ -93,6 +117,11 @@ final class DemandMessages {
                         List.of(ResourceKind.PLAIN, ResourceKind.REVOCABLE).contains(resource.kind()))) {
             throw new WireException(
                     "It has a reservation, a volume or a disk source. List only what the task needs besides those.");
+        }
+        // The master must not make room for a task that it would then reject.
+        var problem = ResourceRules.problem(resources).or(() -> ResourceRules.taskProblem(resources));
+        if (problem.isPresent()) {
+            throw new WireException(problem.get());
         }
         return new WaitingTask(
                 role(messages, framework),

@@ -34,6 +34,7 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -119,6 +120,9 @@ class SharingMessagesTest {
             {'resources':[{CPU,'role':'a'}]} | It has a reservation
             {'agent_id':{'value':'x/y'},'resources':[{CPU,'allocation_info':{'role':'a'}}]} | AgentId must have no
             {'resources':[{'name':'cpus','type':'SCALAR','scalar':{'value':-1}}]} | -1
+            {'resources':[{'name':'gpus','type':'SCALAR','scalar':{'value':0.5}}]} | gpus must be a whole number
+            {'resources':[{'name':'a b','type':'SCALAR','scalar':{'value':1}}]} | its name must contain only
+            {'resources':[{CPU},{CPU,'revocable':{}}]} | both revocable and non-revocable
             """)
     void shouldRejectAnInvalidRequest(String task, String cause) throws Exception {
         subscribe(TWO_ROLES, DemandMessages.DEMAND, "true");
@@ -139,6 +143,32 @@ class SharingMessagesTest {
                 .hasSize(1);
         assertThat(((Verdict.Refused) request(Collections.nCopies(DemandMessages.REQUESTS_MAX + 1, TASK))).sentence())
                 .contains("(limit 10000)");
+    }
+
+    @Test
+    void shouldLimitTheNumberOfResourceNames() throws Exception {
+        subscribe("'role':'a'", DemandMessages.DEMAND, "true");
+        var tasks = IntStream.rangeClosed(0, DemandMessages.NAMES_MAX)
+                .mapToObj(number -> TASK.replace("cpus", "r" + number))
+                .toList();
+
+        assertThat(demands(tasks.subList(1, tasks.size()))).hasSize(DemandMessages.NAMES_MAX);
+        assertThat(((Verdict.Refused) request(tasks)).sentence()).contains("101 different resources (limit 100)");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true,false,1", "true,true,0", "false,false,0"})
+    void shouldWithdrawTheDemandOfAFrameworkThatOptsOut(String before, String after, int reports) throws Exception {
+        subscribe("'role':'a'", DemandMessages.DEMAND, before);
+        var call =
+                "{'type':'UPDATE_FRAMEWORK','framework_id':{'value':'f'},'update_framework':{'framework_info':{'id':{'value':'f'},'user':'u','name':'n','role':'a','labels':{'labels':[{'key':'%s','value':'%s'}]}}}}"
+                        .formatted(DemandMessages.DEMAND, after);
+
+        var verdict = subscriptions.judge(decode("scheduler.Call", call), Optional.of("s"), id -> true, NOW);
+
+        assertThat(((Verdict.Submit) verdict).batch().calls())
+                .filteredOn(SchedulerCall.ReportDemand.class::isInstance)
+                .isEqualTo(Collections.nCopies(reports, new SchedulerCall.ReportDemand(List.of(), List.of(), true)));
     }
 
     @ParameterizedTest
