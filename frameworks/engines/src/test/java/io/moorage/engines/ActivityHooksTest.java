@@ -53,7 +53,8 @@ class ActivityHooksTest {
 
         var process = command.start();
 
-        assertThat(new String(process.getInputStream().readAllBytes(), UTF_8).strip()).isEqualTo(report);
+        assertThat(new String(process.getInputStream().readAllBytes(), UTF_8).strip())
+                .isEqualTo(report);
         assertThat(process.waitFor()).isEqualTo(report.isEmpty() ? 28 : 0);
     }
 }

@@ -178,7 +178,8 @@ final class CallMessages {
     }
 
     /** Which roles are suppressed is said anew, too. */
-    private static ReadCall updateFramework(Message update, FrameworkInfo before, Set<Role> suppressed) throws WireException {
+    private static ReadCall updateFramework(Message update, FrameworkInfo before, Set<Role> suppressed)
+            throws WireException {
         var info = FrameworkMessages.read(update);
         var wanted = FrameworkMessages.suppressed(update, info);
         var revived = new HashSet<>(suppressed);
