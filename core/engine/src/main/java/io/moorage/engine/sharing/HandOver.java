@@ -184,8 +184,8 @@ final class HandOver {
         var message = search.forGuarantee(victim)
                 ? "Preempted for role '%s' (priority %d), which is short of its guarantee; role '%s' has priority %d."
                         .formatted(receiver.value(), search.priority(receiver), owner.value(), search.priority(owner))
-                : "Preempted for role '%s', which is below its fair share; role '%s' is above its own."
-                        .formatted(receiver.value(), owner.value());
+                : "Preempted for a role that is below its fair share; role '%s' is above its own."
+                        .formatted(owner.value());
         var key = victim.task.key();
         var agent = victim.space.agent;
         decisions
@@ -194,8 +194,8 @@ final class HandOver {
                         key, Optional.of(agent.id()), Optional.empty(), Optional.of(new Preemption(receiver, message))))
                 .effect(new Effect.SendToAgent(
                         agent.session(), new ToAgent.Kill(key.frameworkId(), key.taskId(), Optional.empty())))
-                .effect(new Effect.Note("Task '%s' on agent '%s': %s"
-                        .formatted(key.taskId().value(), agent.info().hostname(), message)));
+                .effect(new Effect.Note("Task '%s' on agent '%s' makes room for role '%s': %s"
+                        .formatted(key.taskId().value(), agent.info().hostname(), receiver.value(), message)));
         memory.preempted++;
     }
 

@@ -3,6 +3,7 @@ package io.moorage.engine.sharing;
 import io.moorage.api.AgentId;
 import io.moorage.api.OfferId;
 import io.moorage.api.Resources;
+import io.moorage.api.Role;
 import io.moorage.api.TaskKey;
 import io.moorage.api.demand.SharingLabels;
 import io.moorage.engine.change.Claimant;
@@ -14,6 +15,7 @@ import io.moorage.engine.state.ClusterState;
 import io.moorage.engine.state.Holdings;
 import io.moorage.engine.state.LiveFramework;
 import io.moorage.engine.state.LiveTask;
+import io.moorage.engine.state.RoleLineage;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -93,7 +95,8 @@ final class ReplacementHolds {
     void taskEnded(ClusterState before, LiveTask task, Instant now) {
         var length = length(before, task);
         if (length.isZero()
-                || Holdings.counted(task.info().resources()).scalars().isEmpty()) {
+                || Holdings.counted(task.info().resources()).scalars().isEmpty()
+                || exceedsLimit(before, task)) {
             return;
         }
         var place = byTask.get(task.key());
@@ -113,6 +116,21 @@ final class ReplacementHolds {
         wake(place, place.until);
         changed.add(place);
         withholding.recount(place.agentId);
+    }
+
+    /** Places count against no quota, so a role could otherwise withhold the whole cluster by ending task after task. */
+    private boolean exceedsLimit(ClusterState state, LiveTask task) {
+        var own = Holdings.counted(task.info().resources());
+        return RoleLineage.of(task.role())
+                .anyMatch(role -> state.decided().role(role).quota().limits().entrySet().stream()
+                        .anyMatch(limit -> own.thousandths(limit.getKey()) + held(role, limit.getKey())
+                                > limit.getValue().thousandths()));
+    }
+
+    private long held(Role role, String resource) {
+        return places().filter(place -> place.owner.role().within(role))
+                .mapToLong(place -> place.resources.thousandths(resource))
+                .sum();
     }
 
     void taskChanged(TaskKey task) {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.moorage.api.OfferConstraints;
 import io.moorage.api.demand.AgentChoice;
 import io.moorage.api.demand.SharingLabels;
+import io.moorage.api.scheduler.SchedulerEvent;
 import io.moorage.engine.EngineConfig;
 import io.moorage.engine.scene.FakeAgent;
 import io.moorage.engine.scene.Pool;
@@ -156,6 +157,12 @@ class HandOverTest {
 
         assertThat(batch.cpus()).isEqualTo(4);
         assertThat(spark.stopped()).isEqualTo(4);
+        // The receiving role may belong to another tenant.
+        assertThat(spark.framework().heard(SchedulerEvent.Update.class))
+                .map(update -> update.status().message())
+                .filteredOn(message -> message.contains("fair share"))
+                .isNotEmpty()
+                .noneMatch(message -> message.contains("batch"));
     }
 
     @Test

@@ -73,6 +73,23 @@ class ReplacementHoldsTest {
         assertThat(spark.cpus()).isEqualTo(2);
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"tenant", "tenant/web"})
+    void shouldHoldNoMoreThanTheQuotaLimit(String limited) {
+        pool.limit(limited, 1);
+        var tenant = pool.team("tenant/web", SharingLabels.HOLD_SECONDS, "30");
+        for (int round = 0; round < 3; round++) {
+            var job = tenant.submit("job" + round, 1, 1);
+            pool.run(1);
+            job.crash(Optional.of(Duration.ofSeconds(25)));
+        }
+        spark.submit("executors", 1, 100);
+
+        pool.run(1);
+
+        assertThat(spark.cpus()).isEqualTo(3);
+    }
+
     @Test
     void shouldFreeThePlaceWhenTheFrameworkStops() {
         start().crash(Optional.of(Duration.ofSeconds(10)));
