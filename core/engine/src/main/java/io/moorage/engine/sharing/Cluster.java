@@ -35,6 +35,7 @@ final class Cluster {
     private final long[] mostFree;
     private final DemandTable demands;
     private final Releases releases;
+    private final Set<TaskKey> onTurn;
     private final Set<TaskKey> asked;
     private final Map<Claimant, long[]> gained = new HashMap<>();
     private @Nullable FairShares shares;
@@ -48,6 +49,7 @@ final class Cluster {
         this.view = view;
         demands = memory.demands;
         releases = memory.releases;
+        onTurn = memory.onTurn;
         this.asked = asked;
         this.now = now;
         rules = OfferRules.of(view.config().allocation());
@@ -96,6 +98,7 @@ final class Cluster {
         }
         var one = new Running(
                 task, framework.info(), space, axes.plain(task.info().resources()), now);
+        one.onTurn = one.finite && onTurn.contains(task.key());
         if (isLeaving(task)) {
             if (!ReplacementHolds.length(view.state(), task).isZero() && !releases.isHandingOver(task.key())) {
                 return;

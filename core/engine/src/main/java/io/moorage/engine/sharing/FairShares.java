@@ -288,6 +288,11 @@ public final class FairShares {
         return node.fair == 0 ? Double.POSITIVE_INFINITY : dominant(used) / node.fair;
     }
 
+    /** Returns whether the claimant would be above its share with these amounts. */
+    boolean aboveWith(Claimant claimant, long[] more) {
+        return ratio(leaf(claimant), more) > 1 + TOLERANCE;
+    }
+
     boolean below(Role role) {
         return below(node(role));
     }

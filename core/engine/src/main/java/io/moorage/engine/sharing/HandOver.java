@@ -162,6 +162,7 @@ final class HandOver {
         victims += tasks.size();
         var latest = new LinkedHashMap<LiveTask, Instant>();
         for (var task : tasks) {
+            memory.yieldedAt.put(task.owner, cluster.now);
             if (task.asked) {
                 latest.put(
                         task.task,

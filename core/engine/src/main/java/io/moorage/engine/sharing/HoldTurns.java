@@ -48,6 +48,11 @@ final class HoldTurns {
                 || (claim == null && !decisions.reached(waiting.demand.since().plus(Times.HOLD_AFTER)))) {
             return;
         }
+        if (claim == null && wouldUndoHandOver(work)) {
+            memory.yieldedAt.put(work.claimant, cluster.now);
+            decisions.note(waiting, Remedy.Kind.AT_FAIR_SHARE);
+            return;
+        }
         var failures = failed.computeIfAbsent(work.role(), role -> new HashMap<>());
         var shape = List.of(waiting.key.frameworkId(), work.gang(), waiting.demand.shapes(), waiting.outlasted.size());
         if (failures.containsKey(shape)) {
@@ -69,6 +74,14 @@ final class HoldTurns {
                 failedWork.forEach(one -> one.searchAt = cluster.now.plus(Times.REST_MIN));
             }
         });
+    }
+
+    /** A large worker that was handed over leaves its owner below its share. If a hold brought it back, it would be stopped again. */
+    private boolean wouldUndoHandOver(Work work) {
+        return memory.yieldedAt.containsKey(work.claimant)
+                && !work.finite()
+                && !cluster.quota.owes(work.role(), work.unit)
+                && cluster.shares().aboveWith(work.claimant, work.unit);
     }
 
     /**
@@ -219,6 +232,9 @@ final class HoldTurns {
 
     /** Ends a role's turn. The allocator then serves poorer frameworks that report no demand for at least as long. */
     void served(Work work, Waiting.Claim claim) {
+        work.waiting.onTurn = work.finite()
+                && cluster.view.config().fairShareAfter().isPresent()
+                && cluster.shares().aboveWith(work.claimant, work.unit);
         if (!claim.stopsTasks() && competition.poorerWithoutDemand(work.claimant)) {
             var rest = cluster.now.plus(Duration.between(claim.since(), cluster.now));
             memory.restsUntil.put(work.role(), Times.later(rest, cluster.now.plus(Times.REST_MIN)));

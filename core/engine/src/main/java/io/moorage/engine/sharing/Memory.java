@@ -1,13 +1,16 @@
 package io.moorage.engine.sharing;
 
 import io.moorage.api.Role;
+import io.moorage.api.TaskKey;
 import io.moorage.engine.change.Claimant;
 import io.moorage.engine.sharing.status.DemandKey;
 import io.moorage.engine.sharing.status.Remedy;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Map;
+import java.util.Set;
 
 /** What the planner keeps between passes. It belongs to the leader's loop and ends with the leadership. */
 final class Memory {
@@ -26,6 +29,12 @@ final class Memory {
     /** Until when a role starts no new hold. */
     final Map<Role, Instant> restsUntil = new HashMap<>();
 
+    /** When a claimant last lost a task, or was last refused a hold that would have undone that. */
+    final Map<Claimant, Instant> yieldedAt = new HashMap<>();
+
+    /** Finite tasks that a hold took above their share. Preempting them for that share would keep them from ever finishing. */
+    final Set<TaskKey> onTurn = new HashSet<>();
+
     Map<DemandKey, Remedy> remedies = Map.of();
 
     long heldOffers;
@@ -34,6 +43,7 @@ final class Memory {
 
     void forgetExpired(Instant now) {
         idleAskedAt.values().removeIf(at -> !at.plus(Times.ASK_IDLE_EVERY).isAfter(now));
+        yieldedAt.values().removeIf(at -> !at.plus(Times.YIELD_REMEMBERED).isAfter(now));
         restsUntil.values().removeIf(until -> !until.isAfter(now));
     }
 
@@ -46,5 +56,6 @@ final class Memory {
         owedSince = Map.of();
         idleAskedAt.clear();
         restsUntil.clear();
+        yieldedAt.replaceAll((claimant, at) -> now);
     }
 }

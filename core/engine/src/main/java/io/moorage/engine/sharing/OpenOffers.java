@@ -63,12 +63,17 @@ final class OpenOffers {
         }
     }
 
-    void launched(FrameworkId frameworkId, AgentId agentId) {
-        if (!ended.isEmpty()) {
-            ended.replaceAll((entry, used) -> used
-                    || (entry.frameworkId().equals(frameworkId)
-                            && entry.agentId().equals(agentId)));
+    /** Returns whether the launch used an offer that was a demand's turn. */
+    boolean launched(FrameworkId frameworkId, AgentId agentId) {
+        boolean onTurn = false;
+        for (var each : ended.entrySet()) {
+            var entry = each.getKey();
+            if (entry.frameworkId().equals(frameworkId) && entry.agentId().equals(agentId)) {
+                each.setValue(true);
+                onTurn |= entry.waiting().filter(waiting -> waiting.onTurn).isPresent();
+            }
         }
+        return onTurn;
     }
 
     /** Judges the offers that ended in this turn, and tells the listener whether each was used. */

@@ -124,7 +124,7 @@ final class RoomSearch {
     }
 
     private boolean isFair(Running task) {
-        return cluster.shares().mayTake(work.claimant, work.unit, task.owner);
+        return !task.onTurn && cluster.shares().mayTake(work.claimant, work.unit, task.owner);
     }
 
     private boolean preemptible(Running task) {

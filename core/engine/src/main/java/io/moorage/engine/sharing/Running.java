@@ -23,6 +23,8 @@ final class Running {
     boolean leaving;
     /** Whether this pass stops it by a request rather than by preemption. */
     boolean asked;
+    /** Whether it is in {@link Memory#onTurn}. */
+    boolean onTurn;
     /** Whether a hold already counts on its resources. */
     boolean awaited;
 

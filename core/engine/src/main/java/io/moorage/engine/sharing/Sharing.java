@@ -5,6 +5,7 @@ import io.moorage.api.Filters;
 import io.moorage.api.FrameworkId;
 import io.moorage.api.OfferId;
 import io.moorage.api.Resources;
+import io.moorage.api.TaskKey;
 import io.moorage.api.demand.ElasticTasks;
 import io.moorage.api.demand.Shape;
 import io.moorage.api.scheduler.SchedulerCall;
@@ -113,7 +114,9 @@ public final class Sharing implements Handler<Command.Share> {
                 changed(now);
             }
             case LiveChange.TasksLaunched c -> {
-                memory.openOffers.launched(c.frameworkId(), c.agentId());
+                if (memory.openOffers.launched(c.frameworkId(), c.agentId())) {
+                    c.tasks().forEach(task -> memory.onTurn.add(new TaskKey(c.frameworkId(), task.taskId())));
+                }
                 memory.replacements.launched(c);
                 memory.demands.launched(c.frameworkId(), now);
                 changed(now);
@@ -206,6 +209,7 @@ public final class Sharing implements Handler<Command.Share> {
         var draft = new Result.Draft();
         var decisions = new Decisions(draft, now);
         memory.forgetExpired(now);
+        memory.onTurn.removeIf(task -> view.task(task).isEmpty());
         var asked = memory.releases.refresh(view, draft, now);
         engaged = false;
         var wants = new HashMap<Claimant, Boolean>();

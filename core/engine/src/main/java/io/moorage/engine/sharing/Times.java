@@ -26,6 +26,9 @@ final class Times {
     /** How long before its maintenance window no room is made on an agent. The bundled frameworks stop launching then. */
     static final Duration MAINTENANCE_SOON = Duration.ofMinutes(15);
 
+    /** How long a claimant that lost a task may not hold resources to get above its share again. */
+    static final Duration YIELD_REMEMBERED = Duration.ofMinutes(10);
+
     static final Duration RETRY = Duration.ofMillis(20);
 
     private Times() {}

@@ -51,6 +51,9 @@ final class Waiting {
     /** The tasks in its outstanding direct offers. */
     int offeredTasks;
 
+    /** Whether its last held offers take it above its share. */
+    boolean onTurn;
+
     boolean wasBlocked;
     /** Whether tasks have been stopped for it since it last held nothing. */
     boolean stoppedTasks;

@@ -1,7 +1,9 @@
 package io.moorage.engine.sharing;
 
+import io.moorage.api.FrameworkInfo;
 import io.moorage.api.Resources;
 import io.moorage.api.Role;
+import io.moorage.api.demand.SharingLabels;
 import io.moorage.engine.change.Claimant;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -80,6 +82,20 @@ final class Work {
         return waiting.demand.shapes().stream().allMatch(shape -> cluster.axes.knows(shape.resources()));
     }
 
+    /** Returns whether the tasks are expected to end by themselves. */
+    boolean finite() {
+        return waiting.demand.timeLimit().isPresent()
+                || Boolean.parseBoolean(framework().profile().labels().get(SharingLabels.FINITE));
+    }
+
+    private FrameworkInfo framework() {
+        return cluster.view
+                .live()
+                .framework(claimant.frameworkId())
+                .orElseThrow()
+                .info();
+    }
+
     /** Returns when the work ends at the latest if it starts now. */
     Instant end() {
         return waiting.demand
@@ -90,14 +106,9 @@ final class Work {
 
     /** Returns whether the agent suits the tasks, whatever is running there. */
     boolean suits(Piece piece, AgentSpace space) {
-        var framework = cluster.view
-                .live()
-                .framework(claimant.frameworkId())
-                .orElseThrow()
-                .info();
         return !space.maintenanceSoon
                 && waiting.accepts(piece.shape(), space.agent)
-                && cluster.rules.mayBeOffered(framework, role(), space.agent.info());
+                && cluster.rules.mayBeOffered(framework(), role(), space.agent.info());
     }
 
     boolean mayUse(Piece piece, AgentSpace space) {

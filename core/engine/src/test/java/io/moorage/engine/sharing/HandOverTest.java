@@ -65,6 +65,42 @@ class HandOverTest {
     }
 
     @Test
+    void shouldNotHoldForALargeWorkerThatWouldBeHandedOverAgain() {
+        pool = new Pool(3, EngineConfig.DEFAULT);
+        var ray = pool.team("ray");
+        ray.submit("workers", 4, 3).elasticAbove(0);
+        pool.run(2);
+        staggered(pool.batch("batch"), 8);
+
+        pool.run(90);
+
+        assertThat(ray.stopped()).isEqualTo(2);
+    }
+
+    @Test
+    void shouldLetAJobAboveItsShareFinishOnceItHasHadItsTurn() {
+        pool = new Pool(1, TAKING_BACK);
+        pool.priority("big", 0, true);
+        staggered(pool.batch("batch"), 4);
+        var big = pool.batch("big");
+        var job = big.submit("job", 4, 1).running(30);
+
+        pool.run(80);
+
+        assertThat(job.starts()).hasSize(1);
+        assertThat(big.stopped()).isZero();
+    }
+
+    /** Submits an endless stream of tasks that end at different times. */
+    private void staggered(Team team, int cpus) {
+        for (int i = 0; i < cpus; i++) {
+            team.submit("first" + i, 1, 1).running(10 + 2L * i);
+        }
+        pool.run(3);
+        team.submit("small", 1, 10_000).running(17);
+    }
+
+    @Test
     void shouldFollowWeightsAndGiveBackWhenThereIsRoom() {
         pool.weight("batch", 3);
         var ray = holder("ray", 0);
