@@ -53,5 +53,7 @@ public enum Bug {
     /** A new leader answers reads although it does not know the tasks of some agents. */
     SERVES_INCOMPLETE_STATE,
     /** A page of the grid is read as it is now, not as it was in the cut that the manifest names. */
-    TEARS_PAGES
+    TEARS_PAGES,
+    /** The master ignores reports of demand. */
+    DROPS_DEMAND
 }

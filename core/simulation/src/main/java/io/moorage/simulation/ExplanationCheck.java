@@ -37,6 +37,9 @@ final class ExplanationCheck {
         if (++cycles % CYCLES_BETWEEN != 0 || current.full() || current.parkedTurns() > 0) {
             return;
         }
+        if (current.nextSharing().filter(at -> at.isBefore(now.plusSeconds(1))).isPresent()) {
+            return; // The planner may go first, and change what is free.
+        }
         asking = true;
         expected.clear();
         for (var framework : current.released().live().frameworks().keySet()) {

@@ -21,7 +21,9 @@ enum Feature {
     /** A framework uses the Mesos scheduler API over a stream that breaks. */
     HTTP_SCHEDULER(0.3),
     /** One framework never responds to offers, and another declines them all. */
-    IDLE_FRAMEWORKS(0.3);
+    IDLE_FRAMEWORKS(0.3),
+    /** A service, a gang and an elastic engine report their demand, and tasks are preempted for fair shares. */
+    DEMAND(0.4);
 
     private final double probability;
 

@@ -30,6 +30,8 @@ final class InverseOfferInvariant {
     private static final Duration RELEASE_TAKES = Duration.ofMinutes(1);
 
     private final Map<Incarnation, Map<OfferId, AgentId>> told = new HashMap<>();
+    /** Release requests are rescinded with the same event. */
+    private final Set<OfferId> releases = new HashSet<>();
 
     /** The scheduler hears this now. */
     Optional<String> told(Incarnation incarnation, SchedulerEvent event) {
@@ -37,7 +39,11 @@ final class InverseOfferInvariant {
         if (event instanceof SchedulerEvent.Error) {
             open.clear(); // an error ends the subscription, so no rescinds follow
         }
+        if (event instanceof SchedulerEvent.ReleaseRequested release) {
+            release.requests().stream().filter(one -> !one.idleOnly()).forEach(one -> releases.add(one.id()));
+        }
         if (event instanceof SchedulerEvent.RescindInverseOffer rescind
+                && !releases.remove(rescind.inverseOfferId())
                 && open.remove(rescind.inverseOfferId()) == null) {
             return Optional.of("I15: inverse offer '%s' was rescinded but never sent."
                     .formatted(rescind.inverseOfferId().value()));

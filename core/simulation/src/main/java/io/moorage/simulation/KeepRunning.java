@@ -65,7 +65,7 @@ public record KeepRunning(String name, Role role, String command, Resources reso
     private static final Duration TOO_SMALL = Duration.ofSeconds(15);
 
     private static final Duration NOT_WANTED = Duration.ofSeconds(120);
-    private static final String INSTANCE = "instance/";
+    static final String INSTANCE = "instance/";
 
     @Override
     public SchedulerDescription describe() {

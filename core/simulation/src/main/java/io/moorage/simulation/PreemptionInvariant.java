@@ -71,6 +71,7 @@ final class PreemptionInvariant {
                 case NominationEnded ended -> kept.remove(ended.agentId());
                 case KillIntended kill -> {
                     if (kill.preemption().isPresent()
+                            && !RemedyInvariant.isForDemand(turn, kill)
                             && !RevocableInvariant.isEviction(earlier, kill)
                             && !earlier.decided().killIntents().containsKey(kill.task())) {
                         victims.add(kill);

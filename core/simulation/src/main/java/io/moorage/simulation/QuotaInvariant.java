@@ -3,6 +3,8 @@ package io.moorage.simulation;
 import io.moorage.api.Quota;
 import io.moorage.api.Resources;
 import io.moorage.api.Role;
+import io.moorage.engine.change.Change;
+import io.moorage.engine.change.LiveChange;
 import io.moorage.engine.change.LiveChange.OffersMade;
 import io.moorage.engine.state.ClusterState;
 import io.moorage.engine.state.Holdings;
@@ -25,9 +27,17 @@ final class QuotaInvariant {
     Optional<String> brokenBy(Turn turn) {
         var earlier = before;
         before = Optional.of(turn.after());
-        boolean onlyOffers =
-                !turn.changes().isEmpty() && turn.changes().stream().allMatch(OffersMade.class::isInstance);
+        boolean onlyOffers = turn.changes().stream().anyMatch(OffersMade.class::isInstance)
+                && turn.changes().stream().allMatch(QuotaInvariant::isOfOffers);
         return onlyOffers ? earlier.flatMap(state -> brokenBy(state, turn.after())) : Optional.empty();
+    }
+
+    /** The planner's direct offers come with changes to holds, and may rescind other offers. */
+    private static boolean isOfOffers(Change change) {
+        return change instanceof OffersMade
+                || change instanceof LiveChange.ResourcesWithheld
+                || change instanceof LiveChange.RolesPaused
+                || change instanceof LiveChange.OfferEnded;
     }
 
     private static Optional<String> brokenBy(ClusterState before, ClusterState after) {

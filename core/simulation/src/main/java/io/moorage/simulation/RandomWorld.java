@@ -6,6 +6,7 @@ import io.moorage.api.Role;
 import io.moorage.api.RolePriority;
 import io.moorage.api.Value.Scalar;
 import io.moorage.api.allocation.SnapshotAllocator;
+import io.moorage.simulation.DemandScheduler.Trait;
 import io.moorage.wire.Encoding;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -82,6 +83,9 @@ public final class RandomWorld {
             cluster.want("keen", 2);
             cluster.want("rash", 2);
             cluster.want("filler", 20);
+            cluster.want("replaced", 2);
+            cluster.want("gang", 3);
+            cluster.want("elastic", 8);
             cluster.run(Duration.ofSeconds(5));
             weather.blow(Duration.ofMillis(100), Duration.ofSeconds(40));
             for (int minute = 0; minute < 10; minute++) {
@@ -115,6 +119,9 @@ public final class RandomWorld {
                 scheduler.want(2);
             });
             cluster.want("filler", 0);
+            cluster.want("replaced", 1);
+            cluster.want("gang", 0);
+            cluster.want("elastic", 0);
             cluster.want("batch", 0);
             cluster.want("brief", 2);
             cluster.want("owner", 2);
@@ -140,8 +147,10 @@ public final class RandomWorld {
     }
 
     private static SimCluster cluster(long seed, Set<Feature> features, int masters) {
-        var cluster = new SimCluster(seed, 3, masters)
-                .keepRunning(
+        var cluster = features.contains(Feature.DEMAND)
+                ? SimCluster.sharingFairly(seed, 3, masters)
+                : new SimCluster(seed, 3, masters);
+        cluster.keepRunning(
                         "steady", features.contains(Feature.QUOTAS) ? SHOP : Role.DEFAULT, "run", Duration.ofDays(7))
                 .keepRunning("flaky", "exit 7 40")
                 .keepRunning("batch", "exit 0 20")
@@ -159,6 +168,10 @@ public final class RandomWorld {
                 case HTTP_SCHEDULER ->
                     cluster.withHttpScheduler(cluster.world().chance(0.5) ? Encoding.JSON : Encoding.PROTOBUF);
                 case IDLE_FRAMEWORKS -> cluster.withIdlers();
+                case DEMAND ->
+                    cluster.keepRunning(DemandScheduler.of("replaced", SHOP.value(), 0.5, "run", Trait.REPLACED))
+                            .keepRunning(DemandScheduler.of("gang", "jobs", 1, "exit 0 30", Trait.GANG, Trait.LIMITED))
+                            .keepRunning(DemandScheduler.of("elastic", "engine", 0.5, "run", Trait.COOPERATIVE));
             }
         }
         return cluster;

@@ -56,6 +56,9 @@ public final class SimCluster {
     private static final Duration AGREED_FOR = Duration.ofSeconds(5);
 
     static final Duration PREEMPT_AFTER = Duration.ofSeconds(20);
+    private static final Duration FAIR_SHARE_AFTER = Duration.ofSeconds(30);
+    private static final EngineConfig CONFIG =
+            EngineConfig.DEFAULT.with(ALLOCATION).preemptingAfter(PREEMPT_AFTER);
 
     private final SimWorld world;
     private final SimNetwork network;
@@ -80,10 +83,26 @@ public final class SimCluster {
     }
 
     SimCluster(long seed, int agentCount, int masterCount, ClusterId id) {
+        this(seed, agentCount, masterCount, id, CONFIG);
+    }
+
+    /** Returns a cluster that also preempts for fair shares, and whose holds are checked. */
+    static SimCluster sharingFairly(long seed, int agentCount, int masterCount) {
+        var cluster = new SimCluster(
+                seed, agentCount, masterCount, new ClusterId("sim"), CONFIG.sharingFairlyAfter(FAIR_SHARE_AFTER));
+        cluster.watchHolds();
+        return cluster;
+    }
+
+    private void watchHolds() {
+        master().lookAtSharing();
+        world.after(Duration.ofMillis(700), this::watchHolds);
+    }
+
+    private SimCluster(long seed, int agentCount, int masterCount, ClusterId id, EngineConfig config) {
         world = new SimWorld(seed);
         network = new SimNetwork(world);
-        masters = new SimMasters(
-                world, EngineConfig.DEFAULT.with(ALLOCATION).preemptingAfter(PREEMPT_AFTER), masterCount, agents, id);
+        masters = new SimMasters(world, config, masterCount, agents, id);
         for (int i = 0; i < agentCount; i++) {
             addAgent(
                     new AgentInfo(
@@ -195,6 +214,12 @@ public final class SimCluster {
     public SimCluster withIdlers() {
         host(new PluginId("mute"), new Idler("mute", false));
         return host(new PluginId("never"), new Idler("never", true));
+    }
+
+    SimCluster keepRunning(DemandScheduler scheduler) {
+        var id = new PluginId(scheduler.keeper().name());
+        factories.put(id, scheduler);
+        return host(id, scheduler);
     }
 
     private SimCluster keepRunning(Choosy choosy) {

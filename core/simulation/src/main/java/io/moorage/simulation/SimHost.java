@@ -62,7 +62,11 @@ public final class SimHost {
 
     /** A task's command says how it behaves: {@code exit CODE SECONDS}; every other runs for ever. */
     static Optional<Ending> asCommandSays(TaskInfo task) {
-        var words = task.command().value().split(" ", -1);
+        return ending(task.command().value());
+    }
+
+    static Optional<Ending> ending(String command) {
+        var words = command.split(" ", -1);
         return words[0].equals("exit")
                 ? Optional.of(new Ending(
                         new ExitStatus.Exited(Integer.parseInt(words[1])),

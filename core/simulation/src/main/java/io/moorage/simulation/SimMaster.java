@@ -12,6 +12,7 @@ import io.moorage.api.StatusUuid;
 import io.moorage.api.allocation.SnapshotAllocator;
 import io.moorage.api.scheduler.Batch;
 import io.moorage.api.scheduler.Incarnation;
+import io.moorage.api.scheduler.SchedulerCall;
 import io.moorage.api.scheduler.SchedulerEvent;
 import io.moorage.api.scheduler.SchedulerFactory;
 import io.moorage.engine.EngineConfig;
@@ -22,6 +23,7 @@ import io.moorage.engine.effect.Effect;
 import io.moorage.engine.effect.Ticket;
 import io.moorage.engine.registry.AppendResult;
 import io.moorage.engine.registry.RegistryListener;
+import io.moorage.engine.sharing.status.SharingStatus;
 import io.moorage.engine.state.ClusterState;
 import io.moorage.engine.state.Decided;
 import io.moorage.engine.state.PluginState;
@@ -68,6 +70,7 @@ public final class SimMaster {
     private SimProcess process;
     private final AllocationCheck allocation;
     private final ExplanationCheck explanations;
+    private final SharingCheck sharing;
 
     private final InverseOfferInvariant inverseOffers = new InverseOfferInvariant();
     private final Set<Bug> bugs = EnumSet.noneOf(Bug.class);
@@ -103,6 +106,7 @@ public final class SimMaster {
                 command -> post(() -> submit(command)));
         this.allocation = new AllocationCheck(world);
         this.explanations = new ExplanationCheck(world);
+        this.sharing = new SharingCheck(world);
     }
 
     /** Where agents are heard. */
@@ -261,6 +265,11 @@ public final class SimMaster {
         return leadership.map(Leadership::released);
     }
 
+    /** Returns the leader's current demand and holds. */
+    SharingStatus sharing() {
+        return leadership.map(Leadership::sharing).orElse(SharingStatus.EMPTY);
+    }
+
     /** What is committed. */
     public DecidedImage image() {
         return image;
@@ -379,7 +388,13 @@ public final class SimMaster {
         leadership.ifPresent(allocation::lookAtLast);
     }
 
+    /** Judges the current holds. */
+    void lookAtSharing() {
+        leadership.filter(current -> process.running()).ifPresent(sharing::look);
+    }
+
     private void forgetLeadership() {
+        sharing.leadershipEnded();
         lookAtAllocation();
         leadership = Optional.empty();
         streams.ifPresent(SimStreams::close);
@@ -578,7 +593,10 @@ public final class SimMaster {
             var speaker = bugs.contains(Bug.TAKES_LATE_BATCH)
                     ? plugin(pluginId).map(SimPlugin::incarnation).orElse(incarnation)
                     : incarnation;
-            submit(new Command.PluginBatch(pluginId, speaker, batch));
+            var calls = batch.calls().stream()
+                    .filter(call -> !(call instanceof SchedulerCall.ReportDemand && bugs.contains(Bug.DROPS_DEMAND)))
+                    .toList();
+            submit(new Command.PluginBatch(pluginId, speaker, new Batch(calls)));
         });
     }
 
@@ -607,6 +625,7 @@ public final class SimMaster {
     }
 
     private void wake() {
+        leadership.ifPresent(sharing::decided);
         var next = leadership
                 .filter(current -> process.running())
                 .flatMap(current -> current.nextDeadline(world.wallClock()));
@@ -618,6 +637,7 @@ public final class SimMaster {
         world.atWallClock(next.get(), () -> {
             if (mine == life && wakeAt.equals(next)) {
                 wakeAt = Optional.empty();
+                world.reach("master woke");
                 process.run(() -> leadership.ifPresent(current -> current.passTime(world.wallClock())));
                 after();
             }
@@ -632,6 +652,7 @@ public final class SimMaster {
             throw world.broken("Turn %d was released before its changes were committed.".formatted(turn.number()));
         }
         allocation.released(turn);
+        leadership.ifPresent(current -> sharing.released(current, turn));
         if (allocators.bundledAlone()) {
             explanations.released(turn); // of a plan that is made elsewhere nothing is foretold
         }

@@ -1,0 +1,65 @@
+package io.moorage.simulation;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.moorage.api.Role;
+import io.moorage.engine.TestTier;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+@Tag("simulation")
+class SharingWorldsTest {
+    @Test
+    void shouldShareFairlyAndStarveNothingAfterFaults() {
+        Set<String> reached = ConcurrentHashMap.newKeySet();
+
+        LongStream.rangeClosed(1, TestTier.seeds(1, 40))
+                .parallel()
+                .forEach(
+                        seed -> reached.addAll(SharingWorld.live(seed).reached().keySet()));
+
+        assertThat(reached).contains("remedy HOLDING", "remedy RELEASING", "change ReclaimEstimated");
+        if (TestTier.FULL) {
+            assertThat(reached)
+                    .contains(
+                            "remedy PREEMPTING",
+                            "remedy OVER_QUOTA",
+                            "backfill",
+                            "replacement hold",
+                            "change RolesPaused",
+                            "fault clock stepped",
+                            "fault partition",
+                            "fault leader paused");
+        }
+    }
+
+    @Test
+    void shouldSeeLargeWorkStarveWithoutDemand() {
+        var world = new SharingWorld(1);
+        world.cluster().seed(Bug.DROPS_DEMAND);
+
+        assertThatThrownBy(() -> world.boot().takeTurns()).hasMessageStartingWith("I24");
+    }
+
+    @Test
+    void shouldSeeUnfairSharesAndAMissingGuaranteeWithoutDemand() {
+        var world = new SharingWorld(1);
+        world.cluster().seed(Bug.DROPS_DEMAND);
+
+        assertThatThrownBy(() -> world.boot().share()).hasMessageStartingWith("I25: '");
+        assertThatThrownBy(world::claimGuarantee).hasMessageStartingWith("I22");
+    }
+
+    @Test
+    void shouldSeeTasksStopAfterTheSharesHaveSettled() {
+        var world = new SharingWorld(1).boot().share();
+        world.cluster().master().setWeights(Map.of(new Role("first"), 0.01, new Role("second"), 100.0));
+
+        assertThatThrownBy(world::stayQuiet).hasMessageStartingWith("I25: tasks were stopped");
+    }
+}
