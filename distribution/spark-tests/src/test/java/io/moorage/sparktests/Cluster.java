@@ -62,7 +62,7 @@ final class Cluster implements AutoCloseable {
     }
 
     Child addAgent(String runtime, String resources) throws Exception {
-        int before = get("/slaves").path("slaves").size();
+        var before = agentIds();
         var agent = moor(
                 "agent",
                 "agent-" + processes.size(),
@@ -72,8 +72,16 @@ final class Cluster implements AutoCloseable {
                 "--hostname=127.0.0.1",
                 "--runtime=" + runtime,
                 "--resources=" + resources);
-        agent.await("a registered agent", () -> get("/slaves").path("slaves").size() > before);
+        agent.await("a registered agent", () -> !before.containsAll(agentIds()));
         return agent;
+    }
+
+    private List<String> agentIds() throws IOException {
+        return get("/slaves")
+                .path("slaves")
+                .valueStream()
+                .map(agent -> agent.path("id").asText())
+                .toList();
     }
 
     void limitCpus(String role, double cpus) throws Exception {
