@@ -117,7 +117,7 @@ class SharingTest {
         app.process.await("two tasks", () -> reached("work-0") && reached("work-1"));
     }
 
-    /** On a starved host, the service can miss its held offer, and a second executor is then killed. */
+    
     private void preemptAndFinish(Cluster cluster, Application app) throws Exception {
         runService(cluster);
         awaitTasks(app, cluster, "web", 1);
@@ -127,8 +127,7 @@ class SharingTest {
         assertThat(cluster.tasks())
                 .filteredOn(task -> role(task).equals("spark"))
                 .extracting(task -> task.path("state").asText())
-                .containsOnly("TASK_RUNNING", "TASK_KILLED")
-                .containsOnlyOnce("TASK_RUNNING");
+                .containsExactlyInAnyOrder("TASK_RUNNING", "TASK_KILLED");
         app.stop();
     }
 

@@ -70,6 +70,11 @@ public record UnrenderedOffers(ClusterState state, List<Column> columns, List<Co
         return new SchedulerEvent.Offers(rendered);
     }
 
+    /** Returns whether the master set these resources aside for particular demands. */
+    public boolean held() {
+        return columns.stream().anyMatch(column -> column.heldFor().isPresent());
+    }
+
     public List<OfferId> ids() {
         return columns.stream()
                 .flatMap(column -> LongStream.range(

@@ -93,11 +93,12 @@ public final class PluginWork {
         return items.add(event);
     }
 
-    /** Takes back the offers that wait. */
+    /** Takes back the offers that wait. Held ones stay: declining them would give away the place that their work has waited for. */
     public List<DeliverOffers> takeOffers() {
         synchronized (offers) {
             var taken = new ArrayList<>(offers);
-            offers.clear();
+taken.removeIf(some -> some.offers().held());
+offers.removeIf(some -> !some.offers().held());
             return taken;
         }
     }

@@ -1,5 +1,9 @@
 package io.moorage.master.plugins.runtime;
 
+import io.moorage.engine.change.ClaimantOffers;
+import io.moorage.api.FrameworkId;
+import io.moorage.api.Role;
+import io.moorage.engine.change.Claimant;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.moorage.api.ClusterId;
@@ -60,6 +64,20 @@ class PluginWorkTest {
         // then
         assertThat(inTime).isEqualTo(1);
         assertThat(tooLate).isZero();
+    }
+
+    @Test
+    void shouldNotTakeBackHeldOffersFromASlowPlugin() {
+        var queue = new PluginWork(Duration.ofSeconds(1), () -> 0);
+        var none = new ClaimantOffers(new Claimant(new FrameworkId("f"), Role.DEFAULT), List.of(), List.of());
+        var column = new UnrenderedOffers.Column(0, none, Optional.of("web"));
+        var held = new PluginWork.DeliverOffers(INCARNATION, new UnrenderedOffers(ClusterState.EMPTY, List.of(column)));
+        var ordinary = offers();
+        queue.deliver(ordinary);
+        queue.deliver(held);
+
+        assertThat(queue.takeOffers()).containsExactly(ordinary);
+        assertThat(queue.poll()).isSameAs(held);
     }
 
     private static PluginWork.DeliverOffers offers() {
