@@ -117,7 +117,6 @@ class SharingTest {
         app.process.await("two tasks", () -> reached("work-0") && reached("work-1"));
     }
 
-    
     private void preemptAndFinish(Cluster cluster, Application app) throws Exception {
         runService(cluster);
         awaitTasks(app, cluster, "web", 1);

@@ -320,7 +320,9 @@ final class PluginRunner {
             return List.of();
         }
         var blocked = work.takeOffers();
-        if (underWay.get() instanceof PluginWork.DeliverOffers offers && !offers.offers().held() && underWay.compareAndSet(offers, null)) {
+        if (underWay.get() instanceof PluginWork.DeliverOffers offers
+                && !offers.offers().held()
+                && underWay.compareAndSet(offers, null)) {
             blocked.add(offers);
         }
         return blocked;

@@ -97,8 +97,8 @@ public final class PluginWork {
     public List<DeliverOffers> takeOffers() {
         synchronized (offers) {
             var taken = new ArrayList<>(offers);
-taken.removeIf(some -> some.offers().held());
-offers.removeIf(some -> !some.offers().held());
+            taken.removeIf(some -> some.offers().held());
+            offers.removeIf(some -> !some.offers().held());
             return taken;
         }
     }

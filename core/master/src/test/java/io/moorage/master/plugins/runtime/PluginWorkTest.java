@@ -1,19 +1,19 @@
 package io.moorage.master.plugins.runtime;
 
-import io.moorage.engine.change.ClaimantOffers;
-import io.moorage.api.FrameworkId;
-import io.moorage.api.Role;
-import io.moorage.engine.change.Claimant;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.moorage.api.ClusterId;
 import io.moorage.api.Epoch;
+import io.moorage.api.FrameworkId;
+import io.moorage.api.Role;
 import io.moorage.api.StatusSource;
 import io.moorage.api.TaskId;
 import io.moorage.api.TaskState;
 import io.moorage.api.TaskStatus;
 import io.moorage.api.scheduler.Incarnation;
 import io.moorage.api.scheduler.SchedulerEvent;
+import io.moorage.engine.change.Claimant;
+import io.moorage.engine.change.ClaimantOffers;
 import io.moorage.engine.effect.UnrenderedOffers;
 import io.moorage.engine.state.ClusterState;
 import java.time.Duration;
