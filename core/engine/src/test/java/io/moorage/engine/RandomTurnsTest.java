@@ -162,7 +162,7 @@ class RandomTurnsTest {
                     play.step();
                     demand.step();
                 }
-            } catch (RuntimeException e) {
+            } catch (RuntimeException | AssertionError e) {
                 throw new AssertionError("Seed %d, step %d.".formatted(seed, steps), e);
             }
             sameInTheRegistry();

@@ -41,6 +41,7 @@ final class Planner {
     private final Map<List<?>, Boolean> possible = new HashMap<>();
     private final Set<Waiting> done = new HashSet<>();
     private final Map<Role, List<Work>> behind = new LinkedHashMap<>();
+    private final Map<Waiting, Work> partlyServed = new HashMap<>();
     private int direct;
 
     Planner(
@@ -75,7 +76,7 @@ final class Planner {
         // furthest behind.
         claimed.stream()
                 .filter(one -> Objects.requireNonNull(one.claim).stopsTasks())
-                .forEach(this::serve);
+                .forEach(this::keepPromise);
         roles.forEach(role ->
                 serveWhile(role, next -> cluster.quota.owes(role, cluster.axes.total()) && !turns.isHolding(role)));
         claimed.forEach(holder -> serveWhile(holder.demand.role(), next -> !done.contains(holder)));
@@ -91,11 +92,42 @@ final class Planner {
         }
     }
 
+    /** Serves only the units for which tasks were stopped. Further ones could take the room that was made for a later demand. */
+    private void keepPromise(Waiting waiting) {
+        var work = work(waiting);
+        int promised = Math.min(work.units, Objects.requireNonNull(waiting.claim).units());
+        int further = work.units - promised;
+        work.units = promised;
+        serve(work);
+        if (further > 0 && work.units < promised) {
+            work.units += further;
+            partlyServed.put(waiting, work);
+        } else {
+            done.add(waiting);
+        }
+    }
+
     private void serve(Waiting waiting) {
         if (!done.add(waiting)) {
             return;
         }
-        var work = new Work(cluster, waiting, waiting.offeredTasks + memory.replacements.placesFor(waiting));
+        var rest = partlyServed.get(waiting);
+        if (rest == null) {
+            serve(work(waiting));
+        } else if (!decisions.isPaused(rest)) {
+            assign(rest, placeNow(rest, rest.units));
+            if (rest.units > 0) {
+                handOver.makeRoom(rest, 0);
+            }
+        }
+    }
+
+    private Work work(Waiting waiting) {
+        return new Work(cluster, waiting, waiting.offeredTasks + memory.replacements.placesFor(waiting));
+    }
+
+    private void serve(Work work) {
+        var waiting = work.waiting;
         var claim = waiting.claim;
         int promised = claim != null && claim.stopsTasks() ? claim.units() : 0;
         int before = work.units;
@@ -148,6 +180,11 @@ final class Planner {
         boolean alone = competition.isAlone(work.role());
         if (claim != null) {
             offerHeld(work, placeNow(work, Math.min(claim.units(), fitting.units())), claim);
+        } else if (memory.withholding.anyPlanned() && cluster.quota.owes(work.role(), work.unit)) {
+            // The allocator cannot see what a hold withholds, and a guarantee goes first.
+            var first = placeNow(work, 1);
+            offer(work, first, false);
+            assign(work, first);
         } else if (work.gang()
                 ? alone || decisions.reached(waiting.fitsSince.plus(Times.SETTLE))
                 : alone

@@ -38,6 +38,10 @@ final class Withholding {
         }
     }
 
+    boolean anyPlanned() {
+        return !planned.isEmpty();
+    }
+
     Stream<Hold> planned() {
         return planned.values().stream().flatMap(List::stream);
     }
