@@ -95,7 +95,8 @@ final class Planner {
     /** Serves only the units for which tasks were stopped. Further ones could take the room that was made for a later demand. */
     private void keepPromise(Waiting waiting) {
         var work = work(waiting);
-        int promised = Math.min(work.units, Objects.requireNonNull(waiting.claim).units());
+        int promised =
+                Math.min(work.units, Objects.requireNonNull(waiting.claim).units());
         int further = work.units - promised;
         work.units = promised;
         serve(work);
