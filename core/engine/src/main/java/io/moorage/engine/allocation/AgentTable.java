@@ -199,6 +199,10 @@ final class AgentTable {
             var part = kinds.part(resources);
             sum.add(part);
             free(slot, part.rest());
+        } else if (!resources.special().isEmpty()) {
+            // A direct offer can take reservations from an offer that was rescinded in the same turn.
+            sum.add(divisions.of(resources).part(resources));
+            free(slot, free[slot].offerableBeside(resources));
         } else if (resources == measured[slot] && width == dimensions.count()) {
             sum.add(vectors, slot * width);
             free(slot, free[slot] == resources ? Resources.NONE : free[slot].offerableBeside(resources));
