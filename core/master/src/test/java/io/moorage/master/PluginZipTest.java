@@ -74,6 +74,9 @@ class PluginZipTest {
                         .contains("is not in the zip of plugin 'good'")
                         .contains(hidden);
             }
+            Await.eventually(
+                    "the hostile one has failed",
+                    () -> !master.plugin("hostile").getString("reason").isEmpty());
             assertThat(master.plugin("hostile").getString("reason")).contains("StackOverflowError");
             var list = master.get("/moorage/v1/plugins").body();
             assertThat(list).contains("escaped.txt").contains("not a readable zip");

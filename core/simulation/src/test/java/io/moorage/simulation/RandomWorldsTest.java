@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 @Tag("simulation")
 class RandomWorldsTest {
     /** Chosen to cover every pair of features and all of {@link Reach#EXPECTED} with few worlds. */
-    private static final List<Long> FIXED_SEEDS = List.of(5L, 11L, 37L, 40L, 47L, 52L, 11891L);
+    private static final List<Long> FIXED_SEEDS = List.of(5L, 11L, 15L, 37L, 40L, 47L, 52L, 11891L);
 
     /** How many seeds, counting from 1, run in addition. */
     private static final int MORE_SEEDS = TestTier.seeds(0, 40);
