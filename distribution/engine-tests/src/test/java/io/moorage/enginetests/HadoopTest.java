@@ -98,7 +98,7 @@ class HadoopTest {
             host.await(
                     "deleted volumes",
                     () -> host.shell
-                            .run("find $HOME/agent -name 'blk_*' || true")
+                            .run("find $HOME/d/agent -name 'blk_*' || true")
                             .isEmpty());
         }
     }
