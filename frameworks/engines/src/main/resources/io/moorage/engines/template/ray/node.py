@@ -15,6 +15,7 @@ import traceback
 from os import environ as env
 from pathlib import Path
 
+import helpers
 from ray._raylet import GcsClient
 from ray.core.generated import autoscaler_pb2 as pb
 from ray.exceptions import RayError
@@ -180,6 +181,8 @@ def watch():
 
 def start():
     """Runs 'ray start' with this script's arguments."""
+    if env["COMPONENT"] != "head":
+        helpers.fork(WATCH)
     from ray.scripts import scripts
 
     if env["COMPONENT"] != "head":
