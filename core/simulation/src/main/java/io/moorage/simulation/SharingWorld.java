@@ -136,8 +136,7 @@ final class SharingWorld {
             cluster.run(Duration.ofSeconds(2));
         }
         want(jobs.get(2), 1);
-        // Holds never use the free CPU of a guarantee without demand, which can take one of the gang's four places.
-        want(jobs.get(3), world.seed() % 2 == 0 ? GANG_SIZE : GANG_SIZE - 1);
+        want(jobs.get(3), GANG_SIZE);
         progress.requireTurns(jobs);
         return this;
     }
@@ -172,10 +171,20 @@ final class SharingWorld {
 
     SimWorld finish() {
         stayQuiet();
+        takeTurnBehindEngines();
         engines.forEach(engine -> want(engine, 1));
         cluster.want("spot", 0);
         cluster.converge(Duration.ofMinutes(10));
         return world;
+    }
+
+    /** A gang of half the pool waits behind engines that are each within their share. */
+    private void takeTurnBehindEngines() {
+        resetRoles();
+        want(engines.getLast(), 0);
+        want(jobs.get(3), GANG_SIZE - 1);
+        progress.requireTurns(List.of(jobs.get(3)));
+        want(jobs.get(3), 0);
     }
 
     private void resetRoles() {

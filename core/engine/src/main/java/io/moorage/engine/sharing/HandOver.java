@@ -80,7 +80,7 @@ final class HandOver {
     }
 
     private boolean isEntitled(Work work) {
-        return cluster.shares().below(work.claimant) || cluster.quota.owes(work.role(), work.unit);
+        return work.overdue || cluster.shares().below(work.claimant) || cluster.quota.owes(work.role(), work.unit);
     }
 
     private RoomSearch.Rights rights(Work work) {
@@ -236,6 +236,20 @@ final class HandOver {
         tasks.stream().filter(task -> agents.contains(task.space)).forEach(idleAsked::add);
         memory.idleAskedAt.put(work.claimant, cluster.now);
         decisions.wakeAt(cluster.now.plus(Times.ASK_IDLE_EVERY));
+    }
+
+    /** Returns the elastic tasks of others that could all leave together, cheapest first. */
+    List<Running> spareFor(Work work) {
+        if (!anyElastic) {
+            return List.of();
+        }
+        return cluster.running.stream()
+                .filter(task -> !task.leaving && !task.finite && !task.owner.equals(work.claimant))
+                .filter(task -> memory.releases.mayAsk(task.task.key()))
+                .filter(task -> Optional.ofNullable(elastic().get(task.task.key()))
+                        .filter(entry -> entry.rank() < entry.group().spare)
+                        .isPresent())
+                .toList();
     }
 
     private Map<TaskKey, Releases.Elastic> elastic() {

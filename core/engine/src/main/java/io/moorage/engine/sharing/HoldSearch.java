@@ -18,6 +18,7 @@ final class HoldSearch {
 
     private final Cluster cluster;
     private final Work work;
+    private final List<Running> spare;
 
     /**
      * @param ended the tasks that must end first
@@ -25,7 +26,9 @@ final class HoldSearch {
      */
     record Found(Placement placement, List<Running> ended, Optional<Instant> start) {}
 
-    HoldSearch(Cluster cluster, Work work) {
+    /** @param spare elastic tasks that will be asked to leave once the finite ones have ended */
+    HoldSearch(Cluster cluster, Work work, List<Running> spare) {
+        this.spare = spare;
         this.cluster = cluster;
         this.work = work;
     }
@@ -45,8 +48,11 @@ final class HoldSearch {
             return kept;
         }
         Function<Running, Instant> end = task -> task.timed() ? task.end : expiry;
-        var ended =
-                shortestPrefix(usable.stream().sorted(Comparator.comparing(end)).toList(), end);
+        var ended = shortestPrefix(
+                Stream.concat(usable.stream(), spare.stream())
+                        .sorted(Comparator.comparing(end))
+                        .toList(),
+                end);
         return ended.flatMap(
                 tasks -> timed(tasks.stream().filter(Running::timed).toList()).or(() -> Optional.of(untimed(tasks))));
     }
@@ -60,6 +66,20 @@ final class HoldSearch {
                                 .filter(task -> !task.leaving)
                                 .toList())),
                 work.unit);
+    }
+
+    boolean fitsAfterAllFinite() {
+        return fitsAfter(cluster.finite().stream().filter(task -> !task.leaving).toList());
+    }
+
+    /** Returns what each agent would have left over if the work started after all finite tasks. */
+    Function<AgentSpace, long[]> unneeded() {
+        var ended = usable();
+        var released = released(ended);
+        var parts = place(ended).parts();
+        return space -> Vectors.minus(
+                Vectors.plus(space.free, released[space.index]),
+                parts.containsKey(space) ? parts.get(space).plain() : cluster.axes.zero());
     }
 
     private List<Running> usable() {

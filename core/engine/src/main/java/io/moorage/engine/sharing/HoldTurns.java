@@ -12,7 +12,9 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Gives the first blocked demand of each role its turn during one pass, by holding what running tasks will free. */
 final class HoldTurns {
@@ -23,13 +25,21 @@ final class HoldTurns {
     private final Memory memory;
     private final Decisions decisions;
     private final Competition competition;
+    private final Function<Work, List<Running>> spare;
     private final Set<Role> decided = new HashSet<>();
     private final Set<Role> holding = new HashSet<>();
     private final Map<Role, Map<List<?>, Remedy.Kind>> failed = new HashMap<>();
 
     private final List<Waiting> failedWork = new ArrayList<>();
 
-    HoldTurns(Cluster cluster, Memory memory, Decisions decisions, Competition competition) {
+    /** @param spare the elastic tasks that could leave for the work */
+    HoldTurns(
+            Cluster cluster,
+            Memory memory,
+            Decisions decisions,
+            Competition competition,
+            Function<Work, List<Running>> spare) {
+        this.spare = spare;
         this.cluster = cluster;
         this.memory = memory;
         this.decisions = decisions;
@@ -86,15 +96,22 @@ final class HoldTurns {
 
     /**
      * A framework that reports no demand cannot displace a hold, so the free resources that its guarantee needs stay out of the search.
-     * They are taken from the fullest agents.
+     * They are taken from the agents that the hold needs least.
      */
     private Optional<Remedy.Kind> searchBesideGuarantees(Work work) {
         var lacking = cluster.quota.owedBeside(competition.rolesWithoutDemand(), work.role());
         var kept = new HashMap<AgentSpace, long[]>();
-        for (var space : cluster.spaces) {
-            if (Vectors.overlap(lacking, space.free)) {
-                kept.put(space, Vectors.min(lacking, space.free));
-                lacking = Vectors.minus(lacking, space.free);
+        var unneeded = Vectors.overlap(lacking, work.unit)
+                ? new HoldSearch(cluster, work, List.of()).unneeded()
+                : (Function<AgentSpace, long[]>) space -> space.free;
+        for (var source : List.<Function<AgentSpace, long[]>>of(unneeded, space -> space.free)) {
+            for (var space : cluster.spaces) {
+                var rest = Vectors.minus(space.free, kept.getOrDefault(space, cluster.axes.zero()));
+                var amounts = Vectors.min(lacking, Vectors.min(rest, source.apply(space)));
+                if (Vectors.overlap(lacking, amounts)) {
+                    kept.merge(space, amounts, Vectors::plus);
+                    lacking = Vectors.minus(lacking, amounts);
+                }
             }
         }
         if (Vectors.overlap(lacking, work.unit)) {
@@ -113,24 +130,56 @@ final class HoldTurns {
         var now = cluster.now;
         var expiry = claim == null || claim.stopsTasks() ? now : claim.expiry();
         if (!expiry.isAfter(now)) {
+            if (work.overdue && claim != null && !claim.stopsTasks()) {
+                // The turn did not come about, so the held resources go back to work until the next one.
+                work.overdue = false;
+                waiting.shutOutSince = null;
+            }
             waiting.outlasted.addAll(claim == null ? List.of() : claim.untimed());
             expiry = Times.later(
                     now.plus(Times.HOLD_MIN),
                     now.plus(Duration.between(Times.later(waiting.seenAt, waiting.demand.since()), now)));
         }
-        var search = new HoldSearch(cluster, work);
+        var search = new HoldSearch(cluster, work, work.overdue ? spare.apply(work) : List.of());
         var found = search.find(expiry, claim == null ? Optional.empty() : claim.start());
         if (found.isEmpty()) {
+            countTimeShutOut(work, search);
             return Optional.of(search.quotaAllows() ? Remedy.Kind.BLOCKED : Remedy.Kind.OVER_QUOTA);
         }
         decided.add(work.role());
-        if (claim != null || mayStart(work)) {
+        if (claim != null || work.overdue || mayStart(work)) {
             waiting.atShareSince = null;
             hold(work, found.get(), expiry, shared);
         } else {
             decisions.note(waiting, Remedy.Kind.AT_FAIR_SHARE);
         }
         return Optional.empty();
+    }
+
+    /** Fair shares alone would keep out a job that is larger than its role's share. A role gets one such turn at a time. */
+    private void countTimeShutOut(Work work, HoldSearch search) {
+        var waiting = work.waiting;
+        if (work.finite()
+                && !spare.apply(work).isEmpty()
+                && !search.fitsAfterAllFinite()
+                && finiteTasks(work.role()).noneMatch(task -> task.onTurn)
+                && isBelowWithoutFinite(work.role())) {
+            waiting.shutOutSince = Objects.requireNonNullElse(waiting.shutOutSince, cluster.now);
+            decisions.reached(waiting.shutOutSince.plus(Times.TURN_AFTER));
+        } else {
+            waiting.shutOutSince = null;
+        }
+    }
+
+    private Stream<Running> finiteTasks(Role role) {
+        return cluster.finite().stream()
+                .filter(task -> !task.leaving && task.task.role().within(role));
+    }
+
+    private boolean isBelowWithoutFinite(Role role) {
+        return cluster.shares()
+                .belowWithout(
+                        role, finiteTasks(role).map(task -> task.frees).reduce(cluster.axes.zero(), Vectors::plus));
     }
 
     private boolean mayStart(Work work) {
@@ -148,12 +197,8 @@ final class HoldTurns {
         // hold.
         var waiting = work.waiting;
         waiting.atShareSince = Objects.requireNonNullElse(waiting.atShareSince, cluster.now);
-        var own = cluster.finite().stream()
-                .filter(task -> !task.leaving && task.task.role().within(role))
-                .map(task -> task.frees)
-                .reduce(cluster.axes.zero(), Vectors::plus);
-        if (decisions.reached(waiting.atShareSince.plus(Times.OVERTAKEN_MAX))
-                && cluster.shares().belowWithout(role, own)) {
+
+        if (decisions.reached(waiting.atShareSince.plus(Times.OVERTAKEN_MAX)) && isBelowWithoutFinite(role)) {
             decisions.pause(role, Instant.MIN);
         }
         return false;
@@ -192,7 +237,7 @@ final class HoldTurns {
         awaited.forEach(task -> task.awaited = true);
         var untimed = (quotaShort ? found.ended() : awaited)
                 .stream()
-                        .filter(task -> !task.timed())
+                        .filter(task -> task.finite && !task.timed())
                         .map(task -> task.task.key())
                         .toList();
         var before = work.waiting.claim;
@@ -233,8 +278,9 @@ final class HoldTurns {
     /** Ends a role's turn. The allocator then serves poorer frameworks that report no demand for at least as long. */
     void served(Work work, Waiting.Claim claim) {
         work.waiting.onTurn = work.finite()
-                && cluster.view.config().fairShareAfter().isPresent()
-                && cluster.shares().aboveWith(work.claimant, work.unit);
+                && (work.overdue
+                        || (cluster.view.config().fairShareAfter().isPresent()
+                                && cluster.shares().aboveWith(work.claimant, work.unit)));
         if (!claim.stopsTasks() && competition.poorerWithoutDemand(work.claimant)) {
             var rest = cluster.now.plus(Duration.between(claim.since(), cluster.now));
             memory.restsUntil.put(work.role(), Times.later(rest, cluster.now.plus(Times.REST_MIN)));

@@ -57,7 +57,7 @@ final class Planner {
         this.lines = lines;
         competition = new Competition(cluster, memory, lines);
         handOver = new HandOver(cluster, memory, decisions);
-        turns = new HoldTurns(cluster, memory, decisions, competition);
+        turns = new HoldTurns(cluster, memory, decisions, competition, handOver::spareFor);
     }
 
     void run() {

@@ -18,6 +18,9 @@ final class Times {
     static final Duration OVERTAKEN_MAX = Duration.ofSeconds(30);
     /** The shortest gap between a role's holds while a framework that reports no demand is further behind. */
     static final Duration REST_MIN = Duration.ofSeconds(30);
+    /** How long elastic tasks can keep a job out before they leave for it, whatever the shares are. */
+    static final Duration TURN_AFTER = Duration.ofMinutes(2);
+
     /** How long an ordinary offer can stand in the way of a direct one. */
     static final Duration OFFER_PATIENCE = Duration.ofSeconds(1);
     /** How long resources stay held for work that fits but cannot be offered. */

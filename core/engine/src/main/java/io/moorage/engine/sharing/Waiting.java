@@ -64,6 +64,10 @@ final class Waiting {
     @Nullable
     Instant atShareSince;
 
+    /** Since when it would not have fitted even if every finite task had ended. */
+    @Nullable
+    Instant shutOutSince;
+
     @Nullable
     Claim claim;
     /** Tasks without a time limit that were still running when a hold for this demand expired. */
@@ -120,6 +124,7 @@ final class Waiting {
         wasBlocked = false;
         fitsSince = null;
         atShareSince = null;
+        shutOutSince = null;
         declines = 0;
         outlasted.clear();
         if (claim != null && !claim.stopsTasks() && tasks >= claim.units()) {

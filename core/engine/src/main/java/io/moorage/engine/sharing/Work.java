@@ -25,6 +25,9 @@ final class Work {
     /** The units that this pass has not served yet. */
     int units;
 
+    /** Whether the next unit may take elastic tasks from roles that are within their fair share. */
+    boolean overdue;
+
     private final Cluster cluster;
     private final Map<AgentSpace, Integer> assigned = new HashMap<>();
 
@@ -60,6 +63,9 @@ final class Work {
         }
         pieces.sort(Comparator.comparingDouble(piece -> -cluster.axes.dominant(piece.size())));
         unit = sum;
+        overdue = served == 0
+                && waiting.shutOutSince != null
+                && !waiting.shutOutSince.plus(Times.TURN_AFTER).isAfter(cluster.now);
         units = demand.together() ? (served > 0 ? 0 : 1) : (int) Math.max(0, demand.count() - served);
     }
 
@@ -126,6 +132,7 @@ final class Work {
     /** Records that the placed units are served. */
     void served(Placement placement) {
         units -= placement.units();
+        overdue &= placement.units() == 0;
         placement.parts().forEach((space, part) -> {
             assigned.merge(space, part.tasks(), Integer::sum);
             space.promised.addAll(part.units());

@@ -15,6 +15,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Elastic tasks make room on request, and preemptible ones after a delay, but only for work that then fits. */
 class HandOverTest {
@@ -75,6 +76,49 @@ class HandOverTest {
         pool.run(90);
 
         assertThat(ray.stopped()).isEqualTo(2);
+    }
+
+    @Test
+    void shouldGiveJobsLargerThanTheirShareOneTurnAtATimeBehindAnEngine() {
+        var ray = holder("ray", 1);
+        var batch = pool.batch("batch");
+        var first = batch.submit("first", 1, 7).together().running(30);
+        var second = batch.submit("second", 1, 7).together().running(30);
+
+        pool.run(110);
+        assertThat(ray.stopped()).isZero();
+        pool.run(30);
+        assertThat(first.starts()).hasSize(7);
+        pool.run(90);
+
+        assertThat(ray.cpus()).isEqualTo(8);
+        assertThat(second.starts()).isEmpty();
+        pool.run(90);
+        assertThat(second.starts()).hasSize(7);
+    }
+
+    @Test
+    void shouldGiveALargeJobItsTurnBehindAnEngineAndItsOwnSmallJobs() {
+        holder("ray", 0);
+        var batch = pool.batch("batch");
+        staggered(batch, 4);
+        var large = batch.submit("large", 4, 2).together().running(30);
+
+        pool.run(240);
+
+        assertThat(large.starts()).hasSize(2);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void shouldStopNothingForALargeJobThatAMinimumOrAGuaranteeKeepsOut(boolean guaranteed) {
+        pool.guarantee("ray", guaranteed ? 2 : 0);
+        var ray = holder("ray", guaranteed ? 0 : 2);
+        pool.batch("batch").submit("large", 1, 7).together().running(30);
+
+        pool.run(300);
+
+        assertThat(ray.stopped()).isZero();
     }
 
     @Test

@@ -41,7 +41,7 @@ final class CallMessages {
      *
      * @param suppressed roles of the framework that want no offers now
      * @param permissions of who calls
-     * @throws WireException with a sentence if a framework's new description or its demand is not legal
+     * @throws WireException if a framework's new description or its demand is invalid
      */
     static ReadCall read(
             Message call, FrameworkInfo framework, Set<Role> suppressed, Permissions permissions, Instant now)
