@@ -26,6 +26,12 @@ await() {
 
 api() { curl --silent --fail --header content-type:application/json "$MASTER$1" "${@:2}"; }
 
+# Sends a definition, and shows the response if it is rejected.
+post() {
+  local response
+  response=$(api "$1" --no-fail --fail-with-body --data "$2") || fail "POST $1 failed: $response"
+}
+
 reports() { [[ $(api "$1") =~ $2 ]]; }
 
 start_master() {
@@ -47,7 +53,7 @@ configure_agent() {
 start_task() {
   local pipe=/data/$agent-$1
   mkfifo -m 666 "$pipe"
-  api /v2/apps --output /dev/null --data "{\"id\": \"$agent-$1\", \"cpus\": 0.1, \"mem\": 32,
+  post /v2/apps "{\"id\": \"$agent-$1\", \"cpus\": 0.1, \"mem\": 32,
     \"cmd\": \"exec sh -s $agent-$1 0<>$pipe\", \"constraints\": [[\"hostname\", \"CLUSTER\", \"$agent\"]]}"
   await pid_of "$1"
   await reports "/v2/apps/$agent-$1" '"tasksRunning":1'
