@@ -157,7 +157,7 @@ public final class Remedies {
     private Cause explain(Reported work) {
         var demand = work.demand();
         var remedy = remedy(work);
-        if (remedy.isEmpty()) {
+        if (remedy.isEmpty() || (remedy.get().kind() == Remedy.Kind.BLOCKED && fitsForeignHold(work))) {
             return undecided(work);
         }
         return switch (remedy.get().kind()) {
@@ -241,6 +241,18 @@ public final class Remedies {
         return obstacles
                 .closest(work.demand())
                 .flatMap(agent -> obstacles.foreignHold(work.key(), work.demand(), agent));
+    }
+
+    /** The planner cannot hold the same resources twice, so it calls such work blocked although tasks in its way will end. */
+    private boolean fitsForeignHold(Reported work) {
+        var demand = work.demand();
+        var task = demand.shapes().getFirst().resources().flattened().scalars();
+        return !demand.together()
+                && foreignHold(work)
+                        .filter(hold -> !hold.replacement())
+                        .filter(hold ->
+                                Amounts.lack(task, hold.resources().flattened()).isEmpty())
+                        .isPresent();
     }
 
     /** Returns a sentence each on the hold and the tasks that keep the work off the closest agent. */

@@ -52,6 +52,31 @@ class RemediesTest {
     }
 
     @Test
+    void shouldNotAdviseMoreCapacityForWorkThatOnlyWaitsForAHold() {
+        pool.batch("batch").submit("old", 3, 1).limitedTo(100);
+        pool.run(1);
+        pool.batch("ml").submit("large", 4, 1).running(5);
+        pool.run(10);
+        pool.team("web").submit("small", 1, 1);
+        pool.run(6);
+
+        assertThat(describe("small", Sight.ALL).remedy()).isEqualTo("blocked");
+        assertThat(text("small", Sight.ALL)).contains("'timeoutSeconds' ends before 2026-01-01T00:01:");
+        assertThat(text("small", TENANT)).endsWith("are held for other work.");
+    }
+
+    @Test
+    void shouldKeepTheAdviceForWorkThatAHoldDoesNotExplain() {
+        pool.team("db").submit("old", 3, 1);
+        pool.batch("batch").submit("queue", 1, 2).limitedTo(100);
+        pool.run(1);
+        pool.team("web").submit("new", 2, 1);
+        pool.run(10);
+
+        assertThat(text("new", Sight.ALL)).contains("are held for 'queue'", "Nothing that would make room");
+    }
+
+    @Test
     void shouldSayThatTheStartIsUnknownWithoutTimeLimits() {
         pool.batch("batch").submit("old", 4, 1).running(100);
         pool.run(1);
