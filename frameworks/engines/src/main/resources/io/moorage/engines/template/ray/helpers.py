@@ -10,7 +10,7 @@ import traceback
 from pathlib import Path
 
 SCRIPTS = {"logs": "/_private/log_monitor.py", "dashboard": "/dashboard/agent.py", "env": "/runtime_env/agent/main.py"}
-STAND_IN = 'echo $$ >"$0.pid"; read -r _ <"$0.alive"; exit 1\n'
+STAND_IN = 'echo $$ >"$0.pid"; cat "$0.alive"; exit 1\n'
 
 
 def proc_list(pid, name):
@@ -21,8 +21,8 @@ def serve(stand_in):
     import psutil
 
     pid = stand_in.with_suffix(".pid").read_text().strip()
-    os.dup2(os.open("/proc/%s/fd/0" % pid, os.O_RDONLY), 0)  # The agents exit when the raylet closes this pipe.
     with open(stand_in.with_suffix(".alive"), "w"):
+        os.dup2(os.open("/proc/%s/fd/0" % pid, os.O_RDONLY), 0)  # The agents exit when the raylet closes this pipe.
         os.environ.update(item.split("=", 1) for item in proc_list(pid, "environ"))
         # The dashboard agent finds the raylet as its parent.
         parent = psutil.Process.parent
