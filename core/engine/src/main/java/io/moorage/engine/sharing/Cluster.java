@@ -49,7 +49,7 @@ final class Cluster {
         this.view = view;
         demands = memory.demands;
         releases = memory.releases;
-        onTurn = memory.onTurn;
+        onTurn = memory.onTurn.keySet();
         this.asked = asked;
         this.now = now;
         rules = OfferRules.of(view.config().allocation());

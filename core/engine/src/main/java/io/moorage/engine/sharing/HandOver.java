@@ -7,6 +7,8 @@ import io.moorage.engine.change.Claimant;
 import io.moorage.engine.change.DurableChange;
 import io.moorage.engine.change.Preemption;
 import io.moorage.engine.effect.Effect;
+import io.moorage.engine.preemption.Candidate;
+import io.moorage.engine.preemption.RolePriorities;
 import io.moorage.engine.sharing.status.Remedy;
 import io.moorage.engine.state.LiveTask;
 import io.moorage.link.ToAgent;
@@ -238,18 +240,28 @@ final class HandOver {
         decisions.wakeAt(cluster.now.plus(Times.ASK_IDLE_EVERY));
     }
 
-    /** Returns the elastic tasks of others that could all leave together, cheapest first. */
+    /** Returns elastic tasks that could all leave for the work's turn. Their owners keep their minimums and guarantees. */
     List<Running> spareFor(Work work) {
         if (!anyElastic) {
             return List.of();
         }
-        return cluster.running.stream()
+        var priorities = new RolePriorities(cluster.view.decided().roles());
+        int priority = priorities.of(work.role()).value();
+        var tasks = cluster.running.stream()
                 .filter(task -> !task.leaving && !task.finite && !task.owner.equals(work.claimant))
+                .filter(task -> priorities.of(task.task.role()).value() <= priority)
                 .filter(task -> memory.releases.mayAsk(task.task.key()))
                 .filter(task -> Optional.ofNullable(elastic().get(task.task.key()))
                         .filter(entry -> entry.rank() < entry.group().spare)
                         .isPresent())
                 .toList();
+        var candidates = tasks.stream()
+                .map(task -> new Candidate(task.task.key(), task.task.role(), 0, cluster.axes.resources(task.frees)))
+                .toList();
+        var allowed = cluster.quota.surplus(work.role(), cluster.leaving()).allowed(candidates).stream()
+                .map(Candidate::task)
+                .collect(Collectors.toSet());
+        return tasks.stream().filter(task -> allowed.contains(task.task.key())).toList();
     }
 
     private Map<TaskKey, Releases.Elastic> elastic() {

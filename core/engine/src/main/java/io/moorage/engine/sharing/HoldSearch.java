@@ -8,6 +8,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -68,25 +69,21 @@ final class HoldSearch {
                 work.unit);
     }
 
-    boolean fitsAfterAllFinite() {
-        return fitsAfter(cluster.finite().stream().filter(task -> !task.leaving).toList());
-    }
-
-    /** Returns what each agent would have left over if the work started after all finite tasks. */
-    Function<AgentSpace, long[]> unneeded() {
-        var ended = usable();
-        var released = released(ended);
-        var parts = place(ended).parts();
-        return space -> Vectors.minus(
-                Vectors.plus(space.free, released[space.index]),
-                parts.containsKey(space) ? parts.get(space).plain() : cluster.axes.zero());
+    /** Returns whether the work would fit once all finite tasks and these others have ended. */
+    boolean fitsAfterAllFiniteAnd(List<Running> others) {
+        return fitsAfter(Stream.concat(cluster.finite().stream().filter(task -> !task.leaving), others.stream())
+                .toList());
     }
 
     private List<Running> usable() {
         var outlasted = work.waiting.outlasted;
         outlasted.removeIf(key -> cluster.view.task(key).isEmpty());
+        // Otherwise two roles could pass a turn back and forth, and keep everyone else below their share.
+        Predicate<Running> followsTurn =
+                task -> task.onTurn && work.finite() && cluster.shares().aboveWith(work.claimant, work.unit);
         return cluster.finite().stream()
                 .filter(task -> !task.leaving && !task.awaited && !outlasted.contains(task.task.key()))
+                .filter(followsTurn.negate())
                 .toList();
     }
 

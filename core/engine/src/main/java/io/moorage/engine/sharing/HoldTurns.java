@@ -76,7 +76,7 @@ final class HoldTurns {
             decisions.wakeAt(cluster.now.plus(Times.ASK_BUSY_AFTER));
             return;
         }
-        searchBesideGuarantees(work).ifPresent(reason -> {
+        search(work).ifPresent(reason -> {
             decisions.note(waiting, reason);
             failures.put(shape, reason);
             failedWork.add(waiting);
@@ -95,15 +95,14 @@ final class HoldTurns {
     }
 
     /**
-     * A framework that reports no demand cannot displace a hold, so the free resources that its guarantee needs stay out of the search.
-     * They are taken from the agents that the hold needs least.
+     * Returns the free resources that stay out of a hold for the guarantees of frameworks that report no demand, which cannot
+     * displace it. They come from agents that the hold needs only until tasks have ended elsewhere.
      */
-    private Optional<Remedy.Kind> searchBesideGuarantees(Work work) {
-        var lacking = cluster.quota.owedBeside(competition.rolesWithoutDemand(), work.role());
+    private Map<AgentSpace, long[]> keep(long[] lacking, Placement placement) {
         var kept = new HashMap<AgentSpace, long[]>();
-        var unneeded = Vectors.overlap(lacking, work.unit)
-                ? new HoldSearch(cluster, work, List.of()).unneeded()
-                : (Function<AgentSpace, long[]>) space -> space.free;
+        Function<AgentSpace, long[]> unneeded = space -> placement.parts().containsKey(space)
+                ? Vectors.minus(space.free, placement.parts().get(space).plain())
+                : space.free;
         for (var source : List.<Function<AgentSpace, long[]>>of(unneeded, space -> space.free)) {
             for (var space : cluster.spaces) {
                 var rest = Vectors.minus(space.free, kept.getOrDefault(space, cluster.axes.zero()));
@@ -114,17 +113,15 @@ final class HoldTurns {
                 }
             }
         }
-        if (Vectors.overlap(lacking, work.unit)) {
-            return Optional.of(Remedy.Kind.OVER_QUOTA);
-        }
-        kept.forEach((space, amounts) -> space.free = Vectors.minus(space.free, amounts));
-        var failure = search(work, kept.keySet());
-        kept.forEach((space, amounts) -> space.free = Vectors.plus(space.free, amounts));
-        return failure;
+        return kept;
     }
 
     /** Returns why no hold can help, or empty if the role's turn has been decided. */
-    private Optional<Remedy.Kind> search(Work work, Set<AgentSpace> shared) {
+    private Optional<Remedy.Kind> search(Work work) {
+        var owed = cluster.quota.owedBeside(competition.rolesWithoutDemand(), work.role());
+        if (Vectors.overlap(cluster.spaces.stream().map(space -> space.free).reduce(owed, Vectors::minus), work.unit)) {
+            return Optional.of(Remedy.Kind.OVER_QUOTA);
+        }
         var waiting = work.waiting;
         var claim = waiting.claim;
         var now = cluster.now;
@@ -144,12 +141,18 @@ final class HoldTurns {
         var found = search.find(expiry, claim == null ? Optional.empty() : claim.start());
         if (found.isEmpty()) {
             countTimeShutOut(work, search);
-            return Optional.of(search.quotaAllows() ? Remedy.Kind.BLOCKED : Remedy.Kind.OVER_QUOTA);
+            return Optional.of(
+                    waiting.shutOutSince != null
+                            ? Remedy.Kind.AWAITING_TURN
+                            : search.quotaAllows() ? Remedy.Kind.BLOCKED : Remedy.Kind.OVER_QUOTA);
         }
         decided.add(work.role());
         if (claim != null || work.overdue || mayStart(work)) {
             waiting.atShareSince = null;
-            hold(work, found.get(), expiry, shared);
+            var kept = keep(owed, found.get().placement());
+            kept.forEach((space, amounts) -> space.free = Vectors.minus(space.free, amounts));
+            hold(work, found.get(), expiry, kept.keySet());
+            kept.forEach((space, amounts) -> space.free = Vectors.plus(space.free, amounts));
         } else {
             decisions.note(waiting, Remedy.Kind.AT_FAIR_SHARE);
         }
@@ -159,11 +162,11 @@ final class HoldTurns {
     /** Fair shares alone would keep out a job that is larger than its role's share. A role gets one such turn at a time. */
     private void countTimeShutOut(Work work, HoldSearch search) {
         var waiting = work.waiting;
-        if (work.finite()
-                && !spare.apply(work).isEmpty()
-                && !search.fitsAfterAllFinite()
+        var elastic = work.finite() ? spare.apply(work) : List.<Running>of();
+        if (!elastic.isEmpty()
                 && finiteTasks(work.role()).noneMatch(task -> task.onTurn)
-                && isBelowWithoutFinite(work.role())) {
+                && !search.fitsAfterAllFiniteAnd(List.of())
+                && search.fitsAfterAllFiniteAnd(elastic)) {
             waiting.shutOutSince = Objects.requireNonNullElse(waiting.shutOutSince, cluster.now);
             decisions.reached(waiting.shutOutSince.plus(Times.TURN_AFTER));
         } else {
@@ -222,7 +225,14 @@ final class HoldTurns {
                     : shared.contains(space)
                             ? supplying(ending, Vectors.minus(part.plain(), space.free))
                             : List.<Running>of();
-            var idle = space.assign(tasks.stream().map(task -> task.frees).reduce(part.plain(), Vectors::minus));
+            var held = shared.contains(space)
+                    ? Vectors.min(
+                            part.plain(),
+                            tasks.stream()
+                                    .map(task -> task.frees)
+                                    .reduce(Vectors.plus(space.free, space.soon), Vectors::plus))
+                    : part.plain();
+            var idle = space.assign(tasks.stream().map(task -> task.frees).reduce(held, Vectors::minus));
             cluster.quota.setAside(idle, 1);
             if (found.start().isPresent()) {
                 space.gap = Vectors.plus(space.gap, idle);
@@ -231,7 +241,7 @@ final class HoldTurns {
             decisions.hold(
                     work,
                     space,
-                    work.resources(part),
+                    cluster.axes.resources(held).plus(part.ports()),
                     tasks.stream().map(task -> task.task.key()).toList());
         });
         awaited.forEach(task -> task.awaited = true);

@@ -8,9 +8,7 @@ import io.moorage.engine.sharing.status.Remedy;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.Map;
-import java.util.Set;
 
 /** What the planner keeps between passes. It belongs to the leader's loop and ends with the leadership. */
 final class Memory {
@@ -32,8 +30,11 @@ final class Memory {
     /** When a claimant last lost a task, or was last refused a hold that would have undone that. */
     final Map<Claimant, Instant> yieldedAt = new HashMap<>();
 
-    /** Finite tasks that a hold took above their share. Preempting them for that share would keep them from ever finishing. */
-    final Set<TaskKey> onTurn = new HashSet<>();
+    /**
+     * When the turns end of finite tasks that a hold took above their share. Preempting them for that share at once would keep
+     * them from ever finishing.
+     */
+    final Map<TaskKey, Instant> onTurn = new HashMap<>();
 
     Map<DemandKey, Remedy> remedies = Map.of();
 
@@ -52,6 +53,7 @@ final class Memory {
         demands.restart(step, now);
         releases.clear();
         replacements.shift(step);
+        onTurn.replaceAll((task, until) -> until.plus(step));
         belowSince = Map.of();
         owedSince = Map.of();
         idleAskedAt.clear();

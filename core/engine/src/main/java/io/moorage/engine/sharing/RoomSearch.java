@@ -117,7 +117,10 @@ final class RoomSearch {
             return false;
         }
         if (isElastic(task)) {
-            return rights.ask() && (work.overdue || forGuarantee(task) || isFair(task));
+            return rights.ask()
+                    && (forGuarantee(task)
+                            || isFair(task)
+                            || (work.overdue && priority(task.task.role()) <= priority(work.role())));
         }
         return (rights.preemptForGuarantee() && forGuarantee(task))
                 || (rights.preemptForShare() && yieldsForShare(task) && isFair(task));

@@ -115,7 +115,9 @@ public final class Sharing implements Handler<Command.Share> {
             }
             case LiveChange.TasksLaunched c -> {
                 if (memory.openOffers.launched(c.frameworkId(), c.agentId())) {
-                    c.tasks().forEach(task -> memory.onTurn.add(new TaskKey(c.frameworkId(), task.taskId())));
+                    c.tasks()
+                            .forEach(task -> memory.onTurn.put(
+                                    new TaskKey(c.frameworkId(), task.taskId()), now.plus(Times.TURN_PROTECTED)));
                 }
                 memory.replacements.launched(c);
                 memory.demands.launched(c.frameworkId(), now);
@@ -209,7 +211,9 @@ public final class Sharing implements Handler<Command.Share> {
         var draft = new Result.Draft();
         var decisions = new Decisions(draft, now);
         memory.forgetExpired(now);
-        memory.onTurn.removeIf(task -> view.task(task).isEmpty());
+        memory.onTurn
+                .entrySet()
+                .removeIf(turn -> view.task(turn.getKey()).isEmpty() || decisions.reached(turn.getValue()));
         var asked = memory.releases.refresh(view, draft, now);
         engaged = false;
         var wants = new HashMap<Claimant, Boolean>();

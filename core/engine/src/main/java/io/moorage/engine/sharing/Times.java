@@ -21,6 +21,9 @@ final class Times {
     /** How long elastic tasks can keep a job out before they leave for it, whatever the shares are. */
     static final Duration TURN_AFTER = Duration.ofMinutes(2);
 
+    /** How long a job that got its turn above its share is safe from preemption for that share. */
+    static final Duration TURN_PROTECTED = Duration.ofHours(1);
+
     /** How long an ordinary offer can stand in the way of a direct one. */
     static final Duration OFFER_PATIENCE = Duration.ofSeconds(1);
     /** How long resources stay held for work that fits but cannot be offered. */

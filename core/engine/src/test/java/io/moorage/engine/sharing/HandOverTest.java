@@ -10,8 +10,11 @@ import io.moorage.engine.EngineConfig;
 import io.moorage.engine.scene.FakeAgent;
 import io.moorage.engine.scene.Pool;
 import io.moorage.engine.scene.Team;
+import io.moorage.engine.sharing.status.Remedy;
 import java.time.Duration;
 import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -110,15 +113,63 @@ class HandOverTest {
     }
 
     @ParameterizedTest
-    @ValueSource(booleans = {true, false})
-    void shouldStopNothingForALargeJobThatAMinimumOrAGuaranteeKeepsOut(boolean guaranteed) {
-        pool.guarantee("ray", guaranteed ? 2 : 0);
-        var ray = holder("ray", guaranteed ? 0 : 2);
-        pool.batch("batch").submit("large", 1, 7).together().running(30);
+    @ValueSource(strings = {"minimum", "guarantee", "priority"})
+    void shouldKeepSharesAndHoldNothingForALargeJobThatCannotGetATurn(String obstacle) {
+        pool.guarantee("ray", obstacle.equals("guarantee") ? 2 : 0);
+        pool.priority("ray", obstacle.equals("priority") ? 1 : 0, false);
+        var ray = holder("ray", obstacle.equals("minimum") ? 2 : 0);
+        var batch = pool.batch("batch");
+        var large = batch.submit("large", 1, 7).together().running(30);
+        batch.submit("small", 1, 1000).running(17);
 
-        pool.run(300);
+        pool.run(160);
 
-        assertThat(ray.stopped()).isZero();
+        assertThat(large.remedy()).contains(Remedy.of(Remedy.Kind.BLOCKED));
+        assertThat(ray.cpus()).isEqualTo(4);
+        assertThat(batch.cpus()).isEqualTo(4);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"team", "team/ray"})
+    void shouldGiveATurnBehindAnEngineOfTheSameTeam(String role) {
+        holder(role, 1);
+        var large = pool.batch("team").submit("large", 1, 7).together().running(30);
+
+        pool.run(60);
+        assertThat(large.remedy()).contains(Remedy.of(Remedy.Kind.AWAITING_TURN));
+        pool.run(70);
+
+        assertThat(large.starts()).hasSize(7);
+    }
+
+    @Test
+    void shouldReturnResourcesToTheEngineBetweenTheTurnsOfTwoRoles() {
+        var ray = holder("ray", 1);
+        var jobs = Stream.of("team/a", "team/b")
+                .map(role -> pool.batch(role).submit("large", 1, 7).together().running(30))
+                .toList();
+
+        pool.run(220);
+        assertThat(ray.cpus()).isEqualTo(8);
+        pool.run(90);
+
+        assertThat(jobs).allSatisfy(job -> assertThat(job.starts()).hasSize(7));
+    }
+
+    @Test
+    @Tag("full")
+    @Tag("simulation")
+    void shouldTakeBackATurnAfterAnHour() {
+        pool = new Pool(2, TAKING_BACK);
+        pool.priority("batch", 0, true);
+        var ray = holder("ray", 0);
+        pool.batch("batch").submit("endless", 1, 8).together();
+
+        pool.run(3600);
+        assertThat(ray.cpus()).isZero();
+        pool.run(150);
+
+        assertThat(ray.cpus()).isGreaterThanOrEqualTo(4);
     }
 
     @Test

@@ -143,7 +143,7 @@ public final class Remedies {
         }
         boolean otherWork = remedy(work)
                 .map(remedy -> switch (remedy.kind()) {
-                    case HOLDING, RELEASING, PREEMPTING, BLOCKED, AT_FAIR_SHARE -> true;
+                    case HOLDING, RELEASING, PREEMPTING, BLOCKED, AT_FAIR_SHARE, AWAITING_TURN -> true;
                     case FITS, TOO_LARGE, OVER_QUOTA -> false;
                 })
                 .orElseGet(() -> !inTheWay(work).isEmpty());
@@ -181,6 +181,11 @@ public final class Remedies {
                 cause(
                         inTheWay(work) + "Nothing that would make room is expected to end or may be stopped now.",
                         fix(demand));
+            case AWAITING_TURN ->
+                cause(
+                        inTheWay(work)
+                                + "The job is too large for its fair share, so elastic tasks will be asked to make room within two minutes.",
+                        "");
             case AT_FAIR_SHARE ->
                 cause(
                         "Role '%s' has its fair share, %s of the cluster, and work of other roles is waiting too. %s"

@@ -99,6 +99,7 @@ public final class SharingApi {
                         "over-quota",
                         "blocked",
                         "at-fair-share",
+                        "awaiting-turn",
                         "none"
                     })
             String remedy,

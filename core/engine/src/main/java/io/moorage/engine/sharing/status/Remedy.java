@@ -29,7 +29,9 @@ public record Remedy(Kind kind, Optional<Instant> expectedStart, List<AgentId> a
         /** The tasks in the way are not expected to end, and none of them may be asked to stop or be preempted. */
         BLOCKED,
         /** The role has its fair share while another role waits. */
-        AT_FAIR_SHARE
+        AT_FAIR_SHARE,
+        /** Elastic tasks within their fair share are in the way, and will be asked to leave after a delay. */
+        AWAITING_TURN
     }
 
     public Remedy {
