@@ -43,6 +43,11 @@ class SecretWorldsTest {
         setSecret(cluster, Role.DEFAULT);
         runWithFaults(cluster);
         FRAMEWORKS.forEach(name -> cluster.want(name, 3));
+        // A stall of the registry that was set before the faults ended can delay the requests.
+        cluster.runUntil(
+                "the requests are confirmed",
+                Duration.ofMinutes(1),
+                () -> FRAMEWORKS.stream().allMatch(name -> cluster.confirmed(name) == 3));
         cluster.converge(Duration.ofMinutes(30));
 
         // then
