@@ -50,6 +50,13 @@ class RayTest {
                                     "bin/run python -c 'import ray; print(ray.get(ray.remote(num_cpus=0, num_gpus=1)(lambda: ray.get_gpu_ids()).remote()))'")
                             .expect(0))
                     .contains("[0]");
+            assertThat(ray.client(
+                                    "head",
+                                    "bin/run python "
+                                            + Path.of("src/test/python/worker_helpers.py")
+                                                    .toAbsolutePath())
+                            .expect(0))
+                    .contains("variable=set", "printed by the worker", "raylet reported");
             host.shell.run("moor rm ray");
             assertThat(host.foreignProcesses()).isEmpty();
         }
