@@ -22,8 +22,8 @@ from ray.exceptions import RayError
 
 DEMAND_MAX = 100
 WATCH = Path("watch")
-# A shorter pause between two tasks does not make a worker idle.
-IDLE_MILLIS_MIN = 500
+# A shorter pause between two leases does not make a worker idle.
+IDLE_MILLIS_MIN = 100
 
 
 def reachable(host, port):
