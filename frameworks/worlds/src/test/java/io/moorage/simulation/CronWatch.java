@@ -55,7 +55,9 @@ final class CronWatch {
     private void seen(ContainerConfig config) {
         var id = config.task().taskId();
         // All but the mark, which tells two launches of one attempt apart.
-        var attempt = id.value().substring(0, id.value().lastIndexOf('.'));
+        // The parents of two rounds can finish in the same millisecond, so the round is part of the key.
+        var attempt = id.value().substring(0, id.value().lastIndexOf('.')) + "/"
+                + config.task().command().environment().getOrDefault("MOORAGE_ROOT_RUN_TIME", "");
         var before = ranAs.putIfAbsent(attempt, id);
         if (before != null && !before.equals(id)) {
             throw cluster.world()
