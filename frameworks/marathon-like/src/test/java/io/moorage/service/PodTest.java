@@ -95,6 +95,20 @@ class PodTest {
     }
 
     @Test
+    void shouldWithdrawAndReplaceAnInstanceWhoseServerFinished() {
+        var web = task("web");
+        var instance = status("/instances/0/id");
+        assertThat(cluster.get("/v2/discovery").body()).contains(instance);
+
+        cluster.exit(web, 0);
+        cluster.advance(Duration.ofSeconds(30));
+
+        assertThat(cluster.get("/v2/discovery").body()).doesNotContain(instance);
+        assertThat(cluster.tasks()).hasSize(2).noneMatch(task -> task.id().startsWith(instance));
+        assertThat(status("/terminationHistory/0/message")).contains(web.id(), "exited with code 0");
+    }
+
+    @Test
     void shouldUpgradeAndScaleThroughFaults() {
         cluster.put(PATH, POD.replace("serve", "next").replace("31005", "0").replace('\'', '"'));
         assertThat(cluster.get("/v2/deployments")

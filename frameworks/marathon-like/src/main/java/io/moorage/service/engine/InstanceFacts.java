@@ -93,7 +93,8 @@ final class InstanceFacts implements InstanceListener<Instance> {
         }
         if (instance.details().live().count() <= 1) {
             gone(turn, instance, status);
-        } else if (status.state() == TaskState.TASK_FINISHED) {
+        } else if (status.state() == TaskState.TASK_FINISHED
+                && new PodExits(state, instance).continuesWithout(status.taskId())) {
             reached(turn, instance, status);
         } else {
             // The instance keeps its place until its other containers have terminated.
