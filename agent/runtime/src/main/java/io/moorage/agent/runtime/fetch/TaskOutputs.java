@@ -11,15 +11,14 @@ import java.io.IOException;
 import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
-import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Stream;
 
 /** Archives the declared outputs of a task that has exited. Blocks. */
 record TaskOutputs(HostUsers users, long bytesMax) {
@@ -34,16 +33,21 @@ record TaskOutputs(HostUsers users, long bytesMax) {
         try {
             var sandbox = Path.of(container.sandbox()).toRealPath();
             Files.deleteIfExists(sandbox.resolve(TaskFiles.ARCHIVE));
-            var present = of(container).stream()
-                    .filter(path -> exists(sandbox.resolve(path)))
-                    .toList();
+            var paths = new OutputPaths(sandbox, Path.of(container.sandbox()));
+            var present = new LinkedHashMap<String, String>();
+            for (var output : of(container)) {
+                paths.resolve(output).ifPresent(path -> present.put(output, path));
+            }
             if (!present.isEmpty()) {
-                write(sandbox, present, users.fetching(container.task()));
+                write(sandbox, OutputPaths.tarCommand(present), users.fetching(container.task()));
             }
             return of(container).stream()
-                    .filter(path -> !present.contains(path))
+                    .filter(path -> !present.containsKey(path))
                     .findFirst()
-                    .map(path -> failed(exited, "'%s' does not exist, or is below a symbolic link".formatted(path)))
+                    .map(path -> failed(
+                            exited,
+                            "'%s' does not exist, or is behind a symbolic link whose target is not in the sandbox"
+                                    .formatted(path)))
                     .orElse(exited);
         } catch (IOException | RuntimeException e) {
             return failed(exited, String.valueOf(e.getMessage()));
@@ -60,22 +64,10 @@ record TaskOutputs(HostUsers users, long bytesMax) {
                 : exited;
     }
 
-    /** Tar stores a link as a link, but would follow one in a parent directory to the host's files. */
-    private static boolean exists(Path output) {
-        var parent = output.resolveSibling("");
-        try {
-            return parent.toRealPath().equals(parent) && Files.exists(output, LinkOption.NOFOLLOW_LINKS);
-        } catch (IOException absent) {
-            return false;
-        }
-    }
-
     /** Writes beside the sandbox, where the task's user has no access and its disk limit does not apply. */
-    private void write(Path sandbox, List<String> paths, Optional<HostUser> user)
+    private void write(Path sandbox, List<String> command, Optional<HostUser> user)
             throws IOException, InterruptedException {
         var partial = sandbox.resolveSibling(sandbox.getFileName() + ".outputs");
-        var command = Stream.concat(Stream.of("tar", "-cf", "-"), paths.stream().map("./"::concat))
-                .toList();
         Files.deleteIfExists(partial);
         Files.createFile(partial, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
         try (var tar = new TarProcess(sandbox, user, command);

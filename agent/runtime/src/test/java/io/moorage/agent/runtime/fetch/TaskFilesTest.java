@@ -25,6 +25,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class TaskFilesTest {
     private static final ContainerId ID = new ContainerId("c");
@@ -56,6 +57,49 @@ class TaskFilesTest {
         assertThat(consumer.resolve("in/dist/empty")).isEmptyDirectory();
         assertThat(consumer.resolve("in/--a b")).hasContent("odd");
         assertThat(consumer.resolve("in/private")).doesNotExist();
+    }
+
+    @Test
+    void shouldTransferTheTargetOfAnOutputThatIsALink() throws Exception {
+        var run = Files.createDirectory(producer.resolve("run[1].*"));
+        Files.writeString(run.resolve("model"), "m");
+        Files.createSymbolicLink(run.resolve("outside"), consumer);
+        Files.createSymbolicLink(producer.resolve("latest"), run.getFileName());
+        Files.createSymbolicLink(producer.resolve("a&b,c;d"), Path.of("latest/model"));
+        Files.createSymbolicLink(producer.resolve("absolute"), run);
+        Files.createSymbolicLink(Files.createDirectory(producer.resolve("dist")).resolve("up"), Path.of("../latest"));
+        Files.createSymbolicLink(producer.resolve("parent"), Path.of("."));
+
+        var task = producing("latest", "a&b,c;d", "absolute", "dist/up", "latest/model", "parent/latest/model");
+        assertThat(outputs.archive(task, SUCCESS)).isEqualTo(SUCCESS);
+        extract(true, Long.MAX_VALUE);
+
+        for (var file : List.of("latest/model", "a&b,c;d", "absolute/model", "dist/up/model", "parent/latest/model")) {
+            assertThat(consumer.resolve("in/" + file)).hasContent("m");
+        }
+        assertThat(consumer.resolve("in/latest/outside")).isSymbolicLink();
+        assertThat(consumer.resolve("in").resolve(run.getFileName())).doesNotExist();
+        assertThat(outputs.archive(producing("dist", "dist/up"), SUCCESS).message())
+                .contains("declare only one of them");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"OUTSIDE", "OUTSIDE/file", "../NAME/file", "hop", "hop/", "missing", "out", ".", "a\\056"})
+    void shouldFailATaskWhoseOutputLinksToNothingInItsSandbox(String target) throws Exception {
+        Files.writeString(consumer.resolve("file"), "outside");
+        Files.writeString(producer.resolve("a\\056"), "");
+        Files.createSymbolicLink(producer.resolve("hop"), consumer);
+        var text = target.replace("OUTSIDE", consumer.toString())
+                .replace("NAME", consumer.getFileName().toString());
+        // Java would drop a trailing slash.
+        var link = new ProcessBuilder("ln", "-s", text, producer.resolve("out").toString());
+        assertThat(link.start().waitFor()).isZero();
+
+        var exit = outputs.archive(producing("out"), SUCCESS);
+
+        assertThat(exit.exit()).isEqualTo(new ExitStatus.Exited(1));
+        assertThat(exit.message()).contains("'out'", "target is not in the sandbox");
+        assertThat(producer.resolve(TaskFiles.ARCHIVE)).doesNotExist();
     }
 
     @ParameterizedTest
