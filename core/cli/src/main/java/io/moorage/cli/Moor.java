@@ -21,6 +21,7 @@ import io.moorage.cli.roles.SharesVerb;
 import io.moorage.cli.roles.WeightVerb;
 import io.moorage.cli.secrets.SecretVerb;
 import io.moorage.cli.tasks.ExecVerb;
+import io.moorage.cli.tasks.FilesVerb;
 import io.moorage.cli.tasks.LogsVerb;
 import io.moorage.cli.tasks.TopVerb;
 import io.moorage.cli.usage.UsageVerb;
@@ -187,6 +188,7 @@ public final class Moor {
         verbs.put("usage", UsageVerb::new);
         verbs.put("describe", DescribeVerb::new);
         verbs.put("logs", LogsVerb::new);
+        verbs.put("files", FilesVerb::new);
         verbs.put("exec", ExecVerb::new);
         verbs.put("scale", ScaleVerb::new);
         verbs.put("restart", RestartVerb::new);

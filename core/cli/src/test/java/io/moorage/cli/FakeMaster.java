@@ -2,6 +2,7 @@ package io.moorage.cli;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
+import io.moorage.api.Blob;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -19,7 +20,7 @@ import java.util.concurrent.Executors;
 /** A master that answers what was recorded of a real one, and remembers what it was asked. */
 public final class FakeMaster implements AutoCloseable {
 
-    private record Reply(int status, String type, String body) {}
+    private record Reply(int status, String type, Blob body) {}
 
     private final HttpServer server;
     private final ExecutorService threads = Executors.newCachedThreadPool();
@@ -54,7 +55,19 @@ public final class FakeMaster implements AutoCloseable {
     }
 
     public FakeMaster answer(String request, int status, String type, String body) {
-        replies.computeIfAbsent(request, absent -> new ArrayDeque<>()).add(new Reply(status, type, body));
+        return answer(request, new Reply(status, type, utf8(body)));
+    }
+
+    public FakeMaster answer(String request, byte[] body) {
+        return answer(request, new Reply(200, "application/octet-stream", Blob.of(body)));
+    }
+
+    private static Blob utf8(String text) {
+        return Blob.of(text.getBytes(StandardCharsets.UTF_8));
+    }
+
+    private FakeMaster answer(String request, Reply reply) {
+        replies.computeIfAbsent(request, absent -> new ArrayDeque<>()).add(reply);
         return this;
     }
 
@@ -87,7 +100,7 @@ public final class FakeMaster implements AutoCloseable {
             String request =
                     exchange.getRequestMethod() + " " + exchange.getRequestURI().getPath();
             Reply reply = next(request);
-            byte[] bytes = piece(exchange, reply.body().getBytes(StandardCharsets.UTF_8));
+            byte[] bytes = piece(exchange, reply.body().toBytes());
             exchange.getResponseHeaders().set("Content-Type", reply.type());
             exchange.sendResponseHeaders(reply.status(), bytes.length == 0 ? -1 : bytes.length);
             exchange.getResponseBody().write(bytes);
@@ -108,7 +121,8 @@ public final class FakeMaster implements AutoCloseable {
     private synchronized Reply next(String request) {
         Deque<Reply> waiting = replies.get(request);
         if (waiting == null) {
-            return new Reply(404, "application/json", "{\"message\":\"There is no %s here.\"}".formatted(request));
+            return new Reply(
+                    404, "application/json", utf8("{\"message\":\"There is no %s here.\"}".formatted(request)));
         }
         return waiting.size() > 1 ? waiting.removeFirst() : waiting.getFirst();
     }

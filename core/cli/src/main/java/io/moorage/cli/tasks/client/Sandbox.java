@@ -51,6 +51,27 @@ public record Sandbox(MasterClient master, String frameworkId, String taskId, Op
                 master.filePart(path(file, offset) + "&length=" + length, offset, failure(file), REMEDY);
     }
 
+    /** Returns the size of a regular file; empty for a directory. Fails for anything else. */
+    public Optional<Long> sizeOfFile(String path) {
+        try {
+            return path.isEmpty()
+                    ? Optional.empty()
+                    : Optional.of(file(path).read(0, 0).size());
+        } catch (FailedException failed) {
+            if (failed.why().endsWith(": is a directory.")) {
+                return Optional.empty();
+            }
+            throw failed;
+        }
+    }
+
+    public TaskApi.FileList list(String directory) {
+        var request =
+                onAgent(ApiRequest.of(TaskApi.LIST_FILES, frameworkId, taskId).query("path", directory));
+        return request.read(
+                master.send(request).orFail("Cannot list the files of task '%s'.".formatted(taskId), REMEDY));
+    }
+
     public void copy(String file, OutputStream out) {
         try {
             file(file).from(0).transferTo(out);
@@ -91,8 +112,10 @@ public record Sandbox(MasterClient master, String frameworkId, String taskId, Op
         var request = ApiRequest.of(TaskApi.READ_FILE, frameworkId, taskId)
                 .query("path", file)
                 .query("offset", offset);
-        return agentId.map(agent -> request.query("agent", agent))
-                .orElse(request)
-                .url();
+        return onAgent(request).url();
+    }
+
+    private <Q, R> ApiRequest<Q, R> onAgent(ApiRequest<Q, R> request) {
+        return agentId.map(agent -> request.query("agent", agent)).orElse(request);
     }
 }
