@@ -10,6 +10,7 @@ import io.moorage.cli.command.AskingVerb;
 import io.moorage.cli.text.Words;
 import io.moorage.cli.workload.definition.Definition;
 import io.moorage.cli.workload.definition.DefinitionFile;
+import io.moorage.cli.workload.definition.VariableOptions;
 import io.moorage.cli.workload.kind.ChangeOptions;
 import io.moorage.cli.workload.kind.KindRun;
 import io.moorage.cli.workload.kind.RunRequest;
@@ -44,6 +45,9 @@ public final class RunVerb extends AskingVerb {
     @Mixin
     private ChangeOptions options = new ChangeOptions();
 
+    @Mixin
+    private VariableOptions variables = new VariableOptions();
+
     @Option(names = "--dry-run", description = "validate, preview the changes and check for capacity; apply nothing")
     private boolean dryRun;
 
@@ -62,7 +66,8 @@ public final class RunVerb extends AskingVerb {
 
     @Override
     protected ExitCode run() throws InterruptedException {
-        var definitions = UserFile.read(file, text -> DefinitionFile.parse(file, text, this::warn));
+        var values = variables.values();
+        var definitions = UserFile.read(file, text -> DefinitionFile.parse(file, text, values, this::warn));
         if (options.force()
                 && definitions.stream().allMatch(definition -> definition.kind() == Definition.Kind.BATCH)) {
             throw FailedException.usage(
@@ -77,8 +82,13 @@ public final class RunVerb extends AskingVerb {
                         ? results.getFirst()
                         : Json.object().arrayNode().addAll(results));
         if (dryRun && definitions.stream().anyMatch(definition -> definition.kind() != Definition.Kind.BATCH)) {
-            say("To apply: moor run %s%s%s%s"
-                    .formatted(file, replace ? " --replace" : "", options.force() ? " --force" : "", sameMaster()));
+            say("To apply: moor run %s%s%s%s%s"
+                    .formatted(
+                            file,
+                            variables.asArguments(),
+                            replace ? " --replace" : "",
+                            options.force() ? " --force" : "",
+                            sameMaster()));
         }
         return submissions.stream().anyMatch(Submission::neverFits) ? ExitCode.REFUSED : ExitCode.OK;
     }

@@ -8,6 +8,8 @@ import io.moorage.codec.text.SourceMap;
 import io.moorage.codec.text.UserJson;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
@@ -36,10 +38,16 @@ public final class DefinitionFile {
      * @throws InvalidTextException if the text is malformed or contains anything but definitions
      */
     public static List<Definition> parse(String file, String text, Consumer<String> warnings) {
-        return new DefinitionFile(file, warnings).read(text);
+        return parse(file, text, Optional.of(Map.of()), warnings);
     }
 
-    private List<Definition> read(String text) {
+    /** The same, with the values of variables. If they are absent, references to variables are plain text. */
+    public static List<Definition> parse(
+            String file, String text, Optional<Map<String, String>> variables, Consumer<String> warnings) {
+        return new DefinitionFile(file, warnings).read(text, variables);
+    }
+
+    private List<Definition> read(String text, Optional<Map<String, String>> values) {
         boolean json = UserJson.looksLikeJson(text) && !file.matches("(?i).*\\.ya?ml");
         var documents = json ? UserJson.parseAll(text, source) : YamlReader.parseAll(text, source);
         for (var duplicate : source.duplicates()) {
@@ -48,6 +56,12 @@ public final class DefinitionFile {
                     "Duplicate key '%s' overrides the value on line %d."
                             .formatted(duplicate.key(), duplicate.earlierLine()));
         }
+        values.map(DefinitionVariables::new).ifPresent(variables -> {
+            documents.forEach(document -> variables.substitute(document, source, text));
+            variables
+                    .unused()
+                    .forEach(name -> warnings.accept("%s does not use the variable '%s'.".formatted(file, name)));
+        });
         documents.forEach(document -> collect(document, "", 1));
         if (definitions.isEmpty()) {
             throw new InvalidTextException(1, "the file is empty or defines no service or job");

@@ -8,7 +8,10 @@ import java.math.BigDecimal;
 import java.util.Locale;
 import java.util.regex.Pattern;
 
-/** An unquoted YAML value. It stays text, exactly as written, unless its field takes a number or a boolean. */
+/**
+ * An unquoted YAML value, or the value of a variable. It stays text, exactly as written, unless its field takes a number
+ * or a boolean.
+ */
 final class PlainScalar extends TextNode {
     private static final long serialVersionUID = 1L;
 

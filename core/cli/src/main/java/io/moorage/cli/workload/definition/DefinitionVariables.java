@@ -1,0 +1,110 @@
+package io.moorage.cli.workload.definition;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.TextNode;
+import io.moorage.cli.text.Spelling;
+import io.moorage.codec.text.InvalidTextException;
+import io.moorage.codec.text.SourceMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.regex.MatchResult;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+
+/**
+ * Replaces {@code ${var.NAME}} in the values of a parsed file. It makes one pass over the parsed values, so an inserted
+ * value can neither change the structure nor be expanded again.
+ */
+final class DefinitionVariables {
+    static final Pattern NAME = Pattern.compile("[A-Za-z_][A-Za-z0-9_-]*");
+
+    /** Limits the characters that variables insert into one file. */
+    static final int INSERTED_MAX = 16 << 20;
+
+    private static final Pattern REFERENCE =
+            Pattern.compile("(?<escape>\\$)?\\$\\{var\\.(?<name>" + NAME + ")(?::-(?<default>[^}]*))?}");
+
+    /** Keys that hold text in every kind, including the kinds whose fields the CLI does not know. */
+    private static final Set<String> TEXT_KEYS = Set.of("env", "labels", "args", "cmd", "command", "image", "version");
+
+    private final Map<String, String> values;
+    private final Set<String> used = new HashSet<>();
+    private long inserted;
+
+    DefinitionVariables(Map<String, String> values) {
+        this.values = new TreeMap<>(values);
+    }
+
+    /** Returns the sorted names that nothing has referred to. */
+    List<String> unused() {
+        return values.keySet().stream().filter(name -> !used.contains(name)).toList();
+    }
+
+    /** Changes a document in place. The file's text is used only to find the line of an error. */
+    void substitute(JsonNode document, SourceMap source, String text) {
+        substitute(document, new Position(source, text, 1, false));
+    }
+
+    private JsonNode substitute(JsonNode node, Position at) {
+        if (node instanceof ArrayNode array) {
+            for (int i = 0; i < array.size(); i++) {
+                array.set(i, substitute(array.get(i), at));
+            }
+        } else if (node.isObject()) {
+            for (var field : node.properties()) {
+                field.setValue(substitute(field.getValue(), at.below(node, field.getKey())));
+            }
+        } else if (node.isTextual() && node.asText().contains("${var.")) {
+            var references = REFERENCE.matcher(node.asText());
+            boolean whole = references.matches();
+            var text = references.replaceAll(reference -> Matcher.quoteReplacement(value(reference, at)));
+            return whole && !at.textOnly() ? new PlainScalar(text) : TextNode.valueOf(text);
+        }
+        return node;
+    }
+
+    private String value(MatchResult reference, Position at) {
+        if (reference.group("escape") != null) {
+            return reference.group().substring(1);
+        }
+        var name = reference.group("name");
+        var value = values.getOrDefault(name, reference.group("default"));
+        if (value == null) {
+            var advice = Spelling.nearest(name, List.copyOf(values.keySet()))
+                    .map(" (did you mean '%s'?)"::formatted)
+                    .orElse("");
+            throw new InvalidTextException(
+                    at.lineOf(reference.group()),
+                    "variable '%1$s' has no value%2$s; pass --var %1$s=VALUE, or write $%3$s for the text itself"
+                            .formatted(name, advice, reference.group()));
+        }
+        used.add(name);
+        inserted += value.length();
+        if (inserted > INSERTED_MAX) {
+            throw new InvalidTextException(
+                    at.keyLine(), "variables insert more than %d characters".formatted(INSERTED_MAX));
+        }
+        return value;
+    }
+
+    private record Position(SourceMap source, String text, int keyLine, boolean textOnly) {
+        Position below(JsonNode object, String key) {
+            return new Position(source, text, source.line(object, key), textOnly || TEXT_KEYS.contains(key));
+        }
+
+        /** Only keys have recorded lines, but a list or a block of text continues below its key. */
+        int lineOf(String reference) {
+            var lines = text.lines().toList();
+            return IntStream.rangeClosed(keyLine, lines.size())
+                    .filter(line ->
+                            lines.get(line - 1).replace("$" + reference, "").contains(reference))
+                    .findFirst()
+                    .orElse(keyLine);
+        }
+    }
+}
