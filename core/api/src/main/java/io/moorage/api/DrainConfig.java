@@ -12,6 +12,14 @@ import java.util.Optional;
  * @param markGone whether to mark the agent permanently gone once nothing runs on it
  */
 public record DrainConfig(Optional<Duration> maxGracePeriod, boolean markGone) {
+    /**
+     * The task label that makes a draining agent kill the task only after its other tasks have terminated; its value is
+     * {@code true}.
+     *
+     * @since 0.3
+     */
+    public static final String LAST_LABEL = "moorage.drain.last";
+
     /** The longest allowed grace period. */
     public static final Duration MAX_GRACE_PERIOD = Duration.ofDays(365);
 

@@ -100,6 +100,7 @@ public final class SchedulerHost {
     private final WantedRoles roles = new WantedRoles();
     private boolean loseNextBatch;
     private boolean voidOffers;
+    private boolean recovering;
     private boolean heldOffersAllowed;
     private long number;
     private boolean applying;
@@ -112,7 +113,7 @@ public final class SchedulerHost {
         scheduler = create();
         mailbox.add(new SchedulerEvent.Subscribed(FRAMEWORK));
         mailbox.add(new SchedulerEvent.Recovered());
-        drain();
+        announce(List.of());
     }
 
     // ---- the world -------------------------------------------------------------------------------------------------
@@ -125,7 +126,19 @@ public final class SchedulerHost {
     public AgentId addAgent(String name, Resources total, Map<String, Value> attributes) {
         var id = new AgentId(name);
         agents.put(id, new SimAgent(id, name + ".host", total, new TreeMap<>(attributes)));
+        announce(List.of(id));
         return id;
+    }
+
+    /** Delivers the waiting events, followed by the state of these agents if the scheduler has opted in. */
+    private void announce(Collection<AgentId> ids) {
+        if (roles.wantsAgents()) {
+            mailbox.add(new SchedulerEvent.AgentsChanged(
+                    ids.stream().flatMap(id -> agent(id).describe().stream()).toList(),
+                    ids.stream().filter(id -> !agent(id).up).toList(),
+                    !recovering));
+        }
+        drain();
     }
 
     public AgentId addAgent(String name, double cpus) {
@@ -136,6 +149,7 @@ public final class SchedulerHost {
     public AgentId addAgent(String name, double cpus, FaultDomain domain) {
         var id = addAgent(name, cpus);
         Objects.requireNonNull(agents.get(id)).domain = Optional.of(domain);
+        announce(List.of(id));
         return id;
     }
 
@@ -367,7 +381,7 @@ public final class SchedulerHost {
             mailbox.add(new SchedulerEvent.Update(masterStatus(
                     task.info.taskId(), Optional.of(id), TaskState.TASK_UNREACHABLE, StatusReason.AGENT_REMOVED)));
         }
-        drain();
+        announce(List.of(id));
     }
 
     public void agentUp(AgentId id) {
@@ -376,12 +390,13 @@ public final class SchedulerHost {
             mailbox.add(new SchedulerEvent.Update(
                     masterStatus(task.info.taskId(), Optional.of(id), task.state, StatusReason.AGENT_REREGISTERED)));
         }
-        drain();
+        announce(List.of(id));
     }
 
     /** Drains the agent: kills its tasks and stops offering it until {@link #reactivateAgent}. */
     public void drainAgent(AgentId id) {
         agent(id).drained = true;
+        announce(List.of(id));
         tasksOn(id)
                 .forEach(task -> update(
                         task.info.taskId(),
@@ -408,6 +423,7 @@ public final class SchedulerHost {
 
     public void reactivateAgent(AgentId id) {
         agent(id).drained = false;
+        announce(List.of(id));
     }
 
     /** Simulates a host reset, after which the agent returns without its tasks. */
@@ -418,7 +434,7 @@ public final class SchedulerHost {
                     task.info.taskId(), Optional.of(id), TaskState.TASK_GONE, StatusReason.AGENT_REMOVED)));
         }
         agent(id).up = true;
-        drain();
+        announce(List.of(id));
     }
 
     /** Terminates the agent's tasks without notifying the scheduler. The next reconciliation reveals the loss. */
@@ -474,6 +490,7 @@ public final class SchedulerHost {
         inverseOffers.clear();
         agents.values().forEach(agent -> agent.askAt = Instant.MIN);
         scheduler = create();
+        recovering = true;
         mailbox.add(new SchedulerEvent.Subscribed(FRAMEWORK));
         operations.resend();
         drain();
@@ -486,12 +503,13 @@ public final class SchedulerHost {
 
     public void recovered(AgentId id, AgentFate fate) {
         mailbox.add(new SchedulerEvent.AgentRecovered(id, fate));
-        drain();
+        announce(fate == AgentFate.BACK && agents.containsKey(id) ? List.of(id) : List.of());
     }
 
     public void recoveredAll() {
         mailbox.add(new SchedulerEvent.Recovered());
-        drain();
+        recovering = false;
+        announce(agents.keySet());
         resend();
     }
 

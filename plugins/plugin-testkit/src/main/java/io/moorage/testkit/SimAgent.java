@@ -8,6 +8,7 @@ import io.moorage.api.Resources;
 import io.moorage.api.Role;
 import io.moorage.api.Unavailability;
 import io.moorage.api.Value;
+import io.moorage.api.scheduler.ClusterAgent;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
@@ -33,6 +34,12 @@ final class SimAgent {
         this.host = host;
         this.total = total;
         this.attributes = attributes;
+    }
+
+    /** Returns the agent's entry in the set of agents, which has only those that are up. */
+    Optional<ClusterAgent> describe() {
+        var state = drained ? ClusterAgent.State.DRAINED : ClusterAgent.State.ACTIVE;
+        return up ? Optional.of(new ClusterAgent(id, host, attributes, domain, List.of(), state)) : Optional.empty();
     }
 
     Offer offer(OfferId offerId, Role role, Resources resources, Optional<String> heldFor) {

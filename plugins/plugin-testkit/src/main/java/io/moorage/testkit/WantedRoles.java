@@ -3,6 +3,7 @@ package io.moorage.testkit;
 import io.moorage.api.FrameworkInfo;
 import io.moorage.api.OfferTerms;
 import io.moorage.api.Role;
+import io.moorage.api.scheduler.ClusterAgent;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
@@ -17,6 +18,12 @@ final class WantedRoles {
     private int next;
 
     /** As a new incarnation of it begins: it wants all. */
+    private boolean wantsAgents;
+
+    boolean wantsAgents() {
+        return wantsAgents;
+    }
+
     void subscribed(FrameworkInfo framework) {
         suppressed.clear();
         updated(framework);
@@ -25,6 +32,7 @@ final class WantedRoles {
     /** A role that it left and enters again wants offers. */
     void updated(FrameworkInfo framework) {
         roles = framework.roles();
+        wantsAgents = ClusterAgent.requestedBy(framework);
         terms = framework.offerTerms();
         suppressed.retainAll(roles);
     }

@@ -102,6 +102,7 @@ public final class AgentEngine {
             case AgentInput.Deadline() -> deadline(turn);
             case AgentInput.ClockStepped stepped -> clockStepped(turn, stepped.step());
         }
+        leaving.continueDrain(turn);
         image = turn.image();
         return turn.outputs();
     }

@@ -1,5 +1,6 @@
 package io.moorage.agent.engine;
 
+import io.moorage.api.ContainerId;
 import io.moorage.api.StatusReason;
 import io.moorage.api.TaskKey;
 import io.moorage.api.TaskState;
@@ -9,6 +10,7 @@ import io.moorage.link.ToMaster;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /** Kills tasks: a custom executor gets a KILL event, and any other task's container is stopped. */
 record Kills(
@@ -40,11 +42,21 @@ record Kills(
 
     /** Kills all tasks and executors, each with its own grace period up to {@code maxGracePeriod}. */
     void endAll(Turn turn, Optional<Duration> maxGracePeriod) {
+        endAll(turn, maxGracePeriod, Set.of());
+    }
+
+    /** Like {@link #endAll(Turn, Optional)}, except for the tasks and executors in the spared containers. */
+    void endAll(Turn turn, Optional<Duration> maxGracePeriod, Set<ContainerId> spared) {
         var max = maxGracePeriod.orElse(ExecutorTimeouts.MAX);
         for (var held : turn.image().heldTasks().filter(HeldTask::live).toList()) {
-            end(turn, held, Optional.of(ExecutorTimeouts.atMost(held.gracePeriod(config), max)));
+            if (!spared.contains(held.containerId())) {
+                end(turn, held, Optional.of(ExecutorTimeouts.atMost(held.gracePeriod(config), max)));
+            }
         }
         for (var executor : turn.image().heldExecutors()) {
+            if (spared.contains(executor.containerId())) {
+                continue;
+            }
             var own = config.executors().gracePeriod(executor.info());
             lifecycle.stop(turn, executor.containerId(), Optional.of(ExecutorTimeouts.atMost(own, max)));
         }

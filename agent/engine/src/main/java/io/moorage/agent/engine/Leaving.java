@@ -1,9 +1,13 @@
 package io.moorage.agent.engine;
 
+import io.moorage.api.ContainerId;
+import io.moorage.api.DrainConfig;
 import io.moorage.api.TaskKey;
 import io.moorage.link.ToAgent;
 import io.moorage.link.ToMaster;
+import java.util.HashSet;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * An operator takes this agent out: it is drained, or gone. The registry decides it and the master says it at each registration, so that
@@ -14,6 +18,8 @@ final class Leaving {
             "This agent was marked gone. Start it with an empty data directory to register as a new agent.";
 
     private final Kills kills;
+    /** The containers that a drain stops after all other tasks. A restarted agent finds them again. */
+    private Set<ContainerId> spared = Set.of();
 
     Leaving(Kills kills) {
         this.kills = kills;
@@ -24,7 +30,37 @@ final class Leaving {
             turn.journal(new JournalRecord.DrainSaid(said.config()));
         }
         said.told().forEach(task -> sayNoMoreOf(turn, task));
-        said.config().ifPresent(drain -> kills.endAll(turn, drain.maxGracePeriod()));
+        killForDrain(turn);
+    }
+
+    /** Kills the tasks that are drained last, once the others have terminated. */
+    void continueDrain(Turn turn) {
+        if (!spared.isEmpty()
+                && turn.image()
+                        .heldTasks()
+                        .filter(HeldTask::live)
+                        .allMatch(held -> spared.contains(held.containerId()))) {
+            killForDrain(turn);
+        }
+    }
+
+    private void killForDrain(Turn turn) {
+        spared = turn.image().drain().isPresent() ? sparedContainers(turn) : Set.of();
+        turn.image().drain().ifPresent(drain -> kills.endAll(turn, drain.maxGracePeriod(), spared));
+    }
+
+    /** An executor that also has other tasks is not spared, because only stopping it is certain to kill those. */
+    private static Set<ContainerId> sparedContainers(Turn turn) {
+        var first = new HashSet<ContainerId>();
+        var last = new HashSet<ContainerId>();
+        turn.image().heldTasks().filter(HeldTask::live).forEach(held -> {
+            boolean labelled = held.task()
+                    .filter(task -> "true".equals(task.labels().get(DrainConfig.LAST_LABEL)))
+                    .isPresent();
+            (labelled ? last : first).add(held.containerId());
+        });
+        last.removeAll(first);
+        return first.isEmpty() ? Set.of() : last;
     }
 
     private static void sayNoMoreOf(Turn turn, TaskKey task) {
@@ -52,7 +88,7 @@ final class Leaving {
 
     /** A new life goes on with what the one before had begun. */
     void resume(Turn turn) {
-        turn.image().drain().ifPresent(drain -> kills.endAll(turn, drain.maxGracePeriod()));
+        killForDrain(turn);
         if (turn.image().gone()) {
             goOn(turn);
         }

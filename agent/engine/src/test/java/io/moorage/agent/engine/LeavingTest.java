@@ -15,7 +15,10 @@ import io.moorage.api.TaskState;
 import io.moorage.link.ToAgent;
 import io.moorage.link.ToMaster;
 import java.time.Duration;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -50,6 +53,25 @@ class LeavingTest {
             assertThat(status.state()).isEqualTo(TaskState.TASK_KILLED);
             assertThat(status.reason()).contains(StatusReason.AGENT_DRAINING);
         });
+    }
+
+    @Test
+    void shouldKillALabelledTaskAfterAllOthersHaveExited() {
+        // given
+        harness.launch(task("logs").toBuilder()
+                .labels(new TreeMap<>(Map.of(DrainConfig.LAST_LABEL, "true")))
+                .build());
+        harness.launch(task("a"));
+        harness.launch(task("b"));
+        for (var id : List.of("logs", "a", "b")) {
+            harness.started(id);
+            harness.acknowledge(id);
+        }
+
+        // when, then
+        assertThat(drain(DRAIN)).isEqualTo("+DrainSaid +KillAsked signal15 +KillAsked signal15");
+        assertThat(told(harness.exited("a", new ExitStatus.Signalled(15)))).doesNotContain("signal15");
+        assertThat(told(harness.exited("b", new ExitStatus.Signalled(15)))).endsWith("+KillAsked signal15");
     }
 
     @Test

@@ -109,6 +109,28 @@ public sealed interface SchedulerEvent {
     @TypeName("Recovered")
     record Recovered() implements SchedulerEvent {}
 
+    /**
+     * Changes to the set of agents, for plugins that have {@link ClusterAgent#LABEL}. Each subscription starts from an
+     * empty set and is sent all agents. An agent may be reported again without a change.
+     *
+     * @param agents the agents that joined or changed
+     * @param removed the agents that are unreachable, down for maintenance or gone; they need not have been reported
+     * @param complete whether the scheduler now knows all agents. False while more events of a long list follow, and
+     *     while a new leader waits for agents to reregister.
+     * @since 0.3
+     */
+    @TypeName("AgentsChanged")
+    @Compatible("Only sent to frameworks that opt in with a label.")
+    record AgentsChanged(List<ClusterAgent> agents, List<AgentId> removed, boolean complete) implements SchedulerEvent {
+        /** The most agents that the master names in one event. */
+        public static final int AGENTS_MAX = 100;
+
+        public AgentsChanged {
+            agents = List.copyOf(agents);
+            removed = List.copyOf(removed);
+        }
+    }
+
     /** A timer set by this incarnation has expired. */
     @TypeName("TimerFired")
     record TimerFired(String name) implements SchedulerEvent {}

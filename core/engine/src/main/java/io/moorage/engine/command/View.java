@@ -90,7 +90,7 @@ public record View(ClusterState state, EngineConfig config, Allocation allocatio
                 .isPresent();
     }
 
-    List<LiveFramework> connectedFrameworks() {
+    public List<LiveFramework> connectedFrameworks() {
         return live().frameworks().values().stream()
                 .filter(LiveFramework::connected)
                 .toList();

@@ -54,6 +54,7 @@ final class Engine {
     private final Sharing sharing;
     private final EmptiedAgents emptied = new EmptiedAgents();
     private final AgentsToVacate vacate;
+    private final AgentSetEvents agentSet = new AgentSetEvents();
     private ClusterState state;
     private long turns;
 
@@ -142,6 +143,7 @@ final class Engine {
         vacate.touchedMoves().forEach(agentId -> handlers.settleMoves(parts, agentId, now));
         emptied.take().forEach(agentId -> handlers.settleDrain(parts, agentId, now));
         handlers.settleInverseOffers(parts, vacate.take(), now);
+        parts.accept(agentSet.settle(parts.view()));
         if (!state.decided().held()) {
             parts.accept(sharing.settle(parts::view, now));
         }
@@ -158,6 +160,7 @@ final class Engine {
         allocation.follow(before, change, state);
         emptied.follow(change, state);
         vacate.follow(change, state);
+        agentSet.follow(before, change);
     }
 
     /** The cycle that has become due since the last one, if any. */

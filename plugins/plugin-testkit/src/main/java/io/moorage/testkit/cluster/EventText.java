@@ -60,6 +60,9 @@ final class EventText {
                 "ExecutorMessage: " + message.executorId().value();
             case SchedulerEvent.ReleaseRequested release ->
                 "ReleaseRequested: " + release.requests().size();
+            case SchedulerEvent.AgentsChanged changed ->
+                "AgentsChanged: %d changed, %d removed"
+                        .formatted(changed.agents().size(), changed.removed().size());
             case SchedulerEvent.ExecutorExited exited ->
                 "ExecutorExited: " + exited.executorId().value();
             case SchedulerEvent.TimerFired fired -> "TimerFired: " + fired.name();
