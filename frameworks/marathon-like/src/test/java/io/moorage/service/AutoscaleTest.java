@@ -11,6 +11,7 @@ import java.time.Duration;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class AutoscaleTest {
@@ -86,6 +87,54 @@ class AutoscaleTest {
         assertThat(host.get("/v2/tasks").findValuesAsText("id")).containsAll(tasks);
         assertThat(host.get("/v2/apps/web").path("app").has("autoscale")).isFalse();
         assertThat(host.committed()).doesNotContainKey("autoscale:/web");
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            quoteCharacter = '"',
+            value = {
+                "PUT|/v2/apps/web?partialUpdate=false|%s",
+                "PUT|/v2/apps?partialUpdate=false|[%s]",
+                "PUT|/v2/groups|{'apps':[%s]}",
+                "POST|/v2/deployments?partialUpdate=false|{'apps':[%s]}",
+                "POST|/v2/definition|%s"
+            })
+    void shouldKeepAnOmittedCountWhenTheDefinitionIsReplaced(String method, String path, String body) {
+        assertThat(load(2, 10, 45)).isEqualTo(4);
+
+        var response = host.request(method, path, body.formatted("{'id':'web','cmd':'v2','autoscale':" + POLICY + "}"));
+
+        assertThat(response.status()).as(response.body().toUtf8()).isEqualTo(200);
+        assertThat(host.get("/v2/apps/web").at("/app/cmd").asText()).isEqualTo("v2");
+        assertThat(instances()).isEqualTo(4);
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            quoteCharacter = '"',
+            value = {
+                "4|'autoscale':{'maxInstances':3,'cpuPercent':50}|3",
+                "4|'autoscale':{'minInstances':5,'maxInstances':6,'cpuPercent':50}|5",
+                "0|'autoscale':{'maxInstances':6,'cpuPercent':50}|0",
+                "4|'autoscale':{'maxInstances':6,'cpuPercent':50},'instances':2|2",
+                "4|'autoscale':{}|1"
+            })
+    void shouldKeepOnlyAnOmittedCountAndOnlyWithinTheNewLimits(int before, String fields, int after) {
+        put("{'instances':%d}".formatted(before));
+
+        var plan = host.request(
+                "POST", "/v2/dry-run?partialUpdate=false&force=true", "{'id':'web','cmd':'v2',%s}".formatted(fields));
+
+        assertThat(SchedulerHost.json(plan).at("/after/instances").asInt(-1)).isEqualTo(after);
+    }
+
+    @Test
+    void shouldNotReportTheCountAsASettingThatReplacingWouldReset() {
+        var plan = host.request("POST", "/v2/dry-run", "{'id':'web','cmd':'v2','autoscale':" + POLICY + "}");
+
+        assertThat(SchedulerHost.json(plan).path("retained")).hasToString("[\"mem\"]");
     }
 
     @ParameterizedTest

@@ -70,9 +70,10 @@ public final class Commands {
         if (current.isPresent() && body.size() <= 2 && body.hasNonNull("version") && onlyVersion(body)) {
             return storedVersion(view, current.get(), body.get("version").asText());
         }
-        return partial && current.isPresent()
+        var read = partial && current.isPresent()
                 ? AppReader.merge(current.get().definition(), body)
                 : AppReader.read(body, Optional.of(id));
+        return read.map(given -> view.omittedCount().fill(given, body));
     }
 
     /**
@@ -126,7 +127,7 @@ public final class Commands {
                 case Result.Refused<AppDefinition> refused -> {
                     return Optional.of(refused.refusal().under("(%d)".formatted(i)));
                 }
-                case Result.Ok<AppDefinition> ok -> changes.want(ok.value());
+                case Result.Ok<AppDefinition> ok -> changes.want(view(turn).omittedCount().fill(ok.value(), body.get(i)));
             }
         }
         return Optional.empty();

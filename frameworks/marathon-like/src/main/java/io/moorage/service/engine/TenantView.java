@@ -8,6 +8,7 @@ import io.moorage.service.engine.stored.Deployment;
 import io.moorage.service.engine.stored.Instance;
 import io.moorage.service.model.AppId;
 import io.moorage.service.model.GroupPath;
+import io.moorage.service.model.OmittedCount;
 import io.moorage.workload.Turn;
 import java.time.Instant;
 import java.util.Collection;
@@ -39,6 +40,10 @@ public final class TenantView {
 
     public Optional<App> app(AppId id) {
         return state.app(id).filter(this::owns);
+    }
+
+    public OmittedCount omittedCount() {
+        return new OmittedCount(id -> app(id).map(App::definition));
     }
 
     /** Returns a version, unless it dates from a time when the app was in another tenant's role. */

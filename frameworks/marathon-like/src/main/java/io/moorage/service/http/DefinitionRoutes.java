@@ -40,7 +40,8 @@ record DefinitionRoutes(ServiceEngine engine) {
     }
 
     private Response store(Turn turn, Call call) {
-        var given = require(AppReader.readAppOrPod(body(call)));
+        var body = body(call);
+        var given = engine.view(turn).omittedCount().fill(require(AppReader.readAppOrPod(body)), body);
         var stored = engine.view(turn).app(given.id()).map(app -> AppWriter.write(app.definition()));
         return Revision.conflict(call, given.id().value(), stored).orElseGet(() -> apply(turn, call, given));
     }

@@ -16,6 +16,7 @@ import io.moorage.service.engine.stored.Deployment;
 import io.moorage.service.model.GroupPath;
 import io.moorage.service.model.GroupReader;
 import io.moorage.service.model.GroupUpdate;
+import io.moorage.service.model.OmittedCount;
 import io.moorage.service.model.Refusals;
 import io.moorage.workload.Turn;
 import io.moorage.workload.http.Answer;
@@ -56,7 +57,7 @@ record DeploymentRoutes(ServiceEngine engine) {
     private Response deploy(Turn turn, Call call, JsonNode body) {
         var groups = new ArrayList<GroupUpdate>();
         for (var group : body.path("groups")) {
-            groups.add(GroupReader.read(group, GroupPath.ROOT)
+            groups.add(GroupReader.read(group, GroupPath.ROOT, OmittedCount.NONE)
                     .orElseThrow(refusal -> reject(refusal.under("/groups(%d)".formatted(groups.size())))));
         }
         if ((body.has("groups") && !body.get("groups").isArray())

@@ -37,12 +37,12 @@ record GroupRoutes(ServiceEngine engine) {
         }
         var group = resolve(path).orElseThrow(() -> noGroup(String.join("/", path)));
         return switch (call.method()) {
-            case "PATCH" -> patch(turn, read(call, group));
-            case "POST" -> create(turn, read(call, group), force(call));
+            case "PATCH" -> patch(turn, read(turn, call, group));
+            case "POST" -> create(turn, read(turn, call, group), force(call));
             case "PUT" ->
                 call.flag("dryRun", false)
-                        ? MarathonAnswer.steps(engine.groups().plan(turn, read(call, group)))
-                        : MarathonAnswer.changedTogether(engine.groups().update(turn, read(call, group), force(call)));
+                        ? MarathonAnswer.steps(engine.groups().plan(turn, read(turn, call, group)))
+                        : MarathonAnswer.changedTogether(engine.groups().update(turn, read(turn, call, group), force(call)));
             case "DELETE" ->
                 MarathonAnswer.changedTogether(
                         engine.groups().delete(turn, group, force(call), call.flag("wipe", false)));
@@ -132,8 +132,8 @@ record GroupRoutes(ServiceEngine engine) {
                 "/v2/groups" + group.path().value());
     }
 
-    private static GroupUpdate read(Call call, GroupPath path) {
-        return require(GroupReader.read(body(call), path));
+    private GroupUpdate read(Turn turn, Call call, GroupPath path) {
+        return require(GroupReader.read(body(call), path, engine.view(turn).omittedCount()));
     }
 
     private static RuntimeException noGroup(String path) {

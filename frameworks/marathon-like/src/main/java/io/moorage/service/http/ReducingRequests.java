@@ -7,6 +7,7 @@ import io.moorage.service.engine.ServiceEngine;
 import io.moorage.service.model.AppDefinition;
 import io.moorage.service.model.AppId;
 import io.moorage.service.model.AppReader;
+import io.moorage.service.model.OmittedCount;
 import io.moorage.workload.http.Call;
 import io.moorage.workload.json.Parsed;
 import java.util.Optional;
@@ -60,7 +61,7 @@ public record ReducingRequests(ServiceEngine engine) {
                                         ? AppReader.merge(app.definition(), body)
                                         : AppReader.read(body, Optional.of(app.id())))
                                 instanceof Result.Ok<AppDefinition> wanted
-                        && wanted.value().instances() <= app.definition().instances()
+                        && new OmittedCount(same -> Optional.of(app.definition())).fill(wanted.value(), body).instances() <= app.definition().instances()
                         && !wanted.value().differsBeyondCount(app.definition()))
                 .isPresent();
     }

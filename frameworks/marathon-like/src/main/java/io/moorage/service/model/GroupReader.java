@@ -15,15 +15,18 @@ import java.util.Optional;
 /** Reads groups as Marathon took them. Ids are below their group, unless they begin with a slash. */
 public final class GroupReader {
     private final Problems problems = new Problems(Dialect.MARATHON);
+    private final OmittedCount counts;
 
-    private GroupReader() {}
+    private GroupReader(OmittedCount counts) {
+        this.counts = counts;
+    }
 
     /** @param path of the request, which an {@code id} is below */
-    public static Result<GroupUpdate> read(JsonNode node, GroupPath path) {
+    public static Result<GroupUpdate> read(JsonNode node, GroupPath path, OmittedCount counts) {
         if (!node.isObject()) {
             return new Result.Refused<>(Refusals.invalidJson("", "error.expected.jsobject"));
         }
-        var reader = new GroupReader();
+        var reader = new GroupReader(counts);
         var cursor = new Cursor(node, reader.problems);
         var update = reader.readGroup(cursor, reader.readPath(cursor, path).orElse(path));
         return Result.unless(Refusals.ofProblems(reader.problems), () -> update);
@@ -132,7 +135,7 @@ public final class GroupReader {
                         group);
                 yield Optional.empty();
             }
-            case Result.Ok<AppDefinition> ok -> Optional.of(ok.value());
+            case Result.Ok<AppDefinition> ok -> Optional.of(counts.fill(ok.value(), app.node()));
         };
     }
 }

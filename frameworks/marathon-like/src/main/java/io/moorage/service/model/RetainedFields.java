@@ -32,6 +32,9 @@ public final class RetainedFields {
                                     .toString()
                                     .equals(defaults.path(field.getKey()).toString()));
         }
+        if (updated.autoscale().isPresent()) {
+            fields.remove("instances"); // The count stays even when the app is replaced.
+        }
         var role = updated.roles().role();
         if (caller.confined()) {
             fields.remove("role"); // A tenant's app keeps its role even when it is replaced.

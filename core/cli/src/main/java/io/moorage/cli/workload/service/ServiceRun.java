@@ -70,7 +70,7 @@ final class ServiceRun implements Submission {
         json.put("fits", notNow.isEmpty());
         notNow.ifPresent(reason -> json.put("whyNot", reason));
 
-        verb.say(consequence(diff, wanted));
+        verb.say(consequence(diff, plan.flatMap(known -> known.optional("after")).orElse(wanted)));
         plan.ifPresent(this::printRetained);
         notNow.ifPresent(reason -> verb.say(
                 never.isPresent() ? "Cannot be placed on any agent: " + reason : "Would have to wait: " + reason));
@@ -219,6 +219,9 @@ final class ServiceRun implements Submission {
             return "Would replace %s.".formatted(Words.count(current.get().running(), "running instance"));
         }
         int more = instances - current.get().instances();
+        if (more == 0) {
+            return "Existing instances would keep running.";
+        }
         return more > 0
                 ? "Would start %d more; existing instances keep running.".formatted(more)
                 : "Would stop %s.".formatted(Words.count(-more, "instance"));
