@@ -27,7 +27,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /** Reads the usage of autoscaled apps periodically and adjusts their instance counts. */
 public final class Autoscaler implements EngineListener {
@@ -83,7 +82,7 @@ public final class Autoscaler implements EngineListener {
         var tasks = new ArrayList<TaskId>();
         apps.forEach((id, tracked) -> {
             tracked.sample =
-                    healthy(id).limit(IoCall.ReadUsage.TASKS_MAX / apps.size()).toList();
+                    serving(id).measurable().stream().map(Instance::taskId).limit(IoCall.ReadUsage.TASKS_MAX / apps.size()).toList();
             tasks.addAll(tracked.sample);
         });
         turn.io(new IoCall.ReadUsage(tasks));
@@ -132,7 +131,7 @@ public final class Autoscaler implements EngineListener {
             var id = pending.remove();
             var tracked = apps.get(id);
             if (tracked != null
-                    && evaluate(turn, engine.state().app(id).orElseThrow().definition(), tracked)) {
+                    && evaluate(turn, serving(id), tracked)) {
                 scaled++;
             }
         }
@@ -140,15 +139,17 @@ public final class Autoscaler implements EngineListener {
     }
 
     /** Returns whether it scaled the app. */
-    private boolean evaluate(Turn turn, AppDefinition app, Tracked tracked) {
-        var policy = app.autoscale().orElseThrow();
-        int current = app.instances();
-        if (current == 0) {
+    private boolean evaluate(Turn turn, ServingInstances serving, Tracked tracked) {
+        var newest = serving.app().definition();
+        var policy = newest.autoscale().orElseThrow();
+        if (newest.instances() == 0) {
             return pause(tracked, "Paused while the app has 0 instances.");
         }
-        if (engine.state().deploymentOf(app.id()).isPresent()) {
+        if (serving.deploying()) {
             return pause(tracked, "Paused during a deployment.");
         }
+        var app = serving.definition(policy);
+        int current = app.instances();
         int allowed = Math.clamp(current, policy.minInstances(), policy.maxInstances());
         if (allowed != current) {
             tracked.status = "The count was outside the limits of %d to %d."
@@ -161,7 +162,7 @@ public final class Autoscaler implements EngineListener {
             return pause(tracked, "Waiting for a measurement of a healthy instance.");
         }
         double coverage =
-                Math.min(1, (double) healthy(app.id()).count() / current) * measured.size() / tracked.sample.size();
+                Math.min(1, (double) serving.healthy().count() / current) * measured.size() / tracked.sample.size();
         var recommendation = Recommendation.of(app, policy, measured, coverage);
         int wanted = Math.clamp(recommendation.instances(), policy.minInstances(), policy.maxInstances());
         int count = tracked.window.stabilize(policy, current, wanted, turn.now());
@@ -187,7 +188,7 @@ public final class Autoscaler implements EngineListener {
         return true;
     }
 
-    private Stream<TaskId> healthy(AppId id) {
-        return engine.state().instances(id).stream().filter(Instance::works).map(Instance::taskId);
+    private ServingInstances serving(AppId id) {
+        return new ServingInstances(engine, engine.state().app(id).orElseThrow());
     }
 }

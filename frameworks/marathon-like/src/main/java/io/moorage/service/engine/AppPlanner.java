@@ -80,7 +80,8 @@ final class AppPlanner {
 
     /** Keeps the earlier version running, if there is one, while the app waits for its dependencies. */
     Plan waiting(Optional<App> earlier) {
-        int count = earlier.map(version -> version.definition().instances()).orElse(0);
+        int count = earlier.map(version -> app.scaledOnHold() ? wanted : version.definition().instances()).orElse(0);
+        stop.addAll(Victims.onHold(app, select(counted, leaving.negate()), wanted));
         int missing = maintain(counted, count);
         return plan(Math.min(missing, room(moving() ? ceiling(count) : count)), earlier, wanted, false);
     }
@@ -91,6 +92,9 @@ final class AppPlanner {
             return rolling();
         }
         var serving = select(counted, instance -> !app.matches(instance) || (!canary && instance.works()));
+        var additional = select(counted, instance -> app.matches(instance) && (canary || !instance.works()));
+        stop.addAll(Victims.onHold(app, select(serving, leaving.negate()), wanted));
+        stop.addAll(Victims.onHold(app, additional, canary ? canaries() : ceiling(wanted) - wanted));
         int launch = Math.min(maintain(serving, wanted), room(canary ? canaryCeiling() : ceiling(wanted)));
         return plan(launch, earlier, canary ? canaries() : wanted, false);
     }

@@ -149,14 +149,19 @@ public final class Commands {
     }
 
     /**
-     * Stores a new count for an app that is not being deployed. It starts no deployment: in a full cluster, that would
-     * never end, and would block both updates and scaling down.
+     * Stores a new count. It starts no deployment: in a full cluster, that would never end, and would block both updates
+     * and scaling down. While a deployment is on hold, it creates no version either: the recorded failure belongs to the
+     * current one, and new versions would push out the one that a rollback needs.
      */
     public void autoscale(Turn turn, AppId id, int count) {
         var app = state.app(id).orElseThrow();
-        new VersionHistory(state).beforeChange(app, turn.now());
+        boolean onHold = state.deploymentOf(id).isPresent();
+        if (!onHold) {
+            new VersionHistory(state).beforeChange(app, turn.now());
+        }
         var at = turn.now().isAfter(app.version()) ? turn.now() : app.version().plusMillis(1);
-        state.put(new App(app.definition().withInstances(count), at, app.configVersion(), at, app.sameConfigs()));
+        var version = onHold ? app.version() : at;
+        state.put(new App(app.definition().withInstances(count), version, app.configVersion(), at, app.sameConfigs()));
     }
 
     /** Ends these instances; they are replaced. */

@@ -44,6 +44,11 @@ final class DeploymentRunner {
         return Optional.ofNullable(tracked.get(id)).map(Tracked::progress).orElse(Progress.NONE);
     }
 
+    /** Returns the version that keeps serving while the app's deployment is on hold. */
+    Optional<App> serving(AppId id) {
+        return Optional.ofNullable(tracked.get(id)).flatMap(Tracked::serving);
+    }
+
     /** Plans an app as far as its deployment allows, and records its progress. */
     Plan plan(AppId id, Optional<AppPlanner> planner, boolean recovered, Instant now) {
         var deployment = state.deploymentOf(id).orElse(null);
@@ -55,7 +60,7 @@ final class DeploymentRunner {
         var step = state.stepOf(id).orElseThrow();
         var known = Optional.ofNullable(tracked.get(id))
                 .filter(earlier -> earlier.deploymentId.equals(deployment.id()))
-                .orElseGet(() -> new Tracked(deployment.id(), serving(step), Progress.NONE));
+                .orElseGet(() -> new Tracked(deployment.id(), findServing(step), Progress.NONE));
         var plan = planner.map(app -> plan(app, deployment, step, known.serving))
                 .orElseGet(() -> Plan.removal(state.instances(id)));
         int seconds = recovered && step.stage() == deployment.stage() && !deployment.halted()
@@ -78,7 +83,7 @@ final class DeploymentRunner {
     }
 
     /** Returns the version before the step, or the last healthy one if that still has instances. */
-    private Optional<App> serving(Step step) {
+    private Optional<App> findServing(Step step) {
         if (step.action() == Action.StartApplication) {
             return Optional.empty();
         }
@@ -173,7 +178,7 @@ final class DeploymentRunner {
         restoreGroups(failed, changes);
         for (var step : failed.steps()) {
             if (step.action() != Action.StartApplication) {
-                before(failed, step).ifPresent(before -> changes.wantAgain(before, lastHealthy(step, before)));
+                before(failed, step).ifPresent(before -> changes.wantAgain(before, keepingScale(lastHealthy(step, before))));
             } else if (step.stage() > failed.stage()) {
                 changes.remove(step.appId());
             }
@@ -189,6 +194,14 @@ final class DeploymentRunner {
                 ? history.lastHealthy(step.appId()).orElse(before)
                 : before;
         return healthy.definition().withInstances(before.definition().instances());
+    }
+
+    /** Gives a definition that is being restored the count that the autoscaler chose in the meantime. */
+    AppDefinition keepingScale(AppDefinition restored) {
+        return state.app(restored.id())
+                .filter(app -> app.scaledOnHold() && restored.autoscale().isPresent())
+                .map(app -> restored.withInstances(app.definition().instances()))
+                .orElse(restored);
     }
 
     Optional<App> before(Deployment deployment, Step step) {

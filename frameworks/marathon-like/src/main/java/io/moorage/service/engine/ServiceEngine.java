@@ -106,6 +106,11 @@ public final class ServiceEngine {
         return runner.progress(id);
     }
 
+    /** Returns the earlier version of an app that is being deployed. */
+    public Optional<App> serving(AppId id) {
+        return runner.serving(id);
+    }
+
     /** Returns a sentence for each kind of check that the app's newest instances do not pass. */
     public List<String> failingChecks(App app) {
         return Diagnosis.failingChecks(app, state.instances(app.id()));

@@ -1,5 +1,6 @@
 package io.moorage.service.engine;
 
+import io.moorage.service.engine.stored.App;
 import io.moorage.service.engine.stored.Instance;
 import io.moorage.service.model.AppDefinition;
 import io.moorage.workload.offer.AgentOffer;
@@ -23,6 +24,22 @@ final class Victims {
         var chosen = new ArrayList<>(
                 among(instances.stream().filter(one -> !one.works()).toList(), count, app));
         chosen.addAll(among(instances.stream().filter(Instance::works).toList(), count - chosen.size(), app));
+        return chosen;
+    }
+
+    /**
+     * Chooses the instances beyond a count that the autoscaler set while a deployment is on hold. The working instances
+     * of earlier versions go last, so that scaling does not advance the deployment.
+     */
+    static List<Instance> onHold(App app, List<Instance> instances, int kept) {
+        if (!app.scaledOnHold()) {
+            return List.of();
+        }
+        int surplus = instances.size() - kept;
+        var first = instances.stream().filter(one -> app.matches(one) || !one.works());
+        var last = instances.stream().filter(one -> !app.matches(one) && one.works());
+        var chosen = new ArrayList<>(choose(first.toList(), surplus, app.definition()));
+        chosen.addAll(choose(last.toList(), surplus - chosen.size(), app.definition()));
         return chosen;
     }
 

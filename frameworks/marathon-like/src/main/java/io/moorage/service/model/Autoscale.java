@@ -49,11 +49,17 @@ public record Autoscale(
             if (!json.has("cpuPercent") && !json.has("memPercent")) {
                 json.invalid("Specify cpuPercent, memPercent or both.");
             }
-            if ((cpu.isPresent() && sizes.cpus() == 0) || (mem.isPresent() && sizes.mem() == 0)) {
+            var policy = new Autoscale(min, max, cpu, mem, down, up);
+            if (!policy.appliesTo(sizes)) {
                 json.invalid("A target is a percentage of the app's cpus or mem, which must not be 0.");
             }
-            return new Autoscale(min, max, cpu, mem, down, up);
+            return policy;
         });
+    }
+
+    /** Returns whether every target is a percentage of more than 0. */
+    public boolean appliesTo(Sizes sizes) {
+        return (cpuPercent.isEmpty() || sizes.cpus() != 0) && (memPercent.isEmpty() || sizes.mem() != 0);
     }
 
     public void write(ObjectNode app) {

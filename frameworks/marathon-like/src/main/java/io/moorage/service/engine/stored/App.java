@@ -11,7 +11,7 @@ import java.util.List;
  *
  * @param version of the last change of any kind; grows
  * @param configVersion of the last change that replaces instances
- * @param lastScalingAt the version that last changed the count
+ * @param lastScalingAt the version that last changed the count, or a later time; see {@link #scaledOnHold}
  * @param sameConfigs earlier configuration versions that equal this one and still had instances when it was stored
  */
 public record App(
@@ -31,6 +31,11 @@ public record App(
     /** Returns whether the instance has this configuration, so that it need not be replaced. */
     public boolean matches(Instance instance) {
         return configVersion.equals(instance.configVersion()) || sameConfigs.contains(instance.configVersion());
+    }
+
+    /** Returns whether the autoscaler changed the count while this version's deployment was on hold. */
+    public boolean scaledOnHold() {
+        return lastScalingAt.isAfter(version) && definition.autoscale().isPresent();
     }
 
     public Rollout rollout() {
