@@ -151,6 +151,20 @@ class ReadingVerbsTest {
     }
 
     @Test
+    void shouldMarkAnInstanceThatIsNoLongerReady() {
+        // given
+        master.answer("GET /v2/apps/shop/crash", 200, """
+                {"app":{"id":"/shop/crash","tasksRunning":1,"moorage.explain":{"unreadyTasks":["t1"]},
+                 "tasks":[{"id":"t1","state":"TASK_RUNNING"}]}}""");
+
+        // when
+        var result = terminal.run("describe", "crash");
+
+        // then
+        assertThat(result.output()).contains("1 of 1 running, 1 not ready").containsPattern("t1 +running +not ready");
+    }
+
+    @Test
     void shouldDescribeOneTask() {
         // when
         var result = terminal.run("describe", "web.aaaaa");

@@ -39,6 +39,10 @@ class RolloutTest extends DeploymentScenario {
     }
 
     private void respond(TaskId task, int status) {
+        respond(task, Optional.of(status));
+    }
+
+    private void respond(TaskId task, Optional<Integer> status) {
         host.send(new TaskStatus(
                 task,
                 TaskState.TASK_RUNNING,
@@ -52,7 +56,7 @@ class RolloutTest extends DeploymentScenario {
                 Optional.empty(),
                 Optional.empty(),
                 Optional.of(new CheckStatus.Http(
-                        Optional.of(status), Optional.of(new CheckStatus.Body("text/plain", "migrating"))))));
+                        status, Optional.of(new CheckStatus.Body("text/plain", "migrating"))))));
     }
 
     @Test
@@ -78,6 +82,49 @@ class RolloutTest extends DeploymentScenario {
         tasks("v2").forEach(task -> respond(task, 503));
         host.settle(1);
         assertThat(host.get("/v2/deployments")).isEmpty();
+    }
+
+    @Test
+    void shouldListAnInstanceOnlyWhileItPassesAContinuousReadinessCheck() {
+        var tasks = startReady("{'continuous':true}");
+        var task = tasks.getFirst();
+        var cursor = host.get("/v2/discovery").path("cursor").asText();
+
+        respond(task, 503);
+        assertThat(host.get("/v2/discovery?cursor=" + cursor).at("/services/0/tasks")).hasSize(2);
+        host.restart();
+        host.settle(30);
+        assertThat(discovered()).hasSize(2).doesNotContain(task.value());
+        var explanation = host.get("/v2/apps/web?embed=moorage.explain").at("/app/moorage.explain");
+        assertThat(explanation.path("unreadyTasks")).hasToString("[\"%s\"]".formatted(task.value()));
+        assertThat(explanation.path("failingChecks").toString()).contains("1 instance is", "status 503");
+
+        respond(task, 200);
+        assertThat(discovered()).hasSize(3);
+        host.restart();
+        respond(task, Optional.empty());
+        assertThat(discovered()).as("after a timeout").hasSize(2);
+        assertThat(tasks("v2")).isEqualTo(tasks);
+    }
+
+    @Test
+    void shouldKeepAnInstanceReadyByDefault() {
+        respond(startReady("{}").getFirst(), 503);
+
+        assertThat(discovered()).hasSize(3);
+        assertThat(host.get("/v2/apps/web?embed=moorage.explain").toString()).doesNotContain("continuous", "unready");
+    }
+
+    private List<TaskId> startReady(String check) {
+        start("");
+        update("{'cmd':'v2','readinessChecks':[%s]}".formatted(check), 2);
+        tasks("v2").forEach(task -> respond(task, 200));
+        host.settle(2);
+        return tasks("v2");
+    }
+
+    private List<String> discovered() {
+        return host.get("/v2/discovery/apps/web").path("tasks").findValuesAsText("id");
     }
 
     @Test

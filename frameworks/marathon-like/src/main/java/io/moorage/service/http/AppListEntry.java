@@ -40,7 +40,7 @@ record AppListEntry(ServiceEngine engine, App app, Instant now) {
         for (var instance : engine.state().instances(app.id())) {
             ready += instance.works() ? 1 : 0;
             running += instance.running() ? 1 : 0;
-            unhealthy += instance.healthy().orElse(true) ? 0 : 1;
+            unhealthy += instance.healthy().orElse(true) && !instance.serving().noLongerReady() ? 0 : 1;
         }
         var entry = new ListEntry(app.id().value(), app.definition().roles().role(), ready, desired())
                 .task(app.definition().spec())

@@ -91,7 +91,7 @@ record StatusRoutes(ServiceEngine engine) {
         if (instance.works()) {
             return instance.checked() ? "healthy" : "running";
         }
-        return instance.healthy().orElse(true) ? "starting" : "unhealthy";
+        return instance.healthy().orElse(true) && !instance.serving().noLongerReady() ? "starting" : "unhealthy";
     }
 
     private static ObjectNode row(App app, Instance instance) {

@@ -9,7 +9,11 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 
-/** An HTTP request that a new instance must pass once before it serves. The agent runs it as the task's check. */
+/**
+ * An HTTP request that a new instance must pass before it serves. The agent runs it as the task's check.
+ *
+ * @param continuous whether an instance serves only while it passes; an extension of Marathon's check
+ */
 public record ReadinessCheck(
         String name,
         Protocol protocol,
@@ -18,7 +22,8 @@ public record ReadinessCheck(
         int intervalSeconds,
         int timeoutSeconds,
         List<Integer> readyStatuses,
-        boolean preserveLastResponse) {
+        boolean preserveLastResponse,
+        boolean continuous) {
     private static final String FIELD = "readinessChecks";
     private static final String STATUSES = "httpStatusCodesForReady";
     private static final int STATUSES_MAX = 500;
@@ -65,7 +70,8 @@ public record ReadinessCheck(
                 given.integer("intervalSeconds", 30, 1, AppLimits.SECONDS_MAX),
                 given.integer("timeoutSeconds", 10, 1, AppLimits.SECONDS_MAX),
                 readStatuses(given),
-                given.bool("preserveLastResponse", false));
+                given.bool("preserveLastResponse", false),
+ given.bool("continuous", false));
         if (check.portIndex(networking) < 0) {
             given.invalidAt("portName", "The app has no port named '%s'.", check.portName);
         }
@@ -99,5 +105,8 @@ public record ReadinessCheck(
                 .put("timeoutSeconds", timeoutSeconds)
                 .put("preserveLastResponse", preserveLastResponse);
         readyStatuses.forEach(json.putArray(STATUSES)::add);
+        if (continuous) {
+            json.put("continuous", true);
+        }
     }
 }

@@ -35,6 +35,9 @@ record AppDescription(Verb verb, Services services, App app) {
         verb.answer(causes.addTo(json));
 
         var health = app.checked() ? ", %d healthy".formatted(app.healthy()) : "";
+        if (!explanation.unreadyTasks().isEmpty()) {
+            health += ", %d not ready".formatted(explanation.unreadyTasks().size());
+        }
         verb.say("%s: %s, %d of %d running%s".formatted(app.id(), app.state(), app.running(), app.instances(), health));
         definition();
         explanation.deployment().ifPresent(open -> field("deployment", open.summary()));
@@ -118,12 +121,13 @@ record AppDescription(Verb verb, Services services, App app) {
 
     private void tasks() {
         var table = new Table("TASK", "STATE", "HEALTH", "HOST", "PORTS", "STARTED");
+        var unready = app.explanation().unreadyTasks();
         for (Task task : app.tasks()) {
             var state = task.state() + (app.explanation().outdated(task) ? " (old)" : "");
             table.row(
                     task.name(),
                     state,
-                    task.health(),
+                    unready.contains(task.id()) ? "not ready" : task.health(),
                     task.host(),
                     task.ports(),
                     verb.ago(task.json().path("startedAt")));

@@ -100,6 +100,11 @@ public record Explanation(JsonNode json) {
         return Json.texts(json.path("failingChecks"));
     }
 
+    /** Returns the IDs of the tasks that left discovery because they stopped passing the readiness check. */
+    List<String> unreadyTasks() {
+        return Json.texts(json.path("unreadyTasks"));
+    }
+
     public boolean outdated(Task task) {
         return Json.texts(json.path("outdatedTasks")).contains(task.id());
     }

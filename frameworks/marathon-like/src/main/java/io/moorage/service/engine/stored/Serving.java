@@ -14,7 +14,8 @@ import java.util.Optional;
  * The state of an instance's way into and out of discovery. It holds the settings that it needs, because an instance can
  * outlive its version and its app.
  *
- * @param awaitedStatuses the responses that pass the readiness check; empty once it has passed, or without a check
+ * @param awaitedStatuses the responses that pass the readiness check; empty while it is ready, or without a check
+ * @param continuousStatuses the responses that keep the instance ready; empty if passing once is enough
  * @param lastStatus the latest response to the readiness check
  * @param lastBody the body of that response, with {@code preserveLastResponse}
  * @param workingSince when the instance last began to work
@@ -23,6 +24,7 @@ import java.util.Optional;
  */
 public record Serving(
         List<Integer> awaitedStatuses,
+        List<Integer> continuousStatuses,
         Optional<Integer> lastStatus,
         Optional<CheckStatus.Body> lastBody,
         Optional<Instant> workingSince,
@@ -31,6 +33,7 @@ public record Serving(
         Optional<Instant> killAt) {
     public Serving {
         awaitedStatuses = List.copyOf(awaitedStatuses);
+        continuousStatuses = List.copyOf(continuousStatuses);
     }
 
     /** Returns the state of a new instance. */
@@ -38,6 +41,7 @@ public record Serving(
         var rollout = app.lifecycle().rollout();
         return new Serving(
                 rollout.readiness().map(ReadinessCheck::readyStatuses).orElse(List.of()),
+                rollout.readiness().filter(ReadinessCheck::continuous).map(ReadinessCheck::readyStatuses).orElse(List.of()),
                 Optional.empty(),
                 Optional.empty(),
                 Optional.empty(),
@@ -50,16 +54,23 @@ public record Serving(
         return awaitedStatuses.isEmpty();
     }
 
+    /** Returns whether the instance has served, but does not pass its continuous readiness check now. */
+    public boolean noLongerReady() {
+        return !ready() && workingSince.isPresent() && !stopping;
+    }
+
     public boolean killed() {
         return stopping && killAt.isEmpty();
     }
 
     public Serving checked(Optional<CheckStatus> result) {
-        if (ready() || !(result.orElse(null) instanceof CheckStatus.Http(var status, var body))) {
+        var passing = ready() ? continuousStatuses : awaitedStatuses;
+        if (passing.isEmpty() || !(result.orElse(null) instanceof CheckStatus.Http(var status, var body))) {
             return this;
         }
         return new Serving(
-                status.filter(awaitedStatuses::contains).isPresent() ? List.of() : awaitedStatuses,
+                status.filter(passing::contains).isPresent() ? List.of() : passing,
+ continuousStatuses,
                 status,
                 body,
                 workingSince,
@@ -70,18 +81,19 @@ public record Serving(
 
     public Serving working(Instant since) {
         return new Serving(
-                awaitedStatuses, lastStatus, lastBody, Optional.of(since), shutdownDelaySeconds, stopping, killAt);
+                awaitedStatuses, continuousStatuses, lastStatus, lastBody, Optional.of(since), shutdownDelaySeconds, stopping, killAt);
     }
 
     public Serving stopped(Optional<Instant> pendingKill) {
         return new Serving(
-                awaitedStatuses, lastStatus, lastBody, workingSince, shutdownDelaySeconds, true, pendingKill);
+                awaitedStatuses, continuousStatuses, lastStatus, lastBody, workingSince, shutdownDelaySeconds, true, pendingKill);
     }
 
     void write(ObjectNode json) {
         json.put("stopping", stopping);
         awaitedStatuses.forEach(
                 status -> json.withArrayProperty("awaitedStatuses").add(status));
+        continuousStatuses.forEach(status -> json.withArrayProperty("continuousStatuses").add(status));
         lastStatus.ifPresent(status -> json.put("lastStatus", status));
         lastBody.ifPresent(
                 body -> json.put("lastContentType", body.contentType()).put("lastBody", body.text()));
@@ -98,6 +110,7 @@ public record Serving(
                         .valueStream()
                         .map(JsonNode::intValue)
                         .toList(),
+                json.path("continuousStatuses").valueStream().map(JsonNode::intValue).toList(),
                 json.optional("lastStatus").map(JsonNode::intValue),
                 json.optional("lastBody")
                         .map(text -> new CheckStatus.Body(
