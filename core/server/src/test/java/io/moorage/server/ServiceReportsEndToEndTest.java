@@ -44,6 +44,16 @@ class ServiceReportsEndToEndTest {
     }
 
     @Test
+    void shouldWarnOfASharedDnsName() throws IOException {
+        run("id: api-mall, instances: 0");
+
+        assertThat(run("id: mall/api, instances: 0").errors()).contains("resolves only to '/api-mall'");
+        var described = Terminal.at(up).run("describe", "/mall/api");
+        assertThat(described.output()).contains("api.mall.marathon.mesos");
+        assertThat(described.errors()).contains("resolves only to '/api-mall'");
+    }
+
+    @Test
     void shouldDescribeAutoscalingDecisions() throws Exception {
         run("id: idle, instances: 2, autoscale: {maxInstances: 3, cpuPercent: 90, stabilizationSeconds: 0}");
 

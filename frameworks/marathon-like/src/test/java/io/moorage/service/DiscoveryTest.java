@@ -129,6 +129,22 @@ class DiscoveryTest {
     }
 
     @Test
+    void shouldNameTheAppsThatMayShareADnsName() {
+        var cut = "/" + "a".repeat(62);
+        for (var id : List.of("/web-shop", "/webshop", cut, cut + "b")) {
+            host.request("POST", "/v2/apps", "{'id':'%s','cmd':'run'}".formatted(id));
+        }
+
+        assertThat(host.get("/v2/discovery/apps/shop/web").path("similarIds"))
+                .map(JsonNode::asText)
+                .containsExactly("/web-shop");
+        assertThat(host.get("/v2/discovery/apps" + cut).path("similarIds"))
+                .map(JsonNode::asText)
+                .containsExactly(cut + "b");
+        assertThat(host.get("/v2/discovery/apps/webshop").has("similarIds")).isFalse();
+    }
+
+    @Test
     void shouldListPrometheusTargetsByPortName() {
         var groups = host.get("/v2/discovery/prometheus?port=metrics");
 

@@ -1,30 +1,30 @@
 package io.moorage.discovery.dns;
 
+import static io.moorage.protocol.dns.DnsLabels.label;
+import static io.moorage.protocol.dns.DnsLabels.labels;
+import static io.moorage.protocol.dns.DnsLabels.underscored;
+
 import io.moorage.discovery.catalog.Service;
 import io.moorage.protocol.api.DiscoveryApi.DiscoveredPort;
 import io.moorage.protocol.api.DiscoveryApi.DiscoveredTask;
 import io.moorage.protocol.api.DiscoveryApi.Discovery;
 import io.moorage.protocol.api.DiscoveryApi.HostAndPort;
+import io.moorage.protocol.dns.DnsLabels;
+import io.moorage.protocol.dns.ServiceNames;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /** The records of the domain {@code mesos}, named as by Mesos-DNS. Names are in lower case and omit the domain. */
 final class Zone {
-    private static final int LABEL_LENGTH_MAX = 63;
     private static final int CANONICAL_PREFIX_MAX = 40;
     private static final List<String> PROTOCOLS = List.of("tcp", "udp");
     private static final Pattern SERVICE_DOMAIN = Pattern.compile("(.*\\.)?marathon(\\.slave)?");
-    private static final Pattern INVALID = Pattern.compile("[^a-z0-9-]");
-    private static final Pattern OUTER_DASHES = Pattern.compile("^-+|-+$");
 
     private final Map<String, Set<String>> addresses = new HashMap<>();
     private final Map<String, Set<Target>> targets = new HashMap<>();
@@ -51,12 +51,15 @@ final class Zone {
             add(addresses, "slave", agent.ip());
             add(targets, "_slave._tcp", new Target("slave", agent.port()));
         }
-        services.forEach(service -> service.tasks().forEach(this::addTask));
+        var owners = new ServiceNames(services.stream().map(Service::id).toList());
+        for (var service : services) {
+            service.tasks().forEach(task -> addTask(task, name -> owners.owns(service.id(), name)));
+        }
         // Any framework can choose its name, but must not add addresses to a service.
         cluster.tasks().stream()
                 .filter(task -> services.isEmpty()
                         || !SERVICE_DOMAIN.matcher(labels(task.framework())).matches())
-                .forEach(this::addTask);
+                .forEach(task -> addTask(task, name -> true));
     }
 
     Set<String> addresses(String name) {
@@ -80,7 +83,7 @@ final class Zone {
         PROTOCOLS.forEach(protocol -> add(targets, "_" + group + "._" + protocol, new Target(name, master.port())));
     }
 
-    private void addTask(DiscoveredTask task) {
+    private void addTask(DiscoveredTask task, Predicate<String> owned) {
         var framework = labels(task.framework());
         var label = label(task.name());
         if (framework.isEmpty() || label.isEmpty()) {
@@ -94,14 +97,23 @@ final class Zone {
         var hostPorts = task.hostPorts().stream()
                 .map(port -> new DiscoveredPort("", "tcp,udp", port.intValue()))
                 .toList();
-        for (var name : new LinkedHashSet<>(List.of(label, labels(task.name())))) {
+        for (var name : DnsLabels.names(task.name())) {
+            if (!owned.test(name)) {
+                continue;
+            }
             addAddress(name + "." + framework, canonical, task.ip());
-            addPorts(name, framework, canonical, task.ports());
             if (agentIp != null) {
                 addAddress(name + "." + framework + ".slave", canonical + ".slave", agentIp);
-                addPorts(name, framework + ".slave", canonical + ".slave", hostPorts);
+            }
+            var service = underscored(name);
+            if (!owned.test(service)) {
+                continue;
+            }
+            addPorts(service, framework, canonical, task.ports());
+            if (agentIp != null) {
+                addPorts(service, framework + ".slave", canonical + ".slave", hostPorts);
                 if (task.ports().isEmpty()) {
-                    addPorts(name, framework, canonical + ".slave", hostPorts);
+                    addPorts(service, framework, canonical + ".slave", hostPorts);
                 }
             }
         }
@@ -112,14 +124,14 @@ final class Zone {
         add(addresses, canonical, ip);
     }
 
-    private void addPorts(String task, String domain, String canonical, List<DiscoveredPort> ports) {
+    private void addPorts(String service, String domain, String canonical, List<DiscoveredPort> ports) {
         for (var port : ports) {
             var target = new Target(canonical, port.number());
             for (var protocol : port.protocol().split(",", -1)) {
-                var name = "_" + task + "._" + label(protocol) + "." + domain;
+                var name = service + "._" + label(protocol) + "." + domain;
                 add(targets, name, target);
                 if (!port.name().isEmpty()) {
-                    add(targets, "_" + label(port.name()) + "." + name, target);
+                    add(targets, underscored(label(port.name())) + "." + name, target);
                 }
             }
         }
@@ -131,21 +143,6 @@ final class Zone {
         while (names.add(suffix)) {
             suffix = suffix.substring(suffix.indexOf('.') + 1);
         }
-    }
-
-    /** Converts any text to a label of RFC 1123, which may be empty. */
-    static String label(String text) {
-        var valid = INVALID.matcher(
-                        text.toLowerCase(Locale.ROOT).replace('.', '-').replace('_', '-'))
-                .replaceAll("");
-        return OUTER_DASHES.matcher(truncate(valid, LABEL_LENGTH_MAX)).replaceAll("");
-    }
-
-    private static String labels(String text) {
-        return Stream.of(text.split("\\.", -1))
-                .map(Zone::label)
-                .filter(label -> !label.isEmpty())
-                .collect(Collectors.joining("."));
     }
 
     private static String truncate(String text, int length) {

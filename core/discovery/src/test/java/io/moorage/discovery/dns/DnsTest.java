@@ -76,6 +76,38 @@ class DnsTest {
     }
 
     @Test
+    void shouldAnswerASharedNameWithOneAppOnly() throws IOException {
+        masters.serve(
+                service("/shop/api", "api.shop", "192.0.2.7"),
+                service("/api-shop", "api-shop", "192.0.2.8"),
+                service("/a/b-c", "b-c.a", "192.0.2.9"),
+                service("/c-a/b", "b.c-a", "192.0.2.10"));
+        source.poll();
+
+        assertThat(addresses("api-shop.marathon", Type.A)).containsExactly("192.0.2.8");
+        assertThat(addresses("_api-shop._tcp.marathon", Type.SRV)).containsExactly("192.0.2.8");
+        assertThat(addresses("_api.shop._tcp.marathon", Type.SRV)).containsExactly("192.0.2.7");
+        assertThat(addresses("b-c-a.marathon", Type.A)).containsExactly("192.0.2.9");
+        assertThat(addresses("b.c-a.marathon", Type.A)).containsExactly("192.0.2.10");
+    }
+
+    @Test
+    void shouldShortenAnSrvNameThatDoesNotFitUnlessAnotherAppHasIt() throws IOException {
+        var cut = "a".repeat(62);
+        var longest = service("/" + cut + "b", cut + "b", "192.0.2.7");
+        masters.serve(longest);
+        source.poll();
+        assertThat(addresses("_" + cut + "._tcp.marathon", Type.SRV)).containsExactly("192.0.2.7");
+        assertThat(addresses("_http._" + cut + "._tcp.marathon", Type.SRV)).containsExactly("192.0.2.7");
+
+        masters.serve(longest, service("/" + cut, cut, "192.0.2.8"));
+        source.poll();
+
+        assertThat(addresses("_" + cut + "._tcp.marathon", Type.SRV)).containsExactly("192.0.2.8");
+        assertThat(addresses(cut + "b.marathon", Type.A)).containsExactly("192.0.2.7");
+    }
+
+    @Test
     void shouldKeepItsRecordsWhileNoMasterResponds() throws IOException {
         masters.stop();
 
@@ -136,6 +168,16 @@ class DnsTest {
         return new Message(DnsResponder.respond(source.zone(), query(name, type).toWire(), tcp)
                 .orElseThrow()
                 .getBytes());
+    }
+
+    private List<String> addresses(String name, int type) throws IOException {
+        return resolve(name + ".mesos.", type, true).getSection(type == Type.SRV ? Section.ADDITIONAL : Section.ANSWER).stream()
+                .map(answer -> answer.rdataToString())
+                .toList();
+    }
+
+    private static Service service(String id, String taskName, String ip) {
+        return new Service(id, List.of(), List.of(task(taskName, "marathon", ip)));
     }
 
     private static Message query(String name, int type) {

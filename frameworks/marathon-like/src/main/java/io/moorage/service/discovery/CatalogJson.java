@@ -4,13 +4,34 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.moorage.service.engine.ServiceState;
 import io.moorage.service.engine.stored.App;
 import io.moorage.service.engine.stored.Instance;
+import io.moorage.service.model.AppId;
 import io.moorage.service.model.ProxyLabels;
 import io.moorage.workload.json.JsonText;
+import java.util.Collection;
 import java.util.List;
 
 /** Writes one app of the catalog. */
 final class CatalogJson {
+    /** The characters of a name that fit into an SRV label. */
+    private static final int SRV_NAME_MAX = 62;
+
     private CatalogJson() {}
+
+    /** Also lists the other apps whose DNS names may equal one of this app's. */
+    static ObjectNode writeAlone(ServiceState state, App app, Collection<App> visible) {
+        var json = write(state, app);
+        var stem = stem(app.id());
+        visible.stream()
+                .map(App::id)
+                .filter(other -> !other.equals(app.id()) && stem(other).equals(stem))
+                .forEach(other -> json.withArrayProperty("similarIds").add(other.value()));
+        return json;
+    }
+
+    private static String stem(AppId id) {
+        var name = id.taskName().replace('.', '-');
+        return name.length() <= SRV_NAME_MAX ? name : name.substring(0, SRV_NAME_MAX).replaceFirst("-+$", "");
+    }
 
     static ObjectNode write(ServiceState state, App app) {
         var instances = InstanceAddress.of(state, app, Instance::works);

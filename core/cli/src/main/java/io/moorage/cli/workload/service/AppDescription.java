@@ -2,9 +2,7 @@ package io.moorage.cli.workload.service;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.moorage.cli.client.Answer;
 import io.moorage.cli.client.Json;
-import io.moorage.cli.client.MasterClient;
 import io.moorage.cli.command.Verb;
 import io.moorage.cli.explain.causes.Causes;
 import io.moorage.cli.tasks.client.Task;
@@ -24,8 +22,8 @@ record AppDescription(Verb verb, Services services, App app) {
         var exits = explanation.exits();
         List<String> stderr =
                 exits.isEmpty() ? List.of() : services.sandbox(exits.getFirst()).errorLines();
-        var discovery = fetch("/v2/discovery/apps");
-        var autoscale = app.json().has("autoscale") ? fetch("/v2/autoscale") : Optional.<JsonNode>empty();
+        var discovery = services.discovery(app.id());
+        var autoscale = app.json().has("autoscale") ? services.autoscaling(app.id()) : Optional.<JsonNode>empty();
         var causes = Causes.of(services.master(), Services.KIND, app.id());
 
         var json = Json.object().<ObjectNode>set("app", app.json()).put("state", app.state());
@@ -86,9 +84,10 @@ record AppDescription(Verb verb, Services services, App app) {
     }
 
     private void addresses(JsonNode service) {
-        field(
-                "DNS name",
-                "%s.marathon.mesos".formatted(service.path("name").asText().replace('.', '-')));
+        var names = new AppDnsNames(service);
+        field("DNS name", names.name().orElse("none"));
+        names.shortenedSrvName().ifPresent(name -> field("SRV name", name));
+        names.warnings().forEach(verb::warn);
         for (var port : service.path("ports")) {
             var addresses = new ArrayList<String>();
             if (port.path("servicePort").asInt() != 0) {
@@ -151,12 +150,5 @@ record AppDescription(Verb verb, Services services, App app) {
 
     private void field(String name, String value) {
         verb.say("  %-11s %s".formatted(name, value));
-    }
-
-    /** Returns empty for an older master, which has neither discovery nor autoscaling. */
-    private Optional<JsonNode> fetch(String route) {
-        return Optional.of(services.master().get(MasterClient.path(route, app.id())))
-                .filter(Answer::ok)
-                .map(Answer::json);
     }
 }

@@ -133,6 +133,7 @@ final class ServiceRun implements Submission {
                                 : "Changed %s.")
                 .orElse("Created %s.")
                 .formatted(id));
+        services.discovery(id).ifPresent(service -> new AppDnsNames(service).warnings().forEach(verb::warn));
     }
 
     @Override

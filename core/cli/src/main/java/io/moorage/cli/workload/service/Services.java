@@ -131,6 +131,21 @@ public record Services(MasterClient master) implements BundledKind {
         return master.get(MasterClient.path("/v2/history", id));
     }
 
+    Optional<JsonNode> discovery(String id) {
+        return optional("/v2/discovery/apps", id);
+    }
+
+    Optional<JsonNode> autoscaling(String id) {
+        return optional("/v2/autoscale", id);
+    }
+
+    /** Returns empty for an older master, which has neither discovery nor autoscaling. */
+    private Optional<JsonNode> optional(String route, String id) {
+        return Optional.of(master.get(MasterClient.path(route, id)))
+                .filter(Answer::ok)
+                .map(Answer::json);
+    }
+
     Answer create(JsonNode app) {
         return master.post(APPS, Optional.of(app));
     }

@@ -1,0 +1,74 @@
+package io.moorage.cli.workload.service;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.moorage.cli.client.Json;
+import io.moorage.protocol.dns.DnsLabels;
+import io.moorage.protocol.dns.ServiceNames;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** The DNS names of one app, and its conflicts with other apps. */
+final class AppDnsNames {
+    private static final int WARNINGS_MAX = 5;
+
+    private final String id;
+    private final List<String> ids;
+    private final ServiceNames names;
+
+    /** Reads a response of {@code /v2/discovery/apps/ID}. */
+    AppDnsNames(JsonNode service) {
+        id = service.path("id").asText();
+        ids = new ArrayList<>(List.of(id));
+        ids.addAll(Json.texts(service.path("similarIds")));
+        names = new ServiceNames(ids);
+    }
+
+    Optional<String> name() {
+        return name(id).map(AppDnsNames::absolute);
+    }
+
+    /** Returns the SRV name if it had to be shortened, so that a user could not derive it. */
+    Optional<String> shortenedSrvName() {
+        return name(id).filter(name -> !DnsLabels.underscored(name).equals("_" + name))
+                .map(DnsLabels::underscored)
+                .filter(srv -> names.owns(id, srv))
+                .map(AppDnsNames::absolute);
+    }
+
+    /** Returns a warning for each app that loses a name to this one, and if this one loses a name. */
+    List<String> warnings() {
+        return ids.stream()
+                .flatMap(loser -> lostName(loser).flatMap(name -> warning(loser, name)).stream())
+                .limit(WARNINGS_MAX)
+                .toList();
+    }
+
+    private Optional<String> lostName(String app) {
+        return ServiceNames.wanted(app).stream()
+                .map(name -> names.owns(app, name) ? DnsLabels.underscored(name) : name)
+                .filter(name -> !names.owns(app, name))
+                .findFirst();
+    }
+
+    private Optional<String> warning(String loser, String name) {
+        var remedy = name(loser)
+                .filter(other -> names.owns(loser, DnsLabels.underscored(other)))
+                .map(other -> "Use '%s' for '%s', or rename one of them.".formatted(absolute(other), loser))
+                .orElse("Rename one of them.");
+        return names.owner(name)
+                .filter(owner -> owner.equals(id) || loser.equals(id))
+                .map(owner -> "'%s' and '%s' have the same DNS name, '%s'. It resolves only to '%s'. %s"
+                        .formatted(owner, loser, absolute(name), owner, remedy));
+    }
+
+    private Optional<String> name(String app) {
+        return ServiceNames.wanted(app).stream()
+                .filter(name -> names.owns(app, name))
+                .findFirst();
+    }
+
+    private static String absolute(String name) {
+        return name + (name.startsWith("_") ? "._tcp" : "") + ".marathon.mesos";
+    }
+}
