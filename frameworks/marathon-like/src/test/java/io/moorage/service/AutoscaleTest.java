@@ -98,12 +98,13 @@ class AutoscaleTest {
                 "PUT|/v2/apps?partialUpdate=false|[%s]",
                 "PUT|/v2/groups|{'apps':[%s]}",
                 "POST|/v2/deployments?partialUpdate=false|{'apps':[%s]}",
-                "POST|/v2/definition|%s"
+                "POST|/v2/definition?revision=%s|%s"
             })
     void shouldKeepAnOmittedCountWhenTheDefinitionIsReplaced(String method, String path, String body) {
         assertThat(load(2, 10, 45)).isEqualTo(4);
+        var revision = host.get("/v2/definition/web").path("revision").asText();
 
-        var response = host.request(method, path, body.formatted("{'id':'web','cmd':'v2','autoscale':" + POLICY + "}"));
+        var response = host.request(method, path.formatted(revision), body.formatted("{'id':'web','cmd':'v2','autoscale':" + POLICY + "}"));
 
         assertThat(response.status()).as(response.body().toUtf8()).isEqualTo(200);
         assertThat(host.get("/v2/apps/web").at("/app/cmd").asText()).isEqualTo("v2");
