@@ -104,7 +104,8 @@ class AutoscaleTest {
         assertThat(load(2, 10, 45)).isEqualTo(4);
         var revision = host.get("/v2/definition/web").path("revision").asText();
 
-        var response = host.request(method, path.formatted(revision), body.formatted("{'id':'web','cmd':'v2','autoscale':" + POLICY + "}"));
+        var response = host.request(
+                method, path.formatted(revision), body.formatted("{'id':'web','cmd':'v2','autoscale':" + POLICY + "}"));
 
         assertThat(response.status()).as(response.body().toUtf8()).isEqualTo(200);
         assertThat(host.get("/v2/apps/web").at("/app/cmd").asText()).isEqualTo("v2");

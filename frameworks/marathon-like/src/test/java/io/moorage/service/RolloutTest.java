@@ -55,8 +55,8 @@ class RolloutTest extends DeploymentScenario {
                 Optional.empty(),
                 Optional.empty(),
                 Optional.empty(),
-                Optional.of(new CheckStatus.Http(
-                        status, Optional.of(new CheckStatus.Body("text/plain", "migrating"))))));
+                Optional.of(
+                        new CheckStatus.Http(status, Optional.of(new CheckStatus.Body("text/plain", "migrating"))))));
     }
 
     @Test
@@ -91,7 +91,8 @@ class RolloutTest extends DeploymentScenario {
         var cursor = host.get("/v2/discovery").path("cursor").asText();
 
         respond(task, 503);
-        assertThat(host.get("/v2/discovery?cursor=" + cursor).at("/services/0/tasks")).hasSize(2);
+        assertThat(host.get("/v2/discovery?cursor=" + cursor).at("/services/0/tasks"))
+                .hasSize(2);
         host.restart();
         host.settle(30);
         assertThat(discovered()).hasSize(2).doesNotContain(task.value());

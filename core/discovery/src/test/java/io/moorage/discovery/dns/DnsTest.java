@@ -171,7 +171,9 @@ class DnsTest {
     }
 
     private List<String> addresses(String name, int type) throws IOException {
-        return resolve(name + ".mesos.", type, true).getSection(type == Type.SRV ? Section.ADDITIONAL : Section.ANSWER).stream()
+        return resolve(name + ".mesos.", type, true)
+                .getSection(type == Type.SRV ? Section.ADDITIONAL : Section.ANSWER)
+                .stream()
                 .map(answer -> answer.rdataToString())
                 .toList();
     }

@@ -23,7 +23,8 @@ public final class ServiceNames {
         wanted.stream().filter(claim -> claim.name.equals(taskName(claim.id))).forEach(this::grant);
         wanted.forEach(this::grant);
 
-        var granted = wanted.stream().filter(claim -> owns(claim.id, claim.name)).toList();
+        var granted =
+                wanted.stream().filter(claim -> owns(claim.id, claim.name)).toList();
         var srv = granted.stream()
                 .map(claim -> new Claim(DnsLabels.underscored(claim.name), claim.id))
                 .toList();

@@ -81,8 +81,10 @@ public final class Autoscaler implements EngineListener {
         }
         var tasks = new ArrayList<TaskId>();
         apps.forEach((id, tracked) -> {
-            tracked.sample =
-                    serving(id).measurable().stream().map(Instance::taskId).limit(IoCall.ReadUsage.TASKS_MAX / apps.size()).toList();
+            tracked.sample = serving(id).measurable().stream()
+                    .map(Instance::taskId)
+                    .limit(IoCall.ReadUsage.TASKS_MAX / apps.size())
+                    .toList();
             tasks.addAll(tracked.sample);
         });
         turn.io(new IoCall.ReadUsage(tasks));
@@ -130,8 +132,7 @@ public final class Autoscaler implements EngineListener {
         while (!pending.isEmpty() && scaled < APPS_PER_TURN_MAX) {
             var id = pending.remove();
             var tracked = apps.get(id);
-            if (tracked != null
-                    && evaluate(turn, serving(id), tracked)) {
+            if (tracked != null && evaluate(turn, serving(id), tracked)) {
                 scaled++;
             }
         }

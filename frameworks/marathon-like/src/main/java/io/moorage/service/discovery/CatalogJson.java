@@ -30,7 +30,9 @@ final class CatalogJson {
 
     private static String stem(AppId id) {
         var name = id.taskName().replace('.', '-');
-        return name.length() <= SRV_NAME_MAX ? name : name.substring(0, SRV_NAME_MAX).replaceFirst("-+$", "");
+        return name.length() <= SRV_NAME_MAX
+                ? name
+                : name.substring(0, SRV_NAME_MAX).replaceFirst("-+$", "");
     }
 
     static ObjectNode write(ServiceState state, App app) {

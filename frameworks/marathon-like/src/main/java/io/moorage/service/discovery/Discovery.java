@@ -61,7 +61,10 @@ public final class Discovery {
         return AppId.parse(String.join("/", call.rest()))
                 .filter(id -> call.resource().equals("apps"))
                 .flatMap(engine.view(turn)::app)
-                .map(app -> Answer.json(200, CatalogJson.writeAlone(engine.state(), app, engine.view(turn).apps())))
+                .map(app -> Answer.json(
+                        200,
+                        CatalogJson.writeAlone(
+                                engine.state(), app, engine.view(turn).apps())))
                 .orElseGet(() -> Answer.message(404, "No such app or endpoint: " + call.path()));
     }
 

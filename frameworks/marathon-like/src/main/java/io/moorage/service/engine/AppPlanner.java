@@ -80,7 +80,9 @@ final class AppPlanner {
 
     /** Keeps the earlier version running, if there is one, while the app waits for its dependencies. */
     Plan waiting(Optional<App> earlier) {
-        int count = earlier.map(version -> app.scaledOnHold() ? wanted : version.definition().instances()).orElse(0);
+        int count = earlier.map(version ->
+                        app.scaledOnHold() ? wanted : version.definition().instances())
+                .orElse(0);
         stop.addAll(Victims.onHold(app, select(counted, leaving.negate()), wanted));
         int missing = maintain(counted, count);
         return plan(Math.min(missing, room(moving() ? ceiling(count) : count)), earlier, wanted, false);

@@ -127,7 +127,8 @@ public final class Commands {
                 case Result.Refused<AppDefinition> refused -> {
                     return Optional.of(refused.refusal().under("(%d)".formatted(i)));
                 }
-                case Result.Ok<AppDefinition> ok -> changes.want(view(turn).omittedCount().fill(ok.value(), body.get(i)));
+                case Result.Ok<AppDefinition> ok ->
+                    changes.want(view(turn).omittedCount().fill(ok.value(), body.get(i)));
             }
         }
         return Optional.empty();

@@ -76,7 +76,8 @@ public final class DeploymentCommands {
                             "The previous version of app '%s' is no longer available. Submit its definition again.",
                             step.appId());
                 } else {
-                    changes.wantAgain(before.get(), runner.keepingScale(before.get().definition()));
+                    changes.wantAgain(
+                            before.get(), runner.keepingScale(before.get().definition()));
                 }
             }
             return runner.replace(deployment, changes);
@@ -99,7 +100,10 @@ public final class DeploymentCommands {
                 if (step.stage() > stage && step.action() == Action.StartApplication) {
                     changes.remove(step.appId());
                 } else if (step.stage() > stage) {
-                    history.before(step).map(App::definition).map(runner::keepingScale).ifPresent(changes::want);
+                    history.before(step)
+                            .map(App::definition)
+                            .map(runner::keepingScale)
+                            .ifPresent(changes::want);
                 }
             }
         }

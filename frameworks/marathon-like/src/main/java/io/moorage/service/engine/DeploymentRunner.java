@@ -178,7 +178,8 @@ final class DeploymentRunner {
         restoreGroups(failed, changes);
         for (var step : failed.steps()) {
             if (step.action() != Action.StartApplication) {
-                before(failed, step).ifPresent(before -> changes.wantAgain(before, keepingScale(lastHealthy(step, before))));
+                before(failed, step)
+                        .ifPresent(before -> changes.wantAgain(before, keepingScale(lastHealthy(step, before))));
             } else if (step.stage() > failed.stage()) {
                 changes.remove(step.appId());
             }

@@ -42,7 +42,8 @@ record GroupRoutes(ServiceEngine engine) {
             case "PUT" ->
                 call.flag("dryRun", false)
                         ? MarathonAnswer.steps(engine.groups().plan(turn, read(turn, call, group)))
-                        : MarathonAnswer.changedTogether(engine.groups().update(turn, read(turn, call, group), force(call)));
+                        : MarathonAnswer.changedTogether(
+                                engine.groups().update(turn, read(turn, call, group), force(call)));
             case "DELETE" ->
                 MarathonAnswer.changedTogether(
                         engine.groups().delete(turn, group, force(call), call.flag("wipe", false)));

@@ -44,7 +44,8 @@ final class ProgressJson {
                 .forEach(instance -> outdated.add(instance.taskId().value()));
         engine.state().instances(app.id()).stream()
                 .filter(instance -> instance.serving().noLongerReady())
-                .forEach(instance -> json.withArrayProperty("unreadyTasks").add(instance.taskId().value()));
+                .forEach(instance -> json.withArrayProperty("unreadyTasks")
+                        .add(instance.taskId().value()));
         var history = engine.state().history(app.id());
         history.lastHealthy().ifPresent(version -> json.put("lastHealthyVersion", Timestamps.print(version)));
         // A failure is of interest until the version after its rollback.

@@ -61,7 +61,10 @@ public record ReducingRequests(ServiceEngine engine) {
                                         ? AppReader.merge(app.definition(), body)
                                         : AppReader.read(body, Optional.of(app.id())))
                                 instanceof Result.Ok<AppDefinition> wanted
-                        && new OmittedCount(same -> Optional.of(app.definition())).fill(wanted.value(), body).instances() <= app.definition().instances()
+                        && new OmittedCount(same -> Optional.of(app.definition()))
+                                        .fill(wanted.value(), body)
+                                        .instances()
+                                <= app.definition().instances()
                         && !wanted.value().differsBeyondCount(app.definition()))
                 .isPresent();
     }

@@ -71,7 +71,7 @@ public record ReadinessCheck(
                 given.integer("timeoutSeconds", 10, 1, AppLimits.SECONDS_MAX),
                 readStatuses(given),
                 given.bool("preserveLastResponse", false),
- given.bool("continuous", false));
+                given.bool("continuous", false));
         if (check.portIndex(networking) < 0) {
             given.invalidAt("portName", "The app has no port named '%s'.", check.portName);
         }

@@ -70,7 +70,8 @@ final class ServiceRun implements Submission {
         json.put("fits", notNow.isEmpty());
         notNow.ifPresent(reason -> json.put("whyNot", reason));
 
-        verb.say(consequence(diff, plan.flatMap(known -> known.optional("after")).orElse(wanted)));
+        verb.say(
+                consequence(diff, plan.flatMap(known -> known.optional("after")).orElse(wanted)));
         plan.ifPresent(this::printRetained);
         notNow.ifPresent(reason -> verb.say(
                 never.isPresent() ? "Cannot be placed on any agent: " + reason : "Would have to wait: " + reason));
@@ -133,7 +134,8 @@ final class ServiceRun implements Submission {
                                 : "Changed %s.")
                 .orElse("Created %s.")
                 .formatted(id));
-        services.discovery(id).ifPresent(service -> new AppDnsNames(service).warnings().forEach(verb::warn));
+        services.discovery(id)
+                .ifPresent(service -> new AppDnsNames(service).warnings().forEach(verb::warn));
     }
 
     @Override

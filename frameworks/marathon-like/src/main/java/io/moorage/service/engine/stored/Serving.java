@@ -41,7 +41,10 @@ public record Serving(
         var rollout = app.lifecycle().rollout();
         return new Serving(
                 rollout.readiness().map(ReadinessCheck::readyStatuses).orElse(List.of()),
-                rollout.readiness().filter(ReadinessCheck::continuous).map(ReadinessCheck::readyStatuses).orElse(List.of()),
+                rollout.readiness()
+                        .filter(ReadinessCheck::continuous)
+                        .map(ReadinessCheck::readyStatuses)
+                        .orElse(List.of()),
                 Optional.empty(),
                 Optional.empty(),
                 Optional.empty(),
@@ -70,7 +73,7 @@ public record Serving(
         }
         return new Serving(
                 status.filter(passing::contains).isPresent() ? List.of() : passing,
- continuousStatuses,
+                continuousStatuses,
                 status,
                 body,
                 workingSince,
@@ -81,19 +84,34 @@ public record Serving(
 
     public Serving working(Instant since) {
         return new Serving(
-                awaitedStatuses, continuousStatuses, lastStatus, lastBody, Optional.of(since), shutdownDelaySeconds, stopping, killAt);
+                awaitedStatuses,
+                continuousStatuses,
+                lastStatus,
+                lastBody,
+                Optional.of(since),
+                shutdownDelaySeconds,
+                stopping,
+                killAt);
     }
 
     public Serving stopped(Optional<Instant> pendingKill) {
         return new Serving(
-                awaitedStatuses, continuousStatuses, lastStatus, lastBody, workingSince, shutdownDelaySeconds, true, pendingKill);
+                awaitedStatuses,
+                continuousStatuses,
+                lastStatus,
+                lastBody,
+                workingSince,
+                shutdownDelaySeconds,
+                true,
+                pendingKill);
     }
 
     void write(ObjectNode json) {
         json.put("stopping", stopping);
         awaitedStatuses.forEach(
                 status -> json.withArrayProperty("awaitedStatuses").add(status));
-        continuousStatuses.forEach(status -> json.withArrayProperty("continuousStatuses").add(status));
+        continuousStatuses.forEach(
+                status -> json.withArrayProperty("continuousStatuses").add(status));
         lastStatus.ifPresent(status -> json.put("lastStatus", status));
         lastBody.ifPresent(
                 body -> json.put("lastContentType", body.contentType()).put("lastBody", body.text()));
@@ -110,7 +128,10 @@ public record Serving(
                         .valueStream()
                         .map(JsonNode::intValue)
                         .toList(),
-                json.path("continuousStatuses").valueStream().map(JsonNode::intValue).toList(),
+                json.path("continuousStatuses")
+                        .valueStream()
+                        .map(JsonNode::intValue)
+                        .toList(),
                 json.optional("lastStatus").map(JsonNode::intValue),
                 json.optional("lastBody")
                         .map(text -> new CheckStatus.Body(
