@@ -18,6 +18,7 @@ import java.util.stream.Stream;
  * @param check a check whose results are reported to the framework while the task runs
  * @param limits the limits up to which the task may exceed its resources
  * @param devices the device that the master chose for each resource that needs one. A scheduler's value is ignored; since 0.3
+ * @param configFiles the files that the agent writes before the task starts, by path; since 0.3
  */
 public record TaskInfo(
         TaskId taskId,
@@ -47,7 +48,9 @@ public record TaskInfo(
         @Requires("task-files") Optional<TaskFiles> files,
 
         @Compatible("Only set for agents that describe devices. An older master counts the totals.")
-        SortedMap<String, String> devices) {
+        SortedMap<String, String> devices,
+
+        @Requires("config-files") SortedMap<String, ConfigFile> configFiles) {
     private static final CommandInfo NO_COMMAND = new CommandInfo(false, "", List.of(), new TreeMap<>());
 
     public TaskInfo {
@@ -72,6 +75,9 @@ public record TaskInfo(
         pullSecret = pullSecret == null ? Optional.empty() : pullSecret;
         files = files == null ? Optional.empty() : files;
         devices = devices == null || devices.isEmpty() ? Collections.emptySortedMap() : SortedArrayMap.copyOf(devices);
+        configFiles = configFiles == null || configFiles.isEmpty()
+                ? Collections.emptySortedMap()
+                : SortedArrayMap.copyOf(configFiles);
     }
 
     /** Creates a task whose devices have not been chosen. */
@@ -123,6 +129,7 @@ public record TaskInfo(
                 secretFiles,
                 pullSecret,
                 files,
+                Collections.emptySortedMap(),
                 Collections.emptySortedMap());
     }
 
@@ -270,13 +277,17 @@ public record TaskInfo(
                 new TreeMap<>());
     }
 
-    /** Returns the secrets of the variables, then of the files, and then the pull credentials. */
+    /** Returns the secrets of the variables, then of the files, the pull credentials, and those in templates. */
     public List<SecretReference> secretReferences() {
-        if (secrets.isEmpty() && secretFiles.isEmpty() && pullSecret.isEmpty()) {
+        if (secrets.isEmpty() && secretFiles.isEmpty() && pullSecret.isEmpty() && configFiles.isEmpty()) {
             return List.of();
         }
-        return Stream.concat(
-                        Stream.concat(secrets.values().stream(), secretFiles.values().stream()), pullSecret.stream())
+        return Stream.of(
+                        secrets.values().stream(),
+                        secretFiles.values().stream(),
+                        pullSecret.stream(),
+                        configFiles.values().stream().flatMap(file -> file.secrets().values().stream()))
+                .flatMap(references -> references)
                 .toList();
     }
 }

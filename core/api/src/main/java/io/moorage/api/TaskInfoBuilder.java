@@ -31,6 +31,7 @@ public final class TaskInfoBuilder {
     private Optional<TerminalSize> terminal;
     private Optional<TaskFiles> files;
     private SortedMap<String, String> devices;
+    private SortedMap<String, ConfigFile> configFiles;
 
     TaskInfoBuilder(TaskInfo task) {
         taskId = task.taskId();
@@ -57,6 +58,7 @@ public final class TaskInfoBuilder {
         terminal = task.terminal();
         files = task.files();
         devices = task.devices();
+        configFiles = task.configFiles();
     }
 
     public TaskInfoBuilder taskId(TaskId value) {
@@ -143,6 +145,16 @@ public final class TaskInfoBuilder {
         return this;
     }
 
+    /**
+     * Sets the files that the agent writes before the task starts, by path.
+     *
+     * @since 0.3
+     */
+    public TaskInfoBuilder configFiles(SortedMap<String, ConfigFile> value) {
+        configFiles = value;
+        return this;
+    }
+
     /** Sets the secret that holds a Docker {@code config.json} for pulling the image. */
     public TaskInfoBuilder pullSecret(Optional<SecretReference> value) {
         pullSecret = value;
@@ -214,6 +226,7 @@ public final class TaskInfoBuilder {
                 secretFiles,
                 pullSecret,
                 files,
-                devices);
+                devices,
+                configFiles);
     }
 }

@@ -171,6 +171,24 @@ class SecretsEndToEndTest {
     }
 
     @Test
+    void shouldWriteConfigurationFilesForEveryKindOfTask() throws Exception {
+        set("red");
+        var files = """
+                "files":{"etc/pw":"{{secret s}} {{secret s}}",
+                 "bin/prove":"#!/bin/sh\\necho $(cat etc/pw) $(stat -f -c %T etc/pw) | tr a-z A-Z >{{MESOS_SANDBOX}}/proof"}""";
+
+        run("{\"id\":\"web\",\"cmd\":\"bin/prove; sleep 600\",\"user\":\"nobody\",%s,%s}".formatted(SHARED, files));
+        run("{\"id\":\"once\",\"array\":1,\"command\":\"bin/prove\",%s,%s}".formatted(SHARED, files));
+        run("{\"name\":\"nightly\",\"schedule\":\"R1//P1D\",\"command\":\"bin/prove\",%s,%s}".formatted(SHARED, files));
+        run("""
+                {"id":"pod","role":"red","secrets":{"s":{"source":"db/pw"}},"containers":[{"name":"c","resources":{"cpus":0.1,"mem":32},
+                 "exec":{"command":{"shell":"bin/prove; sleep 600"}},%s}]}""".formatted(files));
+
+        await("four tasks have read their files", () -> proofs() == 4);
+        assertNoLeak();
+    }
+
+    @Test
     @Tag("docker")
     void shouldDeliverASecretToAContainerThatIsNotRoot() throws Exception {
         var image = "moorage-test/secrets:" + master.port();
@@ -184,7 +202,11 @@ class SecretsEndToEndTest {
             run("""
 {"id":"web","cmd":"%s; sleep 600","user":"1234",%s,%s,
  "container":{"type":"DOCKER","docker":{"image":"%s"},%s}}""".formatted(PROVE, SHARED, ENV, image, VOLUMES.replace("in/", "/in/")));
-            await("the task has the secret", () -> proofs() == 1);
+            run("""
+                    {"id":"files","array":1,"command":"$MESOS_SANDBOX/prove",%s,"container":{"type":"DOCKER","docker":{"image":"%s"}},
+                     "files":{"/etc/app/pw":"{{secret s}} {{secret s}}","/etc/app/type":"tmpfs",
+                      "prove":"#!/bin/sh\\necho $(cat /etc/app/pw) $(cat /etc/app/type) | tr a-z A-Z >{{MESOS_SANDBOX}}/proof"}}""".formatted(SHARED, image));
+            await("both tasks have the secret", () -> proofs() == 2);
             assertNoLeak();
             moor("rm", "web");
         } finally {

@@ -139,7 +139,7 @@ class TaskFieldsTest {
                         .allMatch(read -> value(read, field).equals(value(EMPTY, field)))))
                 .as(
                         "Fields that TaskMessages does not read. If Mesos has the field, read it and add it to a sample here.")
-                .containsExactlyInAnyOrder("additionalHealthChecks", "group", "files", "devices");
+                .containsExactlyInAnyOrder("additionalHealthChecks", "group", "files", "devices", "configFiles");
     }
 
     @Test
@@ -160,7 +160,8 @@ class TaskFieldsTest {
                         "secretFiles",
                         "pullSecret",
                         "files",
-                        "devices");
+                        "devices",
+                        "configFiles");
     }
 
     private static TaskInfo copy(TaskInfo task) throws CodecException {

@@ -41,6 +41,7 @@ final class ContainerConfigs {
                 .secrets(first.secrets())
                 .secretFiles(first.secretFiles())
                 .pullSecret(first.pullSecret())
+                .configFiles(first.configFiles())
                 .executor(first.executor())
                 .devices(first.devices())
                 .build();

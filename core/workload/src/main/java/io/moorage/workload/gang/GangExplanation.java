@@ -41,7 +41,7 @@ final class GangExplanation {
                 spec.sizes(),
                 Optional.empty(),
                 List.of(message),
-                spec.secrets().names(),
+                spec.secretNames(),
                 new PlacementNeeds(spec.placementNeeds().constraints(), volumeAgents(gang), together(gang)));
     }
 

@@ -20,6 +20,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 
 /**
@@ -37,6 +38,7 @@ public abstract class SpecReader {
     public final TaskSpec read(Cursor workload) {
         var sizes = sizes(workload);
         var container = container(workload);
+        boolean hasImage = container.filter(given -> !given.image().isEmpty()).isPresent();
         var spec = new TaskSpec(
                 command(workload),
                 env(workload),
@@ -48,10 +50,8 @@ public abstract class SpecReader {
                 new Sizes(sizes.cpus(), sizes.mem(), sizes.disk(), otherResources(workload)),
                 claim(workload),
                 ConstraintReader.read(workload),
-                new SecretReader(workload)
-                        .read(container
-                                .filter(given -> !given.image().isEmpty())
-                                .isPresent()));
+                new SecretReader(workload).read(hasImage));
+
         var field = workload.has("networks") ? "networks" : "container";
         if (spec.network().mode() == NetworkSpec.Mode.BRIDGE && spec.image().isEmpty()) {
             workload.invalidAt(field, "A bridge network needs a container with an image.");
@@ -60,10 +60,22 @@ public abstract class SpecReader {
         if (named.stream().map(NamedNetwork::name).distinct().count() < named.size()) {
             workload.invalidAt(field, "Must not name a network twice.");
         }
-        return spec;
+        return launchVariables(workload)
+                .map(known -> spec.withFiles(new ConfigFileReader(workload, spec, known).read()))
+                .orElse(spec);
     }
 
     protected abstract TaskCommand command(Cursor workload);
+
+    /**
+     * Returns a test for the variables that the framework sets at launch, which templates may use. Unless it is present,
+     * {@code files} is not read.
+     *
+     * @since 0.3
+     */
+    protected Optional<Predicate<String>> launchVariables(Cursor workload) {
+        return Optional.empty();
+    }
 
     /** Reads CPUs, memory and disk. */
     protected Sizes sizes(Cursor workload) {

@@ -34,6 +34,22 @@ public final class SpecWriter {
         }
     }
 
+    /**
+     * Writes {@code files} only if there are some.
+     *
+     * @since 0.3
+     */
+    public static void files(ObjectNode json, TaskSpec spec) {
+        spec.files().forEach((path, file) -> {
+            var files = json.withObjectProperty("files");
+            if (file.template()) {
+                files.put(path, file.text());
+            } else {
+                files.putObject(path).put("text", file.text()).put("template", false);
+            }
+        });
+    }
+
     public static void userAndExecutor(ObjectNode json, TaskSpec spec) {
         spec.user().ifPresent(user -> json.put("user", user));
         spec.executor().ifPresent(executor -> json.put("executor", executor.program()));

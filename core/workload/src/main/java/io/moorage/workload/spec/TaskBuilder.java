@@ -64,7 +64,10 @@ public final class TaskBuilder {
 
     /** Returns the task. A custom executor gets the task's ID and no resources of its own. */
     public TaskInfo build(TaskId taskId, String name, AgentId agentId) {
-        var task = TaskInfo.builder(taskId, agentId).name(name).resources(resources);
+        var task = TaskInfo.builder(taskId, agentId)
+                .name(name)
+                .resources(resources)
+                .configFiles(spec.files());
         spec.secrets().addTo(task);
         if (spec.executor().isEmpty()) {
             return task.command(commandInfo(command)).container(container()).build();

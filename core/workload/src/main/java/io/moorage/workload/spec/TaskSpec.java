@@ -1,15 +1,20 @@
 package io.moorage.workload.spec;
 
+import io.moorage.api.ConfigFile;
 import io.moorage.api.ContainerInfo;
 import io.moorage.api.Experimental;
 import io.moorage.api.FetchUri;
 import io.moorage.api.Role;
+import io.moorage.api.SecretReference;
 import io.moorage.workload.offer.PlacementNeeds;
 import io.moorage.workload.offer.RoleClaim;
 import io.moorage.workload.offer.Sizes;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
@@ -17,6 +22,7 @@ import java.util.stream.Stream;
  * {@link TaskCandidate} places it and {@link TaskBuilder} turns it into tasks.
  *
  * @param user empty for the user of the agent or image
+ * @param files the configuration files by path; since 0.3
  */
 @Experimental(since = "0.2")
 public record TaskSpec(
@@ -30,11 +36,43 @@ public record TaskSpec(
         Sizes sizes,
         RoleClaim claim,
         List<Constraint> constraints,
-        SecretSpec secrets) {
+        SecretSpec secrets,
+        SortedMap<String, ConfigFile> files) {
     public TaskSpec {
         env = Map.copyOf(env);
         fetch = List.copyOf(fetch);
         constraints = List.copyOf(constraints);
+        files = files.isEmpty()
+                ? Collections.emptySortedMap()
+                : Collections.unmodifiableSortedMap(new TreeMap<>(files));
+    }
+
+    /** Creates a specification without configuration files. */
+    public TaskSpec(
+            TaskCommand command,
+            Map<String, String> env,
+            List<FetchUri> fetch,
+            Optional<String> user,
+            Optional<ExecutorSpec> executor,
+            Optional<ContainerSpec> container,
+            NetworkSpec network,
+            Sizes sizes,
+            RoleClaim claim,
+            List<Constraint> constraints,
+            SecretSpec secrets) {
+        this(
+                command,
+                env,
+                fetch,
+                user,
+                executor,
+                container,
+                network,
+                sizes,
+                claim,
+                constraints,
+                secrets,
+                Collections.emptySortedMap());
     }
 
     /** Describes a shell command that runs as a process on the host's network. */
@@ -53,9 +91,30 @@ public record TaskSpec(
                 SecretSpec.NONE);
     }
 
+    TaskSpec withFiles(SortedMap<String, ConfigFile> others) {
+        return new TaskSpec(
+                command, env, fetch, user, executor, container, network, sizes, claim, constraints, secrets, others);
+    }
+
     /** Returns the Docker image, or empty for a process. */
     public Optional<String> image() {
         return container.map(ContainerSpec::image).filter(name -> !name.isEmpty());
+    }
+
+    /**
+     * Returns the sorted names of all secrets that the tasks use, including those in templates.
+     *
+     * @since 0.3
+     */
+    public List<String> secretNames() {
+        return Stream.concat(
+                        secrets.names().stream(),
+                        files.values().stream()
+                                .flatMap(file -> file.secrets().values().stream())
+                                .map(SecretReference::name))
+                .distinct()
+                .sorted()
+                .toList();
     }
 
     /** Returns whether placement depends on where the workload's other tasks run. */
@@ -76,7 +135,8 @@ public record TaskSpec(
                 sizes,
                 new RoleClaim(role, claim.reserved(), claim.revocable()),
                 constraints,
-                secrets);
+                secrets,
+                files);
     }
 
     /**
@@ -98,7 +158,8 @@ public record TaskSpec(
                         sizes,
                         claim.withRevocable(revocable),
                         constraints,
-                        secrets);
+                        secrets,
+                        files);
     }
 
     /** Returns a copy whose container, if it has one, also has the given Docker parameters. */
@@ -111,7 +172,8 @@ public record TaskSpec(
                 Stream.concat(old.parameters().stream(), added.stream()).toList(),
                 old.volumes(),
                 old.driverVolumes()));
-        return new TaskSpec(command, env, fetch, user, executor, extended, network, sizes, claim, constraints, secrets);
+        return new TaskSpec(
+                command, env, fetch, user, executor, extended, network, sizes, claim, constraints, secrets, files);
     }
 
     /**

@@ -71,7 +71,7 @@ public final class BatchEngine {
                 job.definition().spec().sizes(),
                 queue.ledger(job),
                 refusals(job),
-                job.definition().spec().secrets().names(),
+                job.definition().spec().secretNames(),
                 queue.needs(job));
     }
 

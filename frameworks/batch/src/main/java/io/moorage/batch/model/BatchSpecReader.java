@@ -6,6 +6,7 @@ import io.moorage.workload.spec.ContainerSpec;
 import io.moorage.workload.spec.SpecReader;
 import io.moorage.workload.spec.TaskCommand;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /** The reader of a batch job's task specification. */
 final class BatchSpecReader extends SpecReader {
@@ -39,5 +40,11 @@ final class BatchSpecReader extends SpecReader {
                             given.parameters(),
                             given.volumes());
         });
+    }
+
+    @Override
+    protected Optional<Predicate<String>> launchVariables(Cursor job) {
+        return Optional.of(name -> name.matches("MOORAGE_(JOB|INDEX|COUNT|TRY|TASK_ID|WORKFLOW|STEP)")
+                || job.node().path("matrix").has(name));
     }
 }

@@ -42,6 +42,7 @@ public final class JobWriter {
         writeRetry(json.putObject("retry"), job.retry());
         spec.container().ifPresent(container -> SpecWriter.container(json, container));
         SpecWriter.env(json, spec);
+        SpecWriter.files(json, spec);
         SpecWriter.secrets(json, spec.secrets(), Dialect.NATIVE);
         SpecWriter.constraints(json, spec);
         SpecWriter.otherResources(json, spec);

@@ -91,7 +91,7 @@ public final class CronEngine {
                 job.definition().spec().sizes(),
                 state.ledgers().of(state.demand(job)),
                 explain(job, now),
-                job.definition().spec().secrets().names(),
+                job.definition().spec().secretNames(),
                 job.definition().spec().placementNeeds());
     }
 

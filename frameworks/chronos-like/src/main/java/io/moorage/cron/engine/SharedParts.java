@@ -32,7 +32,8 @@ final class SharedParts {
                 one(spec.sizes()),
                 one(spec.claim()),
                 one(spec.constraints()),
-                one(spec.secrets()));
+                one(spec.secrets()),
+                spec.files());
     }
 
     private Trigger share(Trigger trigger) {

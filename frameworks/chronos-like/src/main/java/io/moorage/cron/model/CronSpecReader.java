@@ -22,6 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 
 /** The reader of a task specification in Chronos' syntax. */
 final class CronSpecReader extends SpecReader {
@@ -171,5 +172,11 @@ final class CronSpecReader extends SpecReader {
                             .allMatch(field -> field.getValue().isNull()
                                     || Set.of("containerPath", "mode").contains(field.getKey())));
         }
+    }
+
+    @Override
+    protected Optional<Predicate<String>> launchVariables(Cursor job) {
+        return Optional.of(
+                name -> name.matches("CHRONOS_JOB_(NAME|OWNER|RUN_TIME|RUN_ATTEMPT)|CHRONOS_RESOURCE_(CPU|MEM|DISK)"));
     }
 }

@@ -31,6 +31,7 @@ public final class JobWriter {
         var json = JsonText.object();
         json.put("name", job.name().value());
         writeCommand(json, job.spec());
+        SpecWriter.files(json, job.spec());
         SpecWriter.secrets(json, job.spec().secrets(), Dialect.CHRONOS);
         json.put("executor", "");
         json.put("executorFlags", "");

@@ -172,7 +172,7 @@ public final class ServiceEngine {
                 app.definition().spec().sizes(),
                 planner.ledger(app.id()),
                 sentences,
-                app.definition().spec().secrets().names(),
+                app.definition().spec().secretNames(),
                 app.definition().resident()
                         ? new ResidentVolumes(state, app.definition()).needs(needs.constraints())
                         : needs);

@@ -10,6 +10,7 @@ import io.moorage.workload.spec.TaskCommand;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /** The reader of an app's task specification. */
 final class AppSpecReader extends SpecReader {
@@ -75,5 +76,11 @@ final class AppSpecReader extends SpecReader {
     /** Returns the network mode that the last definition specified. */
     NetworkSpec.Mode mode() {
         return mode;
+    }
+
+    /** Accepts every port, which {@link TemplateVariables} checks once the ports have been read. */
+    @Override
+    protected Optional<Predicate<String>> launchVariables(Cursor app) {
+        return Optional.of(TemplateVariables::mayBeSet);
     }
 }

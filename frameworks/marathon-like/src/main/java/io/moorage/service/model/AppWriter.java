@@ -45,6 +45,7 @@ public final class AppWriter {
         SpecWriter.otherResources(json, spec);
         texts(json.putArray("dependencies"), app.dependencies());
         SpecWriter.env(json, spec);
+        SpecWriter.files(json, spec);
         SpecWriter.secrets(json, spec.secrets(), Dialect.MARATHON);
         json.put("executor", "");
         SpecWriter.userAndExecutor(json, spec);

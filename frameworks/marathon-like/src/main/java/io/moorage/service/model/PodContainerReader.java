@@ -1,5 +1,6 @@
 package io.moorage.service.model;
 
+import io.moorage.api.ConfigFileRules;
 import io.moorage.api.SharedDirectory;
 import io.moorage.workload.json.Cursor;
 import io.moorage.workload.spec.SpecLimits;
@@ -31,7 +32,7 @@ final class PodContainerReader {
             return Optional.empty();
         }
         app.copy(pod, "", "secrets", "networks");
-        app.copy(container, "", "user", "tty", "resourceLimits");
+        app.copy(container, "", "files", "user", "tty", "resourceLimits");
         app.copy(container, "/container", "linuxInfo");
         app.copy(container.object("resources").orElseThrow(), "", "cpus", "mem", "disk", "gpus");
         app.rename(container, "artifacts", "", "fetch");
@@ -52,6 +53,13 @@ final class PodContainerReader {
                             volume -> mount(mount, name, volume),
                             () -> mount.invalidAt("name", "The pod has no volume '%s'. Add it to 'volumes'.", name));
         }
+        var shared = directories.stream().map(SharedDirectory::containerPath).toList();
+        container
+                .node()
+                .path("files")
+                .fieldNames()
+                .forEachRemaining(path -> ConfigFileRules.pathProblem(path, container.has("image"), List.of(), shared)
+                        .ifPresent(problem -> container.invalidAt("files/" + path, "%s", problem)));
         return app.readApp(AppId.parse("container"))
                 .map(task -> new PodDefinition.Container(
                         container.get("name").asText(), task, endpoints.indicesOf(container), directories));

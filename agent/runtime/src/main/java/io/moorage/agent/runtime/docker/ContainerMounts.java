@@ -2,6 +2,7 @@ package io.moorage.agent.runtime.docker;
 
 import com.github.dockerjava.api.model.Mount;
 import com.github.dockerjava.api.model.MountType;
+import io.moorage.agent.runtime.ConfigFileContent;
 import io.moorage.agent.runtime.HostVolumes;
 import io.moorage.api.ContainerInfo.Volume;
 import io.moorage.api.containerizer.ContainerConfig;
@@ -14,8 +15,7 @@ import java.util.List;
 
 /** The folders of the host that a container sees: its sandbox, as in Mesos, and its volumes. */
 final class ContainerMounts {
-    /** Where a container sees its sandbox; Mesos' default. */
-    static final String SANDBOX = "/mnt/mesos/sandbox";
+    static final String SANDBOX = ConfigFileContent.IMAGE_SANDBOX;
 
     private ContainerMounts() {}
 

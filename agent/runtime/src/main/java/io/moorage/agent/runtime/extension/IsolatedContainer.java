@@ -81,6 +81,7 @@ final class IsolatedContainer {
                 || variables().anyIn(config.environment())
                 || !config.task().secrets().isEmpty()
                 || !config.task().secretFiles().isEmpty()
+                || !config.task().configFiles().isEmpty()
                 || !config.networks().isEmpty()
                 || (!config.hasImage() && !HostVolumes.of(config).isEmpty());
     }

@@ -102,7 +102,9 @@ public final class FetchingContainerizer extends ForwardingContainerizer {
     @Override
     public synchronized void launch(ContainerConfig config) {
         track(config);
-        if (config.task().command().uris().isEmpty() && TaskInputs.of(config).isEmpty()) {
+        if (config.task().command().uris().isEmpty()
+                && TaskInputs.of(config).isEmpty()
+                && new SandboxConfigFiles(config).files().isEmpty()) {
             runtime.launch(config);
         } else if (begun.add(config.containerId())) {
             var thread = Thread.ofVirtual().name("fetch").unstarted(() -> fetch(config));
@@ -124,6 +126,7 @@ public final class FetchingContainerizer extends ForwardingContainerizer {
             } finally {
                 reporter.interrupt();
             }
+            new SandboxConfigFiles(config).write(user);
             synchronized (this) {
                 if (fetching.remove(id) != null) {
                     runtime.launch(config);

@@ -1,8 +1,11 @@
 package io.moorage.agent.runtime.secret;
 
+import io.moorage.agent.runtime.ConfigFileContent;
 import io.moorage.api.Blob;
 import io.moorage.api.TaskInfo;
+import io.moorage.api.containerizer.ContainerConfig;
 import java.io.IOException;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -13,7 +16,8 @@ record ResolvedSecrets(SortedMap<String, String> variables, SortedMap<String, Bl
     static final int VARIABLE_BYTES_MAX = 256 * 1024;
 
     /** Assigns values that are in the order of {@link TaskInfo#secretReferences}. */
-    static ResolvedSecrets of(TaskInfo task, List<Blob> values) throws IOException {
+    static ResolvedSecrets of(ContainerConfig config, List<Blob> values) throws IOException {
+        var task = config.task();
         var next = values.iterator();
         var variables = new TreeMap<String, String>();
         int bytes = 0;
@@ -32,7 +36,15 @@ record ResolvedSecrets(SortedMap<String, String> variables, SortedMap<String, Bl
         }
         var files = new TreeMap<String, Blob>();
         task.secretFiles().keySet().forEach(path -> files.put(path, next.next()));
-        return new ResolvedSecrets(variables, files, task.pullSecret().map(reference -> next.next()));
+        var pullConfig = task.pullSecret().map(reference -> next.next());
+        for (var file : task.configFiles().entrySet()) {
+            if (ConfigFileContent.isMounted(file.getKey(), file.getValue())) {
+                var inserted = new HashMap<String, Blob>();
+                file.getValue().secrets().keySet().forEach(alias -> inserted.put(alias, next.next()));
+                files.put(file.getKey(), ConfigFileContent.render(config, file.getKey(), file.getValue(), inserted));
+            }
+        }
+        return new ResolvedSecrets(variables, files, pullConfig);
     }
 
     @Override

@@ -1,5 +1,6 @@
 package io.moorage.agent.runtime.secret;
 
+import io.moorage.agent.runtime.ConfigFileContent;
 import io.moorage.agent.runtime.ForwardingContainerizer;
 import io.moorage.agent.runtime.HostUser;
 import io.moorage.agent.runtime.HostUsers;
@@ -52,7 +53,7 @@ final class SecretContainerizer extends ForwardingContainerizer {
     public synchronized void recover(List<ContainerConfig> known, ContainerListener events) {
         listener = events;
         known.stream()
-                .filter(config -> !config.task().secretReferences().isEmpty())
+                .filter(SecretContainerizer::needsPreparation)
                 .forEach(config -> withSecrets.add(config.containerId()));
         files.retain(withSecrets);
         runtime.recover(known, this::report);
@@ -70,17 +71,27 @@ final class SecretContainerizer extends ForwardingContainerizer {
 
     @Override
     public synchronized void launch(ContainerConfig config) {
-        if (config.task().secretReferences().isEmpty()) {
+        if (!needsPreparation(config)) {
             runtime.launch(config);
         } else if (withSecrets.add(config.containerId())) {
             waiting.put(config.containerId(), Thread.ofVirtual().name("secrets").start(() -> prepare(config)));
         }
     }
 
+    private static boolean needsPreparation(ContainerConfig config) {
+        return !config.task().secretReferences().isEmpty()
+                || config.task().configFiles().entrySet().stream()
+                        .anyMatch(file -> ConfigFileContent.isMounted(file.getKey(), file.getValue()));
+    }
+
     private void prepare(ContainerConfig config) {
         var id = config.containerId();
         try {
-            start(config, ResolvedSecrets.of(config.task(), awaitValues(config)), users.of(config.task()));
+            start(
+                    config,
+                    ResolvedSecrets.of(
+                            config, config.task().secretReferences().isEmpty() ? List.of() : awaitValues(config)),
+                    users.of(config.task()));
         } catch (InterruptedException killed) {
             Thread.currentThread().interrupt();
         } catch (IOException | RuntimeException e) {

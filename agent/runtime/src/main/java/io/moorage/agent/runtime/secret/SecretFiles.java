@@ -59,8 +59,10 @@ public final class SecretFiles {
                     directory.resolve(Integer.toString(volumes.size())),
                     entry.getValue().toBytes());
             // Any user of a container may read the file. Its mount bypasses the directory, which keeps host users out.
+            var config = container.task().configFiles().get(entry.getKey());
+            var rights = config != null && config.executable() ? "r-x" : "r--";
             Files.setPosixFilePermissions(
-                    file, PosixFilePermissions.fromString(container.hasImage() ? "r--r--r--" : "r--------"));
+                    file, PosixFilePermissions.fromString(container.hasImage() ? rights.repeat(3) : rights + "------"));
             if (user.isPresent()) {
                 user.get().own(file);
             }

@@ -26,6 +26,7 @@ final class AlikeTasks {
                         .limits(same(before.limits(), task.limits()))
                         .executor(same(before.executor(), task.executor()))
                         .files(same(before.files(), task.files()))
+                        .configFiles(same(before.configFiles(), task.configFiles()))
                         .build())
                 .orElse(task);
         last = Optional.of(kept);

@@ -1,6 +1,7 @@
 package io.moorage.engine.command.scheduler;
 
 import io.moorage.api.AgentId;
+import io.moorage.api.ConfigFileRules;
 import io.moorage.api.ContainerInfo;
 import io.moorage.api.Disk;
 import io.moorage.api.ExecutorInfo;
@@ -31,9 +32,9 @@ final class TaskValidation {
         if (task.killGracePeriod().filter(Duration::isNegative).isPresent()) {
             return Optional.of("Task '%s' has a negative kill grace period.".formatted(id));
         }
-        var secrets = SecretRules.problem(task);
-        if (secrets.isPresent()) {
-            return Optional.of("Cannot launch task '%s': %s".formatted(id, secrets.get()));
+        var content = SecretRules.problem(task).or(() -> ConfigFileRules.problem(task));
+        if (content.isPresent()) {
+            return Optional.of("Cannot launch task '%s': %s".formatted(id, content.get()));
         }
         if (task.healthChecks().size() > HEALTH_CHECKS_MAX) {
             return Optional.of("Task '%s' has more than %d health checks.".formatted(id, HEALTH_CHECKS_MAX));
