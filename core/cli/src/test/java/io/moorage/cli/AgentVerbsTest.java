@@ -127,6 +127,27 @@ class AgentVerbsTest {
     }
 
     @Test
+    void shouldWarnOfServicesThatADrainLeftShort() {
+        // given
+        var services = """
+                {"items":[{"id":"/web","ready":%d,"desired":3},{"id":"/broken","ready":0,"desired":1},
+                          {"id":"/logs","ready":%2$d,"desired":%2$d}]}""";
+        master.answer("GET /moorage/v1/lists/workloads", 200, services.formatted(3, 2));
+        master.answer("GET /moorage/v1/lists/workloads", 200, services.formatted(1, 1));
+        master.answer("POST /moorage/v1/agents/c-A0/drain", 200, "{}");
+        master.answer(
+                "GET /moorage/v1/agents/c-A0", 200, AGENT.formatted(0, "one", 0, ",\"drain\":{\"state\":\"DRAINED\"}"));
+
+        // when
+        var result = terminal.run("drain", "one");
+
+        // then
+        assertThat(result.errors())
+                .contains("'/web' is left with 1 of 3 instances ready.")
+                .doesNotContain("/broken", "/logs");
+    }
+
+    @Test
     void shouldGiveUpWaiting() {
         // given
         master.answer("POST /moorage/v1/agents/c-A0/drain", 200, "{}");

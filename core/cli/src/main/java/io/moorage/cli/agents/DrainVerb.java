@@ -67,9 +67,13 @@ public final class DrainVerb extends AskingVerb {
         String id = agents.find(agent);
         var name = agents.names().apply(id);
         var stranded = Json.elements(agents.one(id).path("tasksWithVolumes"));
+        var capacity = detach ? new ServiceCapacity(List.of()) : ServiceCapacity.read(master());
         agents.decide(id, AgentApi.DRAIN_AGENT, request);
         warnOfVolumes(stranded, name);
         JsonNode after = detach ? agents.one(id) : drained(agents, id, name);
+        if (!detach) {
+            ServiceCapacity.read(master()).lossesSince(capacity).forEach(this::warn);
+        }
         answer(after);
         say(
                 over(after)
