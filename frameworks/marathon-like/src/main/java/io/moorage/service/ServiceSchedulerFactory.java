@@ -5,6 +5,7 @@ import io.moorage.api.Devices;
 import io.moorage.api.FrameworkCapability;
 import io.moorage.api.FrameworkId;
 import io.moorage.api.demand.SharingLabels;
+import io.moorage.api.scheduler.ClusterAgent;
 import io.moorage.api.scheduler.Delivery;
 import io.moorage.api.scheduler.Request;
 import io.moorage.api.scheduler.RequestId;
@@ -58,6 +59,7 @@ public final class ServiceSchedulerFactory implements SchedulerFactory, Configur
                         Set.of(FrameworkCapability.GPU_RESOURCES, FrameworkCapability.REGION_AWARE))
                 .withKinds("service", PodKind.NAME)
                 .withLabel(Devices.LABEL, "true")
+                .withLabel(ClusterAgent.LABEL, "true")
                 .withLabel(SharingLabels.HOLD_SECONDS, Long.toString(ServiceEngine.HOLD.toSeconds()))
                 .withTenancy();
     }

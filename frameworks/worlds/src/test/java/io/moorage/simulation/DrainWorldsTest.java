@@ -64,6 +64,27 @@ class DrainWorldsTest {
     }
 
     @Test
+    void shouldStopAnInstanceOnEveryAgentLast() {
+        var agent = start("'upgradeStrategy':{'minHealthySeconds':20}", 30);
+        var logs = "{'id':'logs','cmd':'run','cpus':0.1,'everyAgent':true}".replace('\'', '"');
+        assertThat(Http.send(cluster, SERVICE, "POST", "/v2/apps", logs).status())
+                .isEqualTo(201);
+        cluster.run(Duration.ofSeconds(5));
+        assertThat(cluster.running("logs")).isEqualTo(2);
+
+        drain(agent, 300);
+        cluster.run(Duration.ofSeconds(10));
+        cluster.master().kill();
+        cluster.heal();
+        cluster.runUntil("the instance has stopped", Duration.ofSeconds(90), () -> cluster.running("logs") == 1);
+
+        assertThat(agent.host().running()).isEmpty();
+        awaitDrained(agent, 10, 1, 1);
+        cluster.run(Duration.ofSeconds(10));
+        assertThat(cluster.running("logs")).isEqualTo(1);
+    }
+
+    @Test
     void shouldNeverRunTwoOfASingleton() {
         var agent = start("'upgradeStrategy':{'minimumHealthCapacity':0,'maximumOverCapacity':0}", 5);
         drain(agent, 300);

@@ -27,8 +27,12 @@ record ServiceCapacity(List<JsonNode> rows) {
         var warnings = new ArrayList<String>();
         losses.stream()
                 .limit(LISTED_MAX)
-                .forEach(row -> warnings.add("'%1$s' is left with %2$d of %3$d instances ready. See 'moor explain %1$s'."
-                        .formatted(row.path("id").asText(), ready(row), row.path("desired").asInt())));
+                .forEach(
+                        row -> warnings.add("'%1$s' is left with %2$d of %3$d instances ready. See 'moor explain %1$s'."
+                                .formatted(
+                                        row.path("id").asText(),
+                                        ready(row),
+                                        row.path("desired").asInt())));
         if (losses.size() > LISTED_MAX) {
             warnings.add("%d more services lack instances. See 'moor ps'.".formatted(losses.size() - LISTED_MAX));
         }

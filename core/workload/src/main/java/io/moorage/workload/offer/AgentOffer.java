@@ -12,6 +12,7 @@ import io.moorage.api.Role;
 import io.moorage.api.TaskInfo;
 import io.moorage.api.Unavailability;
 import io.moorage.api.Value;
+import io.moorage.api.scheduler.ClusterAgent;
 import io.moorage.api.scheduler.SchedulerCall;
 import io.moorage.api.scheduler.SchedulerCall.Convert;
 import java.time.Duration;
@@ -268,13 +269,27 @@ public final class AgentOffer {
 
     /** Returns an attribute as text, or the value of {@link #HOSTNAME}, {@link #REGION} or {@link #ZONE}. */
     public Optional<String> attribute(String name) {
+        return attribute(name, host(), domain(), first.attributes());
+    }
+
+    /**
+     * Returns what {@link #attribute(String)} would return for an offer of the agent.
+     *
+     * @since 0.3
+     */
+    public static Optional<String> attribute(ClusterAgent agent, String name) {
+        return attribute(name, agent.hostname(), agent.domain(), agent.attributes());
+    }
+
+    private static Optional<String> attribute(
+            String name, String host, Optional<FaultDomain> domain, Map<String, Value> attributes) {
         Optional<String> pseudo = switch (name) {
-            case HOSTNAME -> Optional.of(host());
-            case REGION -> domain().map(FaultDomain::region).map(AgentOffer::text);
-            case ZONE -> domain().map(FaultDomain::zone).map(AgentOffer::text);
+            case HOSTNAME -> Optional.of(host);
+            case REGION -> domain.map(FaultDomain::region).map(AgentOffer::text);
+            case ZONE -> domain.map(FaultDomain::zone).map(AgentOffer::text);
             default -> Optional.empty();
         };
-        return pseudo.or(() -> Optional.ofNullable(first.attributes().get(name)).map(AgentOffer::text));
+        return pseudo.or(() -> Optional.ofNullable(attributes.get(name)).map(AgentOffer::text));
     }
 
     /** Returns up to {@link #ATTRIBUTES_MAX} attributes as text, plus any region and zone, but not the hostname. */

@@ -1,10 +1,12 @@
 package io.moorage.workload.spec;
 
 import io.moorage.api.Experimental;
+import io.moorage.api.scheduler.ClusterAgent;
 import io.moorage.workload.offer.AgentOffer;
 import io.moorage.workload.offer.AttributeConstraint;
 import io.moorage.workload.offer.BoundedPattern;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * A placement constraint on an agent's hostname, region, zone or attribute.
@@ -38,6 +40,15 @@ public record Constraint(String field, Operator operator, Optional<String> value
     /** Returns the name of the attribute, which may be {@link AgentOffer#HOSTNAME}. */
     public String attribute() {
         return field.equals("@hostname") ? AgentOffer.HOSTNAME : field;
+    }
+
+    /**
+     * Returns whether an agent qualifies while the workload has no other tasks.
+     *
+     * @since 0.3
+     */
+    public boolean holdsFor(ClusterAgent agent) {
+        return holds(AgentOffer.attribute(agent, attribute()), new Groups(Set.of(), 0));
     }
 
     /** Returns the constraint as a check of one agent, or empty if it depends on other tasks. */

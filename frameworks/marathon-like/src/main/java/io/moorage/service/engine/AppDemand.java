@@ -6,6 +6,7 @@ import io.moorage.api.TaskId;
 import io.moorage.api.TaskStatus;
 import io.moorage.api.demand.Demand;
 import io.moorage.api.demand.Shape;
+import io.moorage.api.scheduler.ClusterAgent;
 import io.moorage.api.scheduler.SchedulerEvent;
 import io.moorage.service.engine.launch.PortAssignment;
 import io.moorage.service.engine.launch.RegionDecider;
@@ -27,6 +28,7 @@ import java.util.Optional;
 final class AppDemand {
     private final ServiceState state;
     private final RegionDecider region;
+    private final EveryAgentApps everyAgent;
     private final DemandReporter reporter = new DemandReporter();
 
     /** The instances whose resources the master may be holding, oldest first. */
@@ -37,6 +39,11 @@ final class AppDemand {
     AppDemand(ServiceState state, RegionDecider region) {
         this.state = state;
         this.region = region;
+        everyAgent = new EveryAgentApps(state, region);
+    }
+
+    EveryAgentApps everyAgent() {
+        return everyAgent;
     }
 
     RegionDecider region() {
@@ -102,6 +109,7 @@ final class AppDemand {
         return instance.stopping()
                 && state.app(instance.appId())
                         .filter(app -> app.matches(instance)
+                                && !app.definition().everyAgent()
                                 && state.tracker().count(app.id())
                                         >= app.definition().instances())
                         .isPresent();
@@ -136,6 +144,11 @@ final class AppDemand {
         var definition = app.definition();
         if (definition.resident()) {
             return residentShape(definition, count);
+        }
+        if (definition.everyAgent()) {
+            var vacant =
+                    everyAgent.vacant(definition).stream().map(ClusterAgent::id).toList();
+            return builder(definition).provenOn(vacant).only(vacant, 1).build(Math.min(count, vacant.size()));
         }
         var builder = builder(definition).provenOn(provenAgents(app));
         if (definition.spec().dependsOnPeers()) {

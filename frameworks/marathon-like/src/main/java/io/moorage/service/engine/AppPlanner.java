@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.BinaryOperator;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 
 /** Derives an app's {@link Plan} from its definition and instances alone, so that it continues after any restart. */
 final class AppPlanner {
@@ -29,6 +30,7 @@ final class AppPlanner {
     private final int hidden;
     private final List<Instance> stop = new ArrayList<>();
     private Instant reviewAt = Instant.MAX;
+    private UnaryOperator<Plan> adjustment = UnaryOperator.identity();
 
     /**
      * Creates a planner for one plan.
@@ -56,6 +58,12 @@ final class AppPlanner {
         counted = select(live, inactive.negate());
         stopping = select(instances, instance -> instance.stopping() && !instance.unreachable())
                 .size();
+    }
+
+    /** Makes this planner pass its plan through a function. */
+    AppPlanner adjusted(UnaryOperator<Plan> function) {
+        adjustment = function;
+        return this;
     }
 
     /** Scales the app and replaces outdated instances. */
@@ -159,7 +167,7 @@ final class AppPlanner {
                 .reduce(reviewAt, BinaryOperator.minBy(Comparator.naturalOrder()));
         int available = select(counted, instance -> app.matches(instance) && available(instance))
                 .size();
-        return new Plan(stop, Math.max(0, launch), earlier, available, goal, complete, next);
+        return adjustment.apply(new Plan(stop, Math.max(0, launch), earlier, available, goal, complete, next));
     }
 
     private boolean available(Instance instance) {
@@ -190,11 +198,11 @@ final class AppPlanner {
         return (moving() ? ceiling(wanted) : wanted) + canaries();
     }
 
-    /** A resident instance must stop before its successor starts, so at least one may always be missing. */
+    /** An instance that is bound to its agent must stop before its successor starts, so at least one may always be missing. */
     private int floor(int count) {
         int least =
                 (int) Math.ceil(count * app.definition().lifecycle().upgrade().minimumHealthCapacity() - ROUNDING);
-        return app.definition().resident() ? Math.min(least, count - 1) : least;
+        return app.definition().resident() || app.definition().everyAgent() ? Math.min(least, count - 1) : least;
     }
 
     /** A move keeps the full capacity, unless the strategy allows no additional instance. */

@@ -40,7 +40,7 @@ final class Evacuations {
                 drains.put(offer.agentId(), offer.drainDeadline().get());
                 // Declining lets the agent proceed, and limit the grace periods of the kills.
                 boolean done = state.tracker().on(offer.agentId()).stream()
-                        .allMatch(one -> one.serving().killed());
+                        .allMatch(one -> one.serving().killed() || stays(one));
                 turn.call(
                         done
                                 ? new SchedulerCall.DeclineInverseOffers(List.of(offer.id()), ASK_AGAIN)
@@ -79,7 +79,14 @@ final class Evacuations {
     }
 
     boolean draining(Instance instance) {
-        return drains.containsKey(instance.agentId());
+        return drains.containsKey(instance.agentId()) && !stays(instance);
+    }
+
+    /** The agent itself stops such an instance, after its other tasks. */
+    private boolean stays(Instance instance) {
+        return state.app(instance.appId())
+                .filter(app -> app.definition().everyAgent())
+                .isPresent();
     }
 
     /** Returns when an instance on a draining agent stops even without a replacement. */

@@ -5,6 +5,7 @@ import io.moorage.service.engine.stored.AppHistory;
 import io.moorage.service.engine.stored.Exit;
 import io.moorage.service.engine.stored.Instance;
 import io.moorage.service.engine.stored.LaunchDelay;
+import io.moorage.service.model.EveryAgent;
 import io.moorage.workload.offer.AgentLabel;
 import io.moorage.workload.offer.OfferLedger;
 import java.time.Instant;
@@ -35,6 +36,7 @@ public record Explanation(
 
     static Explanation of(
             App app,
+            Optional<String> agents,
             List<Instance> instances,
             int waiting,
             Optional<OfferLedger> ledger,
@@ -75,14 +77,23 @@ public record Explanation(
                 ? Optional.<LaunchDelay>empty()
                 : delay.filter(d -> !d.backoff().due(now));
         pending.ifPresent(d -> sentences.add(d.backoff().decide(now).sentence()));
-        ledger.ifPresent(l -> addOffers(sentences, l, waiting, pending.isPresent()));
+        if (!app.definition().everyAgent()) {
+            ledger.ifPresent(l -> addOffers(sentences, l, waiting, pending.isPresent()));
+        } else if (pending.isEmpty()
+                && (waiting > 0 || running >= app.definition().instances())) {
+            agents.ifPresent(sentences::add);
+            ledger.ifPresent(l -> sentences.addAll(l.sentences()));
+        }
         Diagnosis.currentExit(app, instances, history, pending.isPresent())
                 .ifPresent(exit -> sentences.add(exit.sentence()));
         return new Explanation(
                 waiting,
                 pending.map(LaunchDelay::notBefore),
                 sentences,
-                ledger.map(l -> List.copyOf(l.lastAnswers())).orElse(List.of()),
+                ledger.stream()
+                        .flatMap(l -> l.lastAnswers().stream())
+                        .filter(entry -> !entry.decider().equals(EveryAgent.FIELD))
+                        .toList(),
                 history.exits());
     }
 

@@ -149,6 +149,8 @@ public final class GroupCommands {
     }
 
     private static AppDefinition scaled(AppDefinition app, double factor) {
-        return app.withInstances((int) Math.min(AppLimits.INSTANCES_MAX, Math.ceil(app.instances() * factor)));
+        return app.everyAgent()
+                ? app
+                : app.withInstances((int) Math.min(AppLimits.INSTANCES_MAX, Math.ceil(app.instances() * factor)));
     }
 }

@@ -62,7 +62,12 @@ final class InstancePlacement implements Placement<AppId, AppId, Candidate> {
         residents = new ResidentPlacement(state, turn);
         var deciders = Stream.<Decider<Candidate>>concat(Stream.of(region), DECIDERS.stream())
                 .toList();
-        round = new OfferRound<>(residents.matcher(deciders), ledgers, this, turn, given);
+        round = new OfferRound<>(
+                residents.matcher(EveryAgentPlacement.deciders(demands.everyAgent(), deciders)),
+                ledgers,
+                this,
+                turn,
+                given);
     }
 
     void run(List<Launchable<AppId>> wanted) {
@@ -130,8 +135,9 @@ final class InstancePlacement implements Placement<AppId, AppId, Candidate> {
         var app = app(id);
         var ports = choosePorts(app, offer);
         var instance = stage(app, offer, ports);
+        var task = InstanceTask.build(app, instance.taskId(), offer, ports);
         return residents.attach(
-                app.definition(), instance, offer, InstanceTask.build(app, instance.taskId(), offer, ports));
+                app.definition(), instance, offer, EveryAgentPlacement.drainedLast(app.definition(), task));
     }
 
     @Override
@@ -139,7 +145,8 @@ final class InstancePlacement implements Placement<AppId, AppId, Candidate> {
         return Optional.of(app(id)).filter(app -> app.definition().isPod()).map(pod -> {
             var ports = choosePorts(pod, offer);
             var instance = stage(pod, offer, ports);
-            return residents.attach(pod.definition(), instance, offer, new PodTasks(pod, instance, ports).build());
+            var group = EveryAgentPlacement.drainedLast(pod.definition(), new PodTasks(pod, instance, ports).build());
+            return residents.attach(pod.definition(), instance, offer, group);
         });
     }
 

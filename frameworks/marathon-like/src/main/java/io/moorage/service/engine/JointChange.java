@@ -161,6 +161,7 @@ final class JointChange {
         ResidentRules.check(given, current).ifPresent(this::refuse);
         DefinitionRules.externalVolumes(given, others).ifPresent(this::refuse);
         var before = current.map(App::definition);
+        DefinitionRules.everyAgent(given, before).ifPresent(this::refuse);
         SingleInstanceRules.check(given, before).ifPresent(this::refuse);
         addresses.check(given, before).ifPresent(this::refuse);
         if (refusal.isPresent()) {

@@ -66,7 +66,10 @@ public final class ServiceEngine {
         if (event instanceof SchedulerEvent.AgentRecovered agent && agent.fate() == AgentFate.GONE) {
             state.apps().stream().filter(app -> app.definition().resident()).forEach(app -> state.touch(app.id()));
         }
-        if (event instanceof SchedulerEvent.Update) {
+        if (event instanceof SchedulerEvent.AgentsChanged changed) {
+            demands.everyAgent().update(changed);
+        }
+        if (event instanceof SchedulerEvent.Update || event instanceof SchedulerEvent.AgentsChanged) {
             planner.statusReceived();
         }
         dispatcher.on(turn, event);
@@ -99,6 +102,11 @@ public final class ServiceEngine {
 
     public DeploymentCommands deployments() {
         return new DeploymentCommands(state, runner);
+    }
+
+    /** Returns the number of instances that the app should have. With {@code everyAgent}, it follows the agents. */
+    public int desired(App app) {
+        return demands.everyAgent().desired(app);
     }
 
     /** Returns the progress of an app that is being deployed. */
@@ -163,7 +171,7 @@ public final class ServiceEngine {
 
     /** Reports on an app with the given explanation. The full one is too expensive for thousands of waiting apps. */
     public WaitingWork waitingWork(App app, List<String> sentences) {
-        var needs = app.definition().spec().placementNeeds();
+        var needs = demands.everyAgent().needs(app.definition());
         return new WaitingWork(
                 app.id().value(),
                 frameworkId(),
@@ -171,7 +179,10 @@ public final class ServiceEngine {
                 app.definition().roles().claim(),
                 app.definition().spec().sizes(),
                 planner.ledger(app.id()),
-                sentences,
+                sentences.isEmpty()
+                        ? demands.everyAgent().explain(app.definition()).stream()
+                                .toList()
+                        : sentences,
                 app.definition().spec().secretNames(),
                 app.definition().resident()
                         ? new ResidentVolumes(state, app.definition()).needs(needs.constraints())
@@ -181,7 +192,8 @@ public final class ServiceEngine {
     public Explanation explain(App app, Instant now) {
         var instances = state.instances(app.id());
         return Explanation.of(
-                app,
+                app.withInstances(desired(app)),
+                demands.everyAgent().explain(app.definition()),
                 instances,
                 planner.waiting(app.id()),
                 planner.ledger(app.id()),

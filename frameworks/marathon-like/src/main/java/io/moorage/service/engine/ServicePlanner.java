@@ -117,7 +117,7 @@ final class ServicePlanner implements EventDispatcher.Planner {
         return new TreeMap<>(queue.counts());
     }
 
-    /** Notes that the current turn handles a status update. */
+    /** Notes that the current turn handles a status update, or another event that comes in bursts. */
     void statusReceived() {
         handlingStatus = true;
     }
@@ -170,8 +170,9 @@ final class ServicePlanner implements EventDispatcher.Planner {
         plan.stop().forEach(instance -> stopAt(turn, instance, now));
         var launched = state.launchVersion(id).map(App::version);
         state.launchAs(id, plan.earlier());
-        if (!launched.equals(state.launchVersion(id).map(App::version))) {
-            queue.remove(id); // Offers that were declined for one version may suit the other.
+        if (demands.everyAgent().needsNewAgent(id)
+                || !launched.equals(state.launchVersion(id).map(App::version))) {
+            queue.remove(id); // Offers that were declined before may now be suitable.
         }
         state.launchVersion(id)
                 .map(App::definition)
@@ -197,6 +198,9 @@ final class ServicePlanner implements EventDispatcher.Planner {
     }
 
     private AppPlanner planner(App app, Instant now) {
+        if (app.definition().everyAgent()) {
+            return demands.everyAgent().planner(app, recoveredAt.orElse(now), now);
+        }
         return new AppPlanner(
                 app,
                 state.instances(app.id()),
@@ -287,7 +291,11 @@ final class ServicePlanner implements EventDispatcher.Planner {
     }
 
     private static UnreachableStrategy strategy(App app) {
-        return app.definition().lifecycle().unreachable();
+        var given = app.definition().lifecycle().unreachable();
+        // The default would only restart the instance when its agent returns, because it has no replacement elsewhere.
+        return app.definition().everyAgent() && given.equals(new UnreachableStrategy.After(0, 0))
+                ? new UnreachableStrategy.Disabled()
+                : given;
     }
 
     private Optional<LaunchDelay> delay(AppId id, Instant now) {

@@ -33,9 +33,7 @@ final class ServiceMetrics {
                 gauge(
                         "instances_desired",
                         "Instances that apps and pods specify.",
-                        state.apps().stream()
-                                .mapToLong(app -> app.definition().instances())
-                                .sum()),
+                        state.apps().stream().mapToLong(engine::desired).sum()),
                 gauge(
                         "instances_waiting",
                         "Instances in the launch queue.",

@@ -32,6 +32,9 @@ public final class AppJson {
         var json = definition(app);
         var instances = engine.state().instances(app.id());
         counts(json, instances);
+        if (app.definition().everyAgent()) {
+            json.put("tasksDesired", engine.desired(app));
+        }
         deployments(json, app);
         if (embeds(call, "taskStats")) {
             TaskStatsJson.write(json.putObject("taskStats"), app, instances, now);

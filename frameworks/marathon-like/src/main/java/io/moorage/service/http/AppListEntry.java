@@ -125,6 +125,7 @@ record AppListEntry(ServiceEngine engine, App app, Instant now) {
         if (engine.ledger(app.id()).isPresent() && delayedUntil().isEmpty()) {
             entry.waiting(engine.waitingWork(app, List.of()), unplaced());
             if (app.definition().lifecycle().upgrade().minimumHealthCapacity() > 0
+                    && !app.definition().everyAgent()
                     && instances.stream().anyMatch(instance -> !instance.stopping() && !app.matches(instance))) {
                 entry.alternativeFix("lower 'minimumHealthCapacity' so that an old instance stops first");
             }
@@ -154,6 +155,6 @@ record AppListEntry(ServiceEngine engine, App app, Instant now) {
     }
 
     private int desired() {
-        return app.definition().instances();
+        return engine.desired(app);
     }
 }

@@ -31,7 +31,9 @@ public final class PodKind extends ServiceKind {
 
     @Override
     public void scale(Change change, String component, int count) {
-        put(change, AppWriter.write(app(change.id()).orElseThrow().definition().withInstances(count)));
+        var pod = AppWriter.write(app(change.id()).orElseThrow().definition());
+        pod.withObjectProperty("scaling").put("instances", count);
+        put(change, pod);
     }
 
     @Override

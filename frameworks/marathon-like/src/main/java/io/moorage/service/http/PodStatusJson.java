@@ -39,8 +39,7 @@ final class PodStatusJson {
         var instances = engine.state().instances(pod.id());
         var json = JsonText.object().put("id", pod.id().value());
         json.set("spec", AppJson.definition(pod));
-        boolean stable = instances.stream().filter(Instance::works).count()
-                >= pod.definition().instances();
+        boolean stable = instances.stream().filter(Instance::works).count() >= engine.desired(pod);
         status(json, stable ? "STABLE" : "DEGRADED", lastChange(instances));
         json.putArray("instances").addAll(instances.stream().map(this::instance).toList());
         engine.state()

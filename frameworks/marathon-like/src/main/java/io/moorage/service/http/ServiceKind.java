@@ -106,10 +106,10 @@ public sealed class ServiceKind extends ForwardingKind permits PodKind {
     private Workload summarize(App app, Instant now) {
         var instances = engine.state().instances(app.id());
         int ready = (int) instances.stream().filter(Instance::works).count();
+        int desired = engine.desired(app);
         var workload = new Workload(app.id().value(), app.definition().roles().role())
-                .scalableComponent(INSTANCES, ready, app.definition().instances());
-        if (ready == app.definition().instances()
-                && engine.state().deploymentsOf(app.id()).isEmpty()) {
+                .scalableComponent(INSTANCES, ready, desired);
+        if (ready == desired && engine.state().deploymentsOf(app.id()).isEmpty()) {
             return workload;
         }
         var failure = engine.state().history(app.id()).outcome(app.version()).flatMap(AppHistory.Outcome::failure);

@@ -49,7 +49,7 @@ record StatusRoutes(ServiceEngine engine) {
                 .put("kind", definition.isPod() ? PodKind.NAME : "service")
                 .put("role", definition.roles().role().value())
                 .put("version", Timestamps.print(app.version()))
-                .put("instances", definition.instances())
+                .put("instances", engine.desired(app))
                 .put("persistent", definition.resident());
         engine.frameworkId().ifPresent(id -> json.put("frameworkId", id.value()));
         definition.autoscale().ifPresent(autoscale -> autoscale.write(json));

@@ -153,6 +153,11 @@ public record AppDefinition(
         return !options.persistentVolumes().isEmpty();
     }
 
+    /** Returns whether there is one instance on each matching agent. {@link #instances} is then 1, and not the count. */
+    public boolean everyAgent() {
+        return options.everyAgent();
+    }
+
     public boolean isPod() {
         return pod().isPresent();
     }

@@ -19,7 +19,8 @@ public record AppOptions(
         Optional<HealthCheckDefinition> check,
         ProcessOptions process,
         List<ExternalVolume> externalVolumes,
-        List<VolumeSpec> persistentVolumes) {
+        List<VolumeSpec> persistentVolumes,
+        boolean everyAgent) {
     public AppOptions {
         externalVolumes = List.copyOf(externalVolumes);
         persistentVolumes = List.copyOf(persistentVolumes);
@@ -33,7 +34,8 @@ public record AppOptions(
                         .map(check -> CheckJson.read(check, networking.ports().size())),
                 ProcessOptions.read(app, spec),
                 ExternalVolume.readAll(app, spec),
-                PersistentVolumeJson.readAll(app));
+                PersistentVolumeJson.readAll(app),
+                app.bool(EveryAgent.FIELD, false));
     }
 
     void write(ObjectNode json) {
@@ -45,7 +47,7 @@ public record AppOptions(
     }
 
     AppOptions withPod(PodDefinition definition) {
-        return new AppOptions(Optional.of(definition), check, process, externalVolumes, persistentVolumes);
+        return new AppOptions(Optional.of(definition), check, process, externalVolumes, persistentVolumes, everyAgent);
     }
 
     /** Adds the settings that agents receive as Docker parameters. */

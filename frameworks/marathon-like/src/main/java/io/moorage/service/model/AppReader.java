@@ -53,6 +53,9 @@ public final class AppReader {
         if (DeprecatedForms.mapsPorts(changes)) {
             merged.remove("portDefinitions"); // The old host ports must not become additional mappings.
         }
+        if (changes.path(EveryAgent.FIELD).asBoolean()) {
+            merged.remove("instances");
+        }
         merged.setAll(changes);
         return readRewritten(merged, Optional.of(current.id()), problems);
     }
@@ -93,6 +96,9 @@ public final class AppReader {
         var lifecycle = readLifecycle(app, networking, autoscale);
         if (resident) {
             PersistentVolumeJson.check(app, lifecycle);
+        }
+        if (options.everyAgent()) {
+            EveryAgent.check(app, spec, options, lifecycle);
         }
         var labels = app.textByName("labels", AppLimits.LABELS_MAX);
         var dependencies = app.texts("dependencies", AppLimits.DEPENDENCIES_MAX, AppId.LENGTH_MAX);

@@ -52,7 +52,11 @@ public final class AppWriter {
         SpecWriter.fetch(json, spec);
         var checks = json.putArray("healthChecks");
         app.healthChecks().forEach(check -> writeHealthCheck(checks.addObject(), check));
-        json.put("instances", app.instances());
+        if (app.everyAgent()) {
+            json.put(EveryAgent.FIELD, true);
+        } else {
+            json.put("instances", app.instances());
+        }
         app.autoscale().ifPresent(autoscale -> autoscale.write(json));
         textByName(json.putObject("labels"), app.labels());
         SpecWriter.network(

@@ -38,7 +38,9 @@ public record PodDefinition(ObjectNode json, List<Container> containers, Sizes e
     ObjectNode write(AppDefinition pod) {
         var written = JsonText.object().put("id", pod.id().value());
         written.setAll(json.deepCopy());
-        written.putObject("scaling").put("kind", "fixed").put("instances", pod.instances());
+        if (!pod.everyAgent()) {
+            written.putObject("scaling").put("kind", "fixed").put("instances", pod.instances());
+        }
         pod.roles().given().ifPresent(role -> written.put("role", role.value()));
         pod.spec().user().ifPresent(user -> written.put("user", user));
         return written;

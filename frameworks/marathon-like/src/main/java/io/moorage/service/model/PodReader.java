@@ -93,7 +93,7 @@ public final class PodReader {
                 .flatMap(spec -> spec.image().stream())
                 .findFirst()
                 .ifPresent(image -> app.json().withObject("/container/docker").put("image", image));
-        app.copy(pod, "", "id", "role", "user", "labels", "networks");
+        app.copy(pod, "", "id", "role", "user", "labels", "networks", EveryAgent.FIELD);
         app.copy(pod.object("scaling").orElseThrow(), "", "instances");
         translateScheduling(pod.object("scheduling").orElseThrow(), app);
         volumes.values().stream().filter(volume -> volume.has("persistent")).forEach(volume -> {

@@ -42,13 +42,18 @@ final class PodSchema {
                              "acceptedResourceRoles": null},
                "upgrade": null, "killSelection": "YOUNGEST_FIRST", "unreachableStrategy": null},
              "executorResources!": {"cpus": 0.1, "mem": 32, "disk": 10},
-             "linuxInfo": null, "legacySharedCgroups": null}
+             "linuxInfo": null, "legacySharedCgroups": null, "everyAgent": null}
             """.formatted(CHECK))).node();
 
     private PodSchema() {}
 
     static ObjectNode normalize(Cursor pod) {
         var json = normalize(pod, POD);
+        if (!pod.bool(EveryAgent.FIELD, false)) {
+            json.remove(EveryAgent.FIELD);
+        } else if (!pod.get("scaling").hasNonNull("instances")) {
+            json.withObjectProperty("scaling").remove("instances");
+        }
         if (!json.has("networks")) {
             json.putArray("networks").addObject().put("mode", "host");
         }

@@ -14,7 +14,8 @@ public record App(JsonNode json) {
     }
 
     public int instances() {
-        return json.path("instances").asInt(1);
+        return json.path(json.has("tasksDesired") ? "tasksDesired" : "instances")
+                .asInt(1);
     }
 
     public int running() {

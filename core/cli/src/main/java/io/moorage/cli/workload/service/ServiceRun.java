@@ -213,7 +213,9 @@ final class ServiceRun implements Submission {
     private String consequence(List<FieldDiff.Entry> diff, JsonNode wanted) {
         int instances = wanted.path("instances").asInt(1);
         if (current.isEmpty()) {
-            return "Would start %s.".formatted(Words.count(instances, "instance"));
+            return wanted.path("everyAgent").asBoolean()
+                    ? "Would start one instance on each matching agent."
+                    : "Would start %s.".formatted(Words.count(instances, "instance"));
         }
         if (diff.isEmpty()) {
             return "No changes.";

@@ -33,9 +33,11 @@ public record RegionDecider(Optional<String> localRegion) implements Decider<Can
     }
 
     public boolean allows(TaskSpec spec, AgentOffer offer) {
-        return offer.domain().isEmpty()
-                || offer.domain().map(FaultDomain::region).equals(localRegion)
-                || allowsRemote(spec);
+        return allows(spec, offer.domain());
+    }
+
+    public boolean allows(TaskSpec spec, Optional<FaultDomain> domain) {
+        return domain.isEmpty() || domain.map(FaultDomain::region).equals(localRegion) || allowsRemote(spec);
     }
 
     public static boolean allowsRemote(TaskSpec spec) {

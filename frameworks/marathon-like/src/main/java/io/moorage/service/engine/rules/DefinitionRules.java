@@ -4,6 +4,7 @@ import io.moorage.api.tenancy.Requester;
 import io.moorage.framework.model.Refusal;
 import io.moorage.service.engine.stored.App;
 import io.moorage.service.model.AppDefinition;
+import io.moorage.service.model.EveryAgent;
 import io.moorage.service.model.Refusals;
 import io.moorage.workload.spec.Admission;
 import java.util.Optional;
@@ -19,6 +20,17 @@ public final class DefinitionRules {
                 .flatMap(task -> Admission.violation(caller, task.launchSpec()).stream())
                 .findFirst()
                 .map(message -> Refusal.of(Refusal.Kind.FORBIDDEN, message));
+    }
+
+    /** Rejects a change of {@code everyAgent}, and a count for it, which only scaling can set. */
+    public static Optional<Refusal> everyAgent(AppDefinition app, Optional<AppDefinition> stored) {
+        if (stored.filter(before -> before.everyAgent() != app.everyAgent()).isPresent()) {
+            return Optional.of(Refusals.invalidObject(
+                    "/everyAgent", "Cannot be changed. Remove '%s' first, or use another ID.".formatted(app.id())));
+        }
+        return app.everyAgent() && app.instances() != 1
+                ? Optional.of(Refusals.invalidObject("/instances", EveryAgent.CANNOT_SCALE))
+                : Optional.empty();
     }
 
     public static Optional<Refusal> externalVolumes(AppDefinition app, Stream<App> others) {

@@ -25,6 +25,9 @@ public final class SingleInstanceRules {
     }
 
     private static Optional<Refusal> checkSettings(AppDefinition app) {
+        if (app.everyAgent()) {
+            return reject("/everyAgent", "can have only one instance");
+        }
         var upgrade = app.lifecycle().upgrade();
         if (upgrade.minimumHealthCapacity() > 0 || upgrade.maximumOverCapacity() > 0) {
             return reject("/upgradeStrategy", "needs minimumHealthCapacity 0 and maximumOverCapacity 0");

@@ -38,6 +38,11 @@ public record App(
         return lastScalingAt.isAfter(version) && definition.autoscale().isPresent();
     }
 
+    /** Returns a copy with another count in the same version. It is for planning and reports, and must not be stored. */
+    public App withInstances(int count) {
+        return new App(definition.withInstances(count), version, configVersion, lastScalingAt, sameConfigs);
+    }
+
     public Rollout rollout() {
         return definition.lifecycle().rollout();
     }
