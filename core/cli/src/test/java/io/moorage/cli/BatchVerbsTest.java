@@ -258,6 +258,56 @@ class BatchVerbsTest {
     }
 
     @Test
+    void shouldCorrectAWorkflowThatExists() throws IOException {
+        // given
+        var workflow = file("{\"id\": \"sweep\", \"steps\": [{\"name\": \"b\", \"command\": \"x\"}]}");
+        master.answer("POST " + ROOT, 409, "{\"message\":\"Job 'sweep' already exists.\"}")
+                .answer("PUT " + ROOT + "/sweep", 404, "{}")
+                .answer("PUT " + ROOT + "/sweep", 409, "{\"message\":\"Cannot remove step 'a'.\"}")
+                .answer("PUT " + ROOT + "/sweep", 200, "{\"id\":\"sweep\",\"corrected\":[\"b\"]}");
+        // when, then
+        assertThat(terminal.run("run", workflow).errors()).contains("already exists");
+        assertThat(terminal.run("run", workflow).errors()).contains("Cannot remove step 'a'.");
+        assertThat(terminal.run("run", workflow, "--dry-run").output()).isEqualTo("~ sweep\nWould correct: b.\n");
+        assertThat(terminal.run("run", workflow, "--detach").output()).startsWith("Corrected sweep: b.\n");
+        assertThat(master.requests()).containsOnlyOnce("PUT " + ROOT + "/sweep?dryRun=true");
+    }
+
+    @Test
+    void shouldStoreListDispatchAndRemoveADefinition() throws IOException {
+        // given
+        var yaml = Files.writeString(home.resolve("report.yaml"), """
+                kind: batch
+                id: report
+                parameters: [{name: DAY}, {name: RATE, default: 1.10}]
+                tasks: [x]
+                """);
+        var stored = """
+                {"id":"report","role":"*","created":true,"parameters":[{"name":"DAY"},{"name":"RATE","default":"1.10"}]}""";
+        master.answer("PUT " + ROOT + "/_stored/report", 201, stored)
+                .answer("GET " + ROOT + "/_stored", 200, "{\"stored\":[%s]}".formatted(stored))
+                .answer("POST " + ROOT + "/_stored/report/runs", 201, job("waiting", 0, 0, 0))
+                .answer("GET " + ROOT + "/sweep", 200, job("succeeded", 0, 4, 0))
+                .answer("DELETE " + ROOT + "/_stored/report", 200, "{\"id\":\"report\"}");
+        // when
+        var run = terminal.run("run", yaml.toString());
+        var dispatch = terminal.run("batch", "dispatch", "report", "DAY=a=b c", "RATE=");
+        // then
+        assertThat(run.errors()).isEmpty();
+        assertThat(run.output())
+                .isEqualTo("Stored report. Run it with: moor batch dispatch report DAY=VALUE [RATE=1.10]\n");
+        assertThat(dispatch.output()).isEqualTo("Created sweep: 4 tasks.\nsweep finished: 4 tasks succeeded.\n");
+        assertThat(master.bodies().getFirst()).contains("\"default\":\"1.10\"").doesNotContain("kind");
+        assertThat(master.bodies().getLast()).isEqualTo("{\"parameters\":{\"DAY\":\"a=b c\",\"RATE\":\"\"}}");
+        assertThat(terminal.run("batch", "stored").output()).contains("report", "DAY=VALUE [RATE=1.10]");
+        assertThat(terminal.run("batch", "unstore", "report").output()).contains("Removed stored definition report.");
+        assertThat(terminal.run("batch", "dispatch", "report", "DAY").errors()).contains("NAME=VALUE");
+        assertThat(terminal.run("batch", "dispatch", "report", "A=1", "A=2").errors())
+                .contains("given once");
+        assertThat(terminal.run("batch", "logs", "sweep", "DAY=1").errors()).contains("is not a task index");
+    }
+
+    @Test
     void shouldSayHowItIsCalled() {
         assertThat(terminal.run("batch", "status").errors()).contains("'moor batch status' requires a job ID.");
         assertThat(terminal.run("batch", "logs", "sweep").errors())

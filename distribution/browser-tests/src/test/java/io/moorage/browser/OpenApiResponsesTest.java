@@ -25,6 +25,8 @@ class OpenApiResponsesTest {
     private static final Pattern PARAMETER = Pattern.compile("\\{(\\w+)}");
     private static final Pattern PLUGIN_PATH = Pattern.compile("/(batch|engines/|workloads/).*");
 
+    private static final String STORED = "{'id':'report','parameters':[{'name':'DAY','default':'1'}],'tasks':['true']}";
+
     private static LocalCluster up;
     private static OpenApiClient api;
 
@@ -46,6 +48,7 @@ class OpenApiResponsesTest {
                 "taskId", task.get("id").asText(),
                 "role", "shop",
                 "batchId", "ci",
+                "storedId", "report",
                 "kind", "service",
                 "pluginId", "service",
                 "workloadId", "huge",
@@ -62,6 +65,7 @@ class OpenApiResponsesTest {
         api.call("POST", "/workloads/service", "{'id':'/huge','role':'shop','cmd':'true','cpus':999}");
         api.call("POST", "/workloads/cron", "{'name':'nightly','schedule':'0 0 1 1 *','command':'true'}");
         api.call("POST", "/workloads/engine", ENGINE);
+        api.call("PUT", "/batch/_stored/report", STORED);
         api.call("POST", "/batch", """
                 {'id':'ci',%s,'steps':[{'name':'build','command':'true','matrix':{'OS':['linux']}},
                  {'name':'test','after':['build'],'command':'exit 3'}]}""".formatted(SMALL));
@@ -129,6 +133,12 @@ class OpenApiResponsesTest {
         up.await("the job has failed", () -> up.api().get(ROOT + "/batch/once").has("endedAt"));
         api.call("POST", "/batch/once/retry", "{'failed':true}");
         api.call("DELETE", "/batch/once", "");
+        api.call("POST", "/batch", "{'id':'fix','steps':[{'name':'a','command':'true','cpus':998}]}");
+        api.call("PUT", "/batch/fix", "{'id':'fix','steps':[{'name':'a','command':'true','cpus':999}]}");
+        api.call("DELETE", "/batch/fix", "");
+        api.call("PUT", "/batch/_stored/other", STORED.replace("report", "other"));
+        api.call("POST", "/batch/_stored/other/runs?dryRun=true", "{'parameters':{'DAY':'2'}}");
+        api.call("DELETE", "/batch/_stored/other", "");
         api.call("POST", "/workloads/engine", ENGINE.replace("tiny", "other"));
         api.call("PATCH", "/workloads/engine/other", "{'count':0}");
         api.call("POST", "/workloads/engine/other", "{'component':'giant','count':1}");

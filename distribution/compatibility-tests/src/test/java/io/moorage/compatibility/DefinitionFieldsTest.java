@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.moorage.batch.model.StoredDefinition;
 import io.moorage.batch.model.WorkflowReader;
 import io.moorage.cli.workload.definition.Definition;
 import io.moorage.cron.model.JobReader;
@@ -77,6 +78,7 @@ class DefinitionFieldsTest {
         var fields = compare("batch", json -> {
             io.moorage.batch.model.JobReader.read(json);
             WorkflowReader.read(json);
+            StoredDefinition.read(json);
         });
 
         // All are looked up to be rejected, except a step's "after", which the CLI copies from the job's fields.

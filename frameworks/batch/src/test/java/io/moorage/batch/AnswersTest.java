@@ -103,7 +103,8 @@ class AnswersTest {
         refused(404, "No such endpoint", send("GET", "/sweep/else", ""));
         refused(404, "No such endpoint", send("GET", "/sweep/results/0", ""));
         refused(405, "use GET or POST", send("PUT", "", JOB));
-        refused(405, "use GET or DELETE", send("PUT", "/sweep", JOB));
+        refused(405, "use GET, PUT or DELETE", send("POST", "/sweep", JOB));
+        refused(409, "only the steps of a workflow can be corrected", send("PUT", "/sweep", JOB));
         refused(405, "use GET.", send("POST", "/sweep/results", ""));
         refused(405, "use POST.", send("GET", "/sweep/retry", ""));
         refused(400, "'state' is 'odd', but must be one of", send("GET", "/sweep/results?state=odd", ""));

@@ -36,7 +36,9 @@ import picocli.CommandLine.Parameters;
             "A definition with 'kind' goes to the plugin that serves that kind.",
             "Without it, a definition with 'schedule' or 'parents' is a cron job, with 'tasks', 'array', 'matrix' "
                     + "or 'steps' a batch job, otherwise a service.",
-            "An existing service is updated; fields omitted from the file keep their values unless --replace is set."
+            "An existing service is updated; fields omitted from the file keep their values unless --replace is set.",
+            "In an existing workflow, steps that have failed or not started are corrected, and earlier results are kept.",
+            "A batch definition with 'parameters' is only stored; run it with 'moor batch dispatch'."
         })
 public final class RunVerb extends AskingVerb {
     @Parameters(paramLabel = "FILE", description = "a JSON or YAML file, or - for standard input")
@@ -119,7 +121,7 @@ public final class RunVerb extends AskingVerb {
             var siblings = byKind.getOrDefault(definition.kindName(), Map.of());
             var request = new RunRequest(this, definition, siblings, options, replace, watchTime);
             submissions.add(resolver.bundled(definition.kindName())
-                    .filter(kind -> !definition.namesKind())
+                    .filter(kind -> !definition.namesKind() || definition.isStored())
                     .map(kind -> kind.submission(request))
                     .orElseGet(() -> new KindRun(master, request)));
         }

@@ -20,6 +20,71 @@ paths:
         '201':
           description: The job was created.
           content: {application/json: {schema: {$ref: '#/components/schemas/SubmittedBatch'}}}
+  /batch/_stored:
+    get:
+      operationId: listStoredBatches
+      summary: List the stored definitions
+      responses:
+        '200':
+          description: The definitions.
+          content:
+            application/json:
+              schema:
+                type: object
+                required: [stored]
+                properties:
+                  stored: {type: array, items: {$ref: '#/components/schemas/StoredBatch'}}
+  /batch/_stored/{storedId}:
+    parameters:
+      - {name: storedId, in: path, required: true, schema: {type: string}}
+    get:
+      operationId: getStoredBatch
+      summary: Get a stored definition
+      responses:
+        '200':
+          description: The definition.
+          content: {application/json: {schema: {$ref: '#/components/schemas/WholeStoredBatch'}}}
+    put:
+      operationId: storeBatch
+      summary: Store or replace a definition without running it
+      parameters:
+        - {name: dryRun, in: query, description: Only validates the definition., schema: {type: boolean}}
+      requestBody:
+        required: true
+        content: {application/json: {schema: {$ref: '#/components/schemas/StoredBatchDefinition'}}}
+      responses:
+        '200':
+          description: The definition was replaced, or is valid (dry run).
+          content: {application/json: {schema: {$ref: '#/components/schemas/WholeStoredBatch'}}}
+        '201':
+          description: The definition was stored.
+          content: {application/json: {schema: {$ref: '#/components/schemas/WholeStoredBatch'}}}
+    delete:
+      operationId: removeStoredBatch
+      summary: Remove a stored definition and keep its runs
+      responses:
+        '200':
+          description: The definition was removed.
+          content: {application/json: {schema: {type: object, required: [id], properties: {id: {type: string}}}}}
+  /batch/_stored/{storedId}/runs:
+    parameters:
+      - {name: storedId, in: path, required: true, schema: {type: string}}
+    post:
+      operationId: dispatchBatch
+      summary: Run a stored definition under a new ID
+      parameters:
+        - {name: dryRun, in: query, description: Only validates the request., schema: {type: boolean}}
+      requestBody:
+        content:
+          application/json:
+            schema: {type: object, properties: {parameters: {$ref: '#/components/schemas/Labels'}}}
+      responses:
+        '200':
+          description: The request is valid (dry run).
+          content: {application/json: {schema: {$ref: '#/components/schemas/SubmittedBatch'}}}
+        '201':
+          description: The run was created.
+          content: {application/json: {schema: {$ref: '#/components/schemas/SubmittedBatch'}}}
   /batch/{batchId}:
     parameters:
       - {name: batchId, in: path, required: true, schema: {type: string}}
@@ -28,6 +93,26 @@ paths:
       summary: Get a job's progress and definition
       responses:
         '200': {description: The job., content: {application/json: {schema: {$ref: '#/components/schemas/WholeBatch'}}}}
+    put:
+      operationId: correctWorkflow
+      summary: Change the steps of a workflow that have failed or not started
+      parameters:
+        - {name: dryRun, in: query, description: Only validates the change., schema: {type: boolean}}
+      requestBody:
+        required: true
+        content: {application/json: {schema: {$ref: '#/components/schemas/BatchDefinition'}}}
+      responses:
+        '200':
+          description: The workflow was corrected, or the change is valid (dry run).
+          content:
+            application/json:
+              schema:
+                allOf:
+                  - {$ref: '#/components/schemas/SubmittedBatch'}
+                  - type: object
+                    required: [corrected]
+                    properties:
+                      corrected: {type: array, items: {type: string}, description: 'Changed, removed and added steps.'}
     delete:
       operationId: cancelBatch
       summary: Kill a job's tasks and delete the job
@@ -219,6 +304,34 @@ components:
             steps:
               type: array
               items: {allOf: [{$ref: '#/components/schemas/BatchWork'}, {$ref: '#/components/schemas/StepLinks'}]}
+    BatchParameter:
+      type: object
+      required: [name]
+      properties:
+        name: {type: string}
+        default: {type: string, description: Absent if the parameter is required.}
+    StoredBatch:
+      type: object
+      required: [id, role, parameters]
+      properties:
+        id: {type: string}
+        role: {type: string}
+        parameters: {type: array, items: {$ref: '#/components/schemas/BatchParameter'}}
+    WholeStoredBatch:
+      allOf:
+        - {$ref: '#/components/schemas/StoredBatch'}
+        - type: object
+          required: [definition]
+          properties:
+            definition: {$ref: '#/components/schemas/StoredBatchDefinition'}
+            created: {type: boolean, description: 'In the response to PUT, whether the ID is new.'}
+    StoredBatchDefinition:
+      allOf:
+        - {$ref: '#/components/schemas/BatchDefinition'}
+        - type: object
+          required: [parameters]
+          properties:
+            parameters: {type: array, items: {$ref: '#/components/schemas/BatchParameter'}}
     BatchWork:
       description: See docs/workloads/batch.md and docs/reference/task-fields.md.
       type: object

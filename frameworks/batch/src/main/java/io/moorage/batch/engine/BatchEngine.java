@@ -32,7 +32,7 @@ public final class BatchEngine {
         steering = new Steering(state, reconciliation, queue);
         var updates = new StatusUpdates<>(state.tracker(), reconciliation, facts, state::unreadable);
         dispatcher = new EventDispatcher<>(reconciliation, updates, steering);
-        commands = new Commands(state, reconciliation);
+        commands = new Commands(state, reconciliation, queue);
     }
 
     public void on(Turn turn, SchedulerEvent event) {

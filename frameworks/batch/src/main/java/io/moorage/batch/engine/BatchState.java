@@ -5,6 +5,7 @@ import io.moorage.api.ClusterLineage;
 import io.moorage.api.TaskId;
 import io.moorage.api.TaskStatus;
 import io.moorage.api.tenancy.Requester;
+import io.moorage.batch.model.JobDefinition;
 import io.moorage.framework.state.Quarantine;
 import io.moorage.workload.Turn;
 import io.moorage.workload.launch.Alarms;
@@ -40,6 +41,7 @@ public final class BatchState {
     private final Alarms<TaskId> deadlines = new Alarms<>();
     private final StateWriter writer = new StateWriter();
     private final Quarantine quarantine = new Quarantine(writer, StateCodec.VERSION);
+    private final StoredDefinitions stored = new StoredDefinitions(writer, quarantine);
     private final Set<ChunkName> changedChunks = new LinkedHashSet<>();
     private final Set<String> changedCourses = new LinkedHashSet<>();
     private final Set<String> touched = new TreeSet<>();
@@ -64,6 +66,10 @@ public final class BatchState {
 
     public Optional<Job> job(String id) {
         return Optional.ofNullable(jobs.get(id));
+    }
+
+    public StoredDefinitions stored() {
+        return stored;
     }
 
     public Optional<Workflow> workflow(String id) {
@@ -145,6 +151,20 @@ public final class BatchState {
         writer.put(StateKey.JOB.of(job.id()), StateCodec.writeJob(job));
         changedCourses.add(job.id());
         touch(job);
+    }
+
+    /** Gives a step a definition with the same indices, and keeps its results. */
+    void redefine(Job job, JobDefinition definition) {
+        if (!definition.equals(job.definition())) {
+            var workflow = workflowOf(job).orElseThrow();
+            workflow.remove(job);
+            roles.remove(job.definition().claim());
+            job.redefine(definition);
+            roles.add(definition.claim());
+            workflow.add(job);
+            writer.put(StateKey.JOB.of(job.id()), StateCodec.writeJob(job));
+            touch(job);
+        }
     }
 
     /** Forgets a job of which nothing runs. */

@@ -1,50 +1,40 @@
 package io.moorage.batch.engine;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.moorage.batch.model.DefinitionReader;
 import io.moorage.batch.model.JobDefinition;
 import io.moorage.batch.model.JobLimits;
-import io.moorage.batch.model.JobReader;
-import io.moorage.batch.model.WorkflowReader;
 import io.moorage.framework.model.Refusal;
 import io.moorage.framework.model.Refusal.Kind;
 import io.moorage.framework.model.Result;
 import io.moorage.workload.Turn;
 import io.moorage.workload.launch.RoleUse;
-import io.moorage.workload.spec.Admission;
-import io.moorage.workload.spec.ParameterProblem;
 import io.moorage.workload.task.Reconciliation;
-import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /** What users ask for. Each either changes the state, or is refused and changes nothing. */
 public final class Commands {
     private final BatchState state;
     private final Reconciliation<LiveTask> reconciliation;
+    private final JobQueue queue;
 
-    Commands(BatchState state, Reconciliation<LiveTask> reconciliation) {
+    Commands(BatchState state, Reconciliation<LiveTask> reconciliation, JobQueue queue) {
         this.state = state;
         this.reconciliation = reconciliation;
+        this.queue = queue;
     }
 
     /** Creates a job, or the jobs of a workflow. Unless {@code keep} is set, they are only validated. */
     public Result<List<Job>> create(Turn turn, JsonNode body, boolean keep) {
-        int bytes = body.toString().getBytes(StandardCharsets.UTF_8).length;
-        if (bytes > JobLimits.DEFINITION_BYTES_MAX) {
-            return Result.refused(
-                    Kind.INVALID,
-                    "The job definition is too large: %d bytes (limit %d). Use one command with an 'array' of indices, or move large content into files.",
-                    bytes,
-                    JobLimits.DEFINITION_BYTES_MAX);
-        }
-        Result<List<JobDefinition>> given = body.has("steps")
-                ? WorkflowReader.read(body)
-                : JobReader.read(body).map(List::of);
-        return given.flatMap(definitions -> admit(turn, definitions))
-                .flatMap(this::checkIds)
-                .flatMap(this::checkLimits)
+        return DefinitionReader.read(body)
+                .flatMap(given -> JobAdmission.admit(turn.caller(), given, List.of()))
+                .flatMap(given -> checkIds(List.of(body.path("id").asText()), given))
+                .flatMap(given -> checkIds(given.stream().map(JobDefinition::id).toList(), given))
+                .flatMap(given -> checkLimits(given, List.of()))
+                .map(given -> given.stream()
+                        .map(job -> new Job(job, turn.entropy().hex(), turn.now()))
+                        .toList())
                 .flatMap(jobs -> checkDependencies(turn, jobs))
                 .map(jobs -> {
                     if (keep) {
@@ -55,38 +45,45 @@ public final class Commands {
                 });
     }
 
-    private static Result<List<Job>> admit(Turn turn, List<JobDefinition> definitions) {
-        var jobs = new ArrayList<Job>();
-        for (var given : definitions) {
-            var problem = ParameterProblem.find(given.spec());
-            if (problem.isPresent()) {
-                return Result.refused(
-                        Kind.INVALID,
-                        "Job '%s' is not valid: %s",
-                        given.id(),
-                        problem.get().message());
-            }
-            var admission = Admission.of(turn.caller(), given.spec(), Optional.empty());
-            if (admission.rejection().isPresent()) {
-                return Result.refused(
-                        Kind.FORBIDDEN, "%s", admission.rejection().get());
-            }
-            if (given.gang() && GangLaunches.chars(given) > JobLimits.GANG_CHARS_MAX) {
-                return Result.refused(
-                        Kind.INVALID,
-                        "The commands and variables of all members of gang '%s' exceed %d characters. Move large content into files.",
-                        given.id(),
-                        JobLimits.GANG_CHARS_MAX);
-            }
-            jobs.add(new Job(given.withSpec(admission.spec()), turn.entropy().hex(), turn.now()));
+    /** Replaces the definition of a workflow. Unless {@code keep} is set, the change is only validated. */
+    public Result<Correction> correct(Turn turn, String id, JsonNode body, boolean keep) {
+        var jobs = state.members(id);
+        if (jobs.isEmpty()) {
+            return new Result.Refused<>(noJob(id));
         }
-        return new Result.Ok<>(jobs);
+        var workflow = state.workflow(id);
+        if (workflow.isEmpty() || !body.has("steps")) {
+            return Result.refused(
+                    Kind.CONFLICT, "Cannot change job '%s': only the steps of a workflow can be corrected.", id);
+        }
+        if (workflow.get().removing()) {
+            return Result.refused(Kind.CONFLICT, "Job '%s' is being removed. Wait for its tasks to terminate.", id);
+        }
+        var previous = jobs.stream().map(Job::definition).toList();
+        return DefinitionReader.read(
+                        JobAdmission.withRole(body, previous.getFirst().role()))
+                .flatMap(given -> body.path("id").asText().equals(id)
+                        ? JobAdmission.admit(turn.caller(), given, previous)
+                        : otherId(id))
+                .flatMap(given -> checkLimits(given, jobs))
+                .flatMap(given -> Correction.plan(workflow.get(), given))
+                .flatMap(correction -> checkIds(
+                        correction.added().stream().map(JobDefinition::id).toList(), correction))
+                .map(correction -> {
+                    if (keep) {
+                        correction.apply(turn, state, queue);
+                    }
+                    return correction;
+                });
     }
 
-    private Result<List<Job>> checkIds(List<Job> jobs) {
-        for (var id : Stream.concat(
-                        Stream.of(jobs.getFirst().submissionId()), jobs.stream().map(Job::id))
-                .toList()) {
+    static <T> Result<T> otherId(String id) {
+        return Result.refused(Kind.INVALID, "The definition's 'id' must be '%.80s', as in the path.", id);
+    }
+
+    /** Returns the value if all IDs are free. */
+    private <T> Result<T> checkIds(List<String> ids, T value) {
+        for (var id : ids) {
             var same = state.members(id);
             if (!same.isEmpty() || state.isSetAside(id)) {
                 return Result.refused(
@@ -97,15 +94,16 @@ public final class Commands {
                         id);
             }
         }
-        return new Result.Ok<>(jobs);
+        return new Result.Ok<>(value);
     }
 
-    private Result<List<Job>> checkLimits(List<Job> jobs) {
-        if (state.jobs().size() + jobs.size() > JobLimits.JOBS_MAX) {
+    private Result<List<JobDefinition>> checkLimits(List<JobDefinition> jobs, List<Job> replaced) {
+        if (state.jobs().size() + jobs.size() - replaced.size() > JobLimits.JOBS_MAX) {
             return Result.refused(
                     Kind.INVALID, "The limit of %d jobs has been reached. Remove a job first.", JobLimits.JOBS_MAX);
         }
-        int tasks = jobs.stream().mapToInt(Job::tasks).sum();
+        int tasks = jobs.stream().mapToInt(JobDefinition::tasks).sum()
+                - replaced.stream().mapToInt(Job::tasks).sum();
         if (state.tasks() + tasks > JobLimits.TASKS_TOTAL_MAX) {
             return Result.refused(
                     Kind.INVALID,
@@ -114,7 +112,7 @@ public final class Commands {
                     tasks,
                     JobLimits.TASKS_TOTAL_MAX);
         }
-        var role = jobs.getFirst().definition().role();
+        var role = jobs.getFirst().role();
         return state.roles().hasRoom(role)
                 ? new Result.Ok<>(jobs)
                 : Result.refused(Kind.INVALID, "%s", RoleUse.noRoom(role));

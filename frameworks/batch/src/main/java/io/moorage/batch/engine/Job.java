@@ -40,7 +40,6 @@ public final class Job {
     static final Comparator<Job> SUBMITTED =
             Comparator.comparing(Job::createdAt).thenComparingLong(job -> job.number);
 
-    private final JobDefinition definition;
     private final String tag;
     private final Instant createdAt;
     private final NavigableMap<Integer, String> laterTags = new TreeMap<>();
@@ -55,6 +54,7 @@ public final class Job {
     private final Map<AgentId, Integer> agentNumbers = new HashMap<>();
     private final Throughput throughput = new Throughput();
     private final Deque<Failure> failures = new ArrayDeque<>();
+    private JobDefinition definition;
     private long number;
     private int waitingCount;
     private int cursor;
@@ -330,6 +330,11 @@ public final class Job {
     }
 
     // ---- what changes, by BatchState
+
+    /** Replaces the definition with one that has the same indices. */
+    void redefine(JobDefinition changed) {
+        definition = changed;
+    }
 
     void number(long inSequence) {
         number = inSequence;

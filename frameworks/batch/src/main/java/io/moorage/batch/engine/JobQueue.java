@@ -91,6 +91,17 @@ final class JobQueue {
         }
     }
 
+    /** Removes a job before its definition is replaced, because the queue is sorted by that. */
+    void remove(Turn turn, Job job) {
+        for (var tasks : TaskClass.all(job)) {
+            queue.remove(tasks);
+            ledgers.close(tasks);
+        }
+        pausedGangs.set(job, Optional.empty());
+        gangs.set(turn, job, false);
+        demands.remove(job.id());
+    }
+
     void offered(Turn turn, List<Offer> offers) {
         queue.ripen(turn.now());
         var ready = queue.ready();

@@ -10,6 +10,9 @@ final class StateKey {
     static final RecordKey<String> CHUNK = RecordKey.ofText("chunk:");
     static final RecordKey<TaskId> TASK = new RecordKey<>("task:", TaskId::value);
 
+    /** The underscore keeps {@link #jobOf} from taking this for a record of the job with the same ID. */
+    static final RecordKey<String> STORED = RecordKey.ofText("stored:_");
+
     private StateKey() {}
 
     static String chunk(String id, int number) {

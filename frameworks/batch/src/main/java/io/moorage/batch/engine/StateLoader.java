@@ -32,6 +32,7 @@ public final class StateLoader {
                 .json(StateKey.COURSE, (id, json) -> StateCodec.readCourse(json, jobOf(state, StateKey.COURSE.of(id))))
                 .bytes(StateKey.CHUNK, (id, value) -> restoreChunk(state, StateKey.CHUNK.of(id), value))
                 .json(StateKey.TASK, (id, json) -> restoreTask(state, new TaskId(id), json))
+                .json(StateKey.STORED, state.stored()::restore)
                 .others()
                 .forEach((key, value) -> quarantine.add(key, RecordLoader.UNKNOWN_KEY));
         for (var id : state.setAsideJobs()) {

@@ -96,7 +96,8 @@ public final class Workflow {
     }
 
     void remove(Job job) {
-        steps.remove(job.step().position());
+        // During a correction, another step may have taken the position.
+        steps.remove(job.step().position(), job);
         byName.remove(job.step().name());
     }
 

@@ -30,6 +30,9 @@ public final class Api extends HttpApi {
     @Override
     protected Response route(Turn turn, Call call) {
         var rest = call.from(PREFIX).segments();
+        if (!rest.isEmpty() && rest.get(0).equals(StoredRoutes.SEGMENT)) {
+            return new StoredRoutes(engine).handle(turn, call, rest.subList(1, rest.size()));
+        }
         if (!rest.isEmpty()
                 && turn.caller().confined()
                 && engine.state().members(rest.get(0)).stream()

@@ -92,8 +92,11 @@ public final class BatchKind extends ForwardingKind {
     @Override
     public Runnable prepare(Change change, Cursor definition) {
         var job = fields(definition);
-        forward(change, "POST", Api.PATH, Map.of("dryRun", true), job);
-        return () -> forward(change, "POST", Api.PATH, Map.of(), job);
+        boolean corrects = engine.state().workflow(change.id()).isPresent();
+        var method = corrects ? "PUT" : "POST";
+        var path = corrects ? Api.PATH + "/" + change.id() : Api.PATH;
+        forward(change, method, path, Map.of("dryRun", true), job);
+        return () -> forward(change, method, path, Map.of(), job);
     }
 
     @Override

@@ -31,7 +31,7 @@ record JobRoutes(BatchEngine engine) {
     Response handleAll(Turn turn, Call call) {
         return switch (call.method()) {
             case "GET" -> list(turn);
-            case "POST" -> create(turn, call);
+            case "POST" -> create(turn, call, body(call));
             default -> throw wrongMethod("GET or POST");
         };
     }
@@ -55,15 +55,23 @@ record JobRoutes(BatchEngine engine) {
         return Answer.json(200, body);
     }
 
-    private Response create(Turn turn, Call call) {
+    Response create(Turn turn, Call call, JsonNode definition) {
         boolean dryRun = call.flag("dryRun", false);
-        var jobs = require(engine.commands().create(turn, body(call), !dryRun));
+        var jobs = require(engine.commands().create(turn, definition, !dryRun));
         var id = jobs.getFirst().submissionId();
         var json = withDefinition(turn, id, jobs);
         return dryRun ? Answer.json(200, json) : Answer.json(201, json, Map.of("Location", Api.PATH + "/" + id));
     }
 
-    private static JsonNode body(Call call) {
+    private Response correct(Turn turn, Call call, String id) {
+        var correction = require(engine.commands().correct(turn, id, body(call), !call.flag("dryRun", false)));
+        var json = summary(turn, id, members(engine, id));
+        json.set("definition", JobWriter.writeWorkflow(id, correction.definitions()));
+        correction.steps().forEach(json.putArray("corrected")::add);
+        return Answer.json(200, json);
+    }
+
+    static JsonNode body(Call call) {
         return switch (call.body()) {
             case Parsed.Document document -> document.node();
             case Parsed.Malformed malformed -> throw reject(Kind.MALFORMED, malformed.sentence());
@@ -82,13 +90,14 @@ record JobRoutes(BatchEngine engine) {
     Response handleOne(Turn turn, Call call, String id) {
         return switch (call.method()) {
             case "GET" -> whole(turn, id);
+            case "PUT" -> correct(turn, call, id);
             case "DELETE" -> {
                 engine.commands().remove(turn, id).ifPresent(refusal -> {
                     throw reject(refusal);
                 });
                 yield Answer.json(200, JsonText.object().put("id", id).put("state", "removing"));
             }
-            default -> throw wrongMethod("GET or DELETE");
+            default -> throw wrongMethod("GET, PUT or DELETE");
         };
     }
 

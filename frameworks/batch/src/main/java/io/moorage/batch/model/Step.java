@@ -29,7 +29,7 @@ public record Step(
         List<String> inputs,
         List<String> outputs) {
     /** The fields that name other steps. */
-    static final List<String> EDGES = List.of("after", "afterFailure", "afterAlways", "inputs");
+    public static final List<String> EDGES = List.of("after", "afterFailure", "afterAlways", "inputs");
 
     private static final int PATH_LENGTH_MAX = 256;
 

@@ -97,6 +97,38 @@ record BatchJob(BatchJobs jobs, JsonNode json) implements Workload {
         }
     }
 
+    /** Waits for a job that has just been submitted, and fails if one of its tasks does. */
+    JsonNode follow(Verb verb, boolean detach, Duration timeout) throws InterruptedException {
+        submittedNeverFits().ifPresent(why -> {
+            throw FailedException.refused(
+                    "The tasks of '%s' cannot be placed on any agent.".formatted(id()),
+                    why,
+                    "Cancel the job ('moor batch cancel %s') and resubmit it with fewer resources, or add a larger agent."
+                            .formatted(id()));
+        });
+        if (detach) {
+            verb.say("Check progress with 'moor batch status %s'.".formatted(id()));
+            return json;
+        }
+        var job = new BatchFollower(jobs, id(), timeout, verb::say).await();
+        if (job.count("failed") > 0) {
+            throw job.failure();
+        }
+        verb.say("%s finished: %s succeeded.".formatted(job.id(), Words.count(job.count("succeeded"), "task")));
+        return job.json();
+    }
+
+    private FailedException failure() {
+        var step = steps().stream().filter(one -> one.count("failed") > 0).findFirst();
+        return FailedException.refused(
+                "%d of %s in '%s' failed.".formatted(count("failed"), Words.count(count("tasks"), "task"), id()),
+                lastFailures().isEmpty()
+                        ? "Run 'moor batch results %s --failed' for details.".formatted(id())
+                        : String.join("\n", lastFailures()),
+                "List failures with 'moor batch results %s --failed', read a task's output with 'moor batch logs %s INDEX', and rerun them with 'moor batch retry %s'."
+                        .formatted(id(), step.orElse(this).id(), id()));
+    }
+
     String state() {
         return json.path("state").asText();
     }

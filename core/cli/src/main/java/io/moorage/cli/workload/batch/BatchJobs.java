@@ -22,7 +22,7 @@ import java.util.regex.Pattern;
 
 /** The kind {@code batch}: the batch framework's routes, and the table of its jobs. */
 public record BatchJobs(MasterClient master) implements BundledKind {
-    private static final String ROOT = "/moorage/v1/batch";
+    static final String ROOT = "/moorage/v1/batch";
 
     /** The format is {@code JOB.MARK.INDEX.LAUNCH}. */
     private static final Pattern TASK_ID = Pattern.compile("(?<job>.+)\\.\\w+\\.(?<index>\\d{1,9})\\.\\d{1,9}");
@@ -65,7 +65,9 @@ public record BatchJobs(MasterClient master) implements BundledKind {
 
     @Override
     public Submission submission(RunRequest request) {
-        return new BatchRun(this, request);
+        return request.definition().isStored()
+                ? new StoredSubmission(new StoredDefinitions(master), request)
+                : new BatchRun(this, request);
     }
 
     /** Returns no jobs if the master has no batch framework. */
@@ -105,6 +107,10 @@ public record BatchJobs(MasterClient master) implements BundledKind {
 
     Answer create(JsonNode definition, boolean dryRun) {
         return master.post(ROOT + (dryRun ? "?dryRun=true" : ""), Optional.of(definition));
+    }
+
+    Answer correct(String id, JsonNode definition, boolean dryRun) {
+        return master.put(path(id) + (dryRun ? "?dryRun=true" : ""), definition);
     }
 
     /** Returns the number of tasks that run again. */

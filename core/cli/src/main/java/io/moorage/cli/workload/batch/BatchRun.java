@@ -50,15 +50,22 @@ final class BatchRun implements Submission {
                 .put("tasks", job.count("tasks"))
                 .put("fits", never.isEmpty());
         never.ifPresent(why -> json.put("whyNot", why));
-        verb.say("+ " + job.id());
-        verb.say(
-                job.steps().isEmpty()
-                        ? "Would run %s, at most %d at a time."
-                                .formatted(
-                                        tasks(),
-                                        job.json().at("/definition/concurrency").asInt())
-                        : "Would run up to %s in %s."
-                                .formatted(tasks(), Words.count(job.steps().size(), "step")));
+        if (corrected().isEmpty()) {
+            verb.say("+ " + job.id());
+            verb.say(
+                    job.steps().isEmpty()
+                            ? "Would run %s, at most %d at a time."
+                                    .formatted(
+                                            tasks(),
+                                            job.json()
+                                                    .at("/definition/concurrency")
+                                                    .asInt())
+                            : "Would run up to %s in %s."
+                                    .formatted(tasks(), Words.count(job.steps().size(), "step")));
+        } else {
+            json.set("corrected", job.json().path("corrected"));
+            verb.say("~ %s\nWould correct: %s.".formatted(job.id(), corrected()));
+        }
         never.ifPresent(why -> verb.say("Cannot be placed on any agent: " + why));
         return json;
     }
@@ -71,28 +78,15 @@ final class BatchRun implements Submission {
     @Override
     public void submit() {
         send(definition.json(), false);
-        verb.say("Created %s: %s.".formatted(job.id(), tasks()));
+        verb.say(
+                corrected().isEmpty()
+                        ? "Created %s: %s.".formatted(job.id(), tasks())
+                        : "Corrected %s: %s.".formatted(job.id(), corrected()));
     }
 
     @Override
     public JsonNode await() throws InterruptedException {
-        job.submittedNeverFits().ifPresent(why -> {
-            throw FailedException.refused(
-                    "The tasks of '%s' cannot be placed on any agent.".formatted(job.id()),
-                    why,
-                    "Cancel the job ('moor batch cancel %s') and resubmit it with fewer resources, or add a larger agent."
-                            .formatted(job.id()));
-        });
-        if (request.options().detach()) {
-            verb.say("Check progress with 'moor batch status %s'.".formatted(job.id()));
-            return job.json();
-        }
-        job = new BatchFollower(jobs, job.id(), request.options().timeout(), verb::say).await();
-        if (job.count("failed") > 0) {
-            throw failure();
-        }
-        verb.say("%s finished: %s succeeded.".formatted(job.id(), Words.count(job.count("succeeded"), "task")));
-        return job.json();
+        return job.follow(verb, request.options().detach(), request.options().timeout());
     }
 
     private void send(JsonNode json, boolean dryRun) {
@@ -103,6 +97,11 @@ final class BatchRun implements Submission {
                             .formatted(jobs.master().address()),
                     "The batch framework is not running: /moorage/v1/batch is unavailable.",
                     "Check the plugins with 'moor plugin list', or run 'moor doctor'.");
+        }
+        if (answer.conflict() && json.has("steps")) {
+            var correction = jobs.correct(definition.id(), json, dryRun);
+            // The conflict may be with another role's job, or with the ID of a step.
+            answer = correction.notFound() ? answer : correction;
         }
         Rejections.check(
                 answer,
@@ -115,15 +114,9 @@ final class BatchRun implements Submission {
         job = new BatchJob(jobs, answer.json());
     }
 
-    private FailedException failure() {
-        var step = job.steps().stream().filter(one -> one.count("failed") > 0).findFirst();
-        return FailedException.refused(
-                "%d of %s in '%s' failed.".formatted(job.count("failed"), tasks(), job.id()),
-                job.lastFailures().isEmpty()
-                        ? "Run 'moor batch results %s --failed' for details.".formatted(job.id())
-                        : String.join("\n", job.lastFailures()),
-                "List failures with 'moor batch results %s --failed', read a task's output with 'moor batch logs %s INDEX', and rerun them with 'moor batch retry %s'."
-                        .formatted(job.id(), step.orElse(job).id(), job.id()));
+    /** Returns the names of the steps that the last request corrected, or an empty text for a new job. */
+    private String corrected() {
+        return String.join(", ", Json.texts(job.json().path("corrected")));
     }
 
     private String tasks() {

@@ -12,6 +12,8 @@ import io.moorage.cli.text.Table;
 import io.moorage.cli.text.Words;
 import io.moorage.cli.workload.kind.Listing;
 import io.moorage.cli.workload.kind.Revocability;
+import java.time.Duration;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
@@ -33,7 +35,10 @@ import picocli.CommandLine.Parameters;
             "retry ID                rerun failed tasks, the finished tasks in --indices RANGE, or a workflow --from STEP",
             "logs ID INDEX           print a task's stdout (or --stderr) while its sandbox exists",
             "outputs ID INDEX        write the declared outputs of a step's task to stdout, as a tar archive",
-            "cancel ID               kill running tasks and delete the job"
+            "cancel ID               kill running tasks and delete the job",
+            "dispatch ID NAME=VALUE  run a stored definition with these parameters; each run gets its own ID",
+            "stored [ID]             list the stored definitions, or print one; 'moor run FILE' stores and updates them",
+            "unstore ID              remove a stored definition; its runs are kept"
         })
 public final class BatchVerb extends AskingVerb {
     enum Action {
@@ -43,17 +48,24 @@ public final class BatchVerb extends AskingVerb {
         retry,
         logs,
         outputs,
-        cancel
+        cancel,
+        dispatch,
+        stored,
+        unstore
     }
 
     @Parameters(index = "0", paramLabel = "ACTION", description = "one of ${COMPLETION-CANDIDATES}")
     private Action action = Action.list;
 
-    @Parameters(index = "1", arity = "0..1", paramLabel = "ID", description = "a job, a workflow or WORKFLOW--STEP")
+    @Parameters(
+            index = "1",
+            arity = "0..1",
+            paramLabel = "ID",
+            description = "a job, a workflow, WORKFLOW--STEP or a stored definition")
     private Optional<String> id = Optional.empty();
 
-    @Parameters(index = "2", arity = "0..1", paramLabel = "INDEX", description = "task index")
-    private Optional<Integer> index = Optional.empty();
+    @Parameters(index = "2..*", paramLabel = "ARGUMENT", description = "a task's INDEX, or NAME=VALUE for dispatch")
+    private List<String> arguments = new ArrayList<>();
 
     @Option(names = "--failed", description = "only failed tasks (the default for retry)")
     private boolean failed;
@@ -73,12 +85,28 @@ public final class BatchVerb extends AskingVerb {
     @Option(names = "--stderr", description = "show stderr instead of stdout")
     private boolean stderr;
 
+    @Option(names = "--detach", description = "dispatch and return without waiting")
+    private boolean detach;
+
+    @Option(
+            names = "--timeout",
+            paramLabel = "SECONDS",
+            description =
+                    "stop waiting for a dispatched run after this long without progress (default: ${DEFAULT-VALUE})")
+    private int timeoutSeconds = 60;
+
     public BatchVerb(Surroundings surroundings) {
         super(surroundings);
     }
 
     @Override
-    protected ExitCode run() {
+    protected ExitCode run() throws InterruptedException {
+        if (action != Action.dispatch && !String.join(" ", arguments).matches("(-?\\d{1,9})?")) {
+            throw FailedException.usage(
+                    "Invalid arguments for 'moor batch %s'.".formatted(action),
+                    "'%s' is not a task index.".formatted(String.join(" ", arguments)),
+                    "Run 'moor batch --help' for the available actions.");
+        }
         var jobs = new BatchJobs(master());
         id = id.map(jobs::withoutPrefix);
         switch (action) {
@@ -93,8 +121,35 @@ public final class BatchVerb extends AskingVerb {
             case logs -> copy(jobs, stderr ? "stderr" : "stdout");
             case outputs -> copy(jobs, TaskFiles.ARCHIVE);
             case cancel -> cancel(jobs);
+            case dispatch -> dispatch(jobs);
+            case stored -> stored();
+            case unstore -> {
+                answer(new StoredDefinitions(master()).remove(id()));
+                say("Removed stored definition %s.".formatted(id()));
+            }
         }
         return ExitCode.OK;
+    }
+
+    private void dispatch(BatchJobs jobs) throws InterruptedException {
+        var job = new BatchJob(jobs, new StoredDefinitions(master()).run(id(), arguments));
+        say("Created %s: %s.".formatted(job.id(), Words.count(job.count("tasks"), "task")));
+        answer(job.follow(this, detach, Duration.ofSeconds(timeoutSeconds)));
+    }
+
+    private void stored() {
+        var definitions = new StoredDefinitions(master());
+        if (id.isPresent()) {
+            var definition = definitions.definition(id());
+            answer(definition);
+            say(definition.toPrettyString());
+        } else {
+            var all = definitions.all();
+            Listing.print(
+                    this,
+                    List.of(new Listing("stored", all, StoredDefinitions.table(all))),
+                    "No stored definitions. Store a workflow that has 'parameters' with 'moor run FILE'.");
+        }
     }
 
     private void results(BatchJobs jobs) {
@@ -164,10 +219,14 @@ public final class BatchVerb extends AskingVerb {
     }
 
     private void copy(BatchJobs jobs, String file) {
-        int wanted = index.orElseThrow(() -> FailedException.usage(
-                "'moor batch %s' requires a task index.".formatted(action),
-                "Files are read for one task at a time.",
-                "List the tasks with 'moor batch results %s'.".formatted(id())));
+        int wanted = arguments.stream()
+                .filter(text -> !text.isEmpty())
+                .findFirst()
+                .map(Integer::valueOf)
+                .orElseThrow(() -> FailedException.usage(
+                        "'moor batch %s' requires a task index.".formatted(action),
+                        "Files are read for one task at a time.",
+                        "List the tasks with 'moor batch results %s'.".formatted(id())));
         jobs.sandbox(id(), wanted).copy(file, surroundings().out());
     }
 
@@ -180,6 +239,8 @@ public final class BatchVerb extends AskingVerb {
         return id.orElseThrow(() -> FailedException.usage(
                 "'moor batch %s' requires a job ID.".formatted(action),
                 "No job was specified.",
-                "List the jobs with 'moor batch list'."));
+                action == Action.dispatch || action == Action.unstore
+                        ? "List the definitions with 'moor batch stored'."
+                        : "List the jobs with 'moor batch list'."));
     }
 }

@@ -54,6 +54,11 @@ public record Definition(Kind kind, ObjectNode json, String file, SourceMap sour
         return json.path("kind").isTextual();
     }
 
+    /** Returns whether this is a batch definition that is stored, and run later by name. */
+    public boolean isStored() {
+        return kind == Kind.BATCH && json.has("parameters");
+    }
+
     /** Returns the kind that the definition names, or else the kind that its fields imply. */
     public String kindName() {
         return namesKind() ? json.get("kind").asText() : kind.name().toLowerCase(Locale.ROOT);

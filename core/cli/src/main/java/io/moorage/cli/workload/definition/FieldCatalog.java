@@ -91,7 +91,7 @@ record FieldCatalog(SourceMap source, BiConsumer<Integer, String> warnings) {
             var fields = Json.read(UserText.read(in));
             // A workflow's step also has the fields of a job.
             fields.withObject("/batch/steps")
-                    .setAll(fields.withObject("/batch").deepCopy().remove(List.of("kind", "steps")));
+                    .setAll(fields.withObject("/batch").deepCopy().remove(List.of("kind", "steps", "parameters")));
             return fields;
         } catch (IOException broken) {
             throw new UncheckedIOException(broken);
