@@ -1,6 +1,7 @@
 package io.moorage.link;
 
 import io.moorage.api.Devices;
+import io.moorage.api.GroupMemberKind;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
@@ -42,6 +43,7 @@ public final class Capabilities {
             RECLAIM,
             Devices.CAPABILITY,
             "config-files",
+            GroupMemberKind.CAPABILITY,
             "exec",
             "executors",
             "health-checks",

@@ -184,11 +184,11 @@ public record AgentImage(
                         .map(HeldContainer::of));
     }
 
-    /** Returns the containers of all command tasks and executors, in a stable order. */
+    /** Returns the containers of all command tasks and executors that were launched, in a stable order. */
     public List<ContainerConfig> runningContainers() {
         return Stream.concat(
                         heldTasks()
-                                .filter(held -> held.live() && !held.hosted())
+                                .filter(held -> held.live() && !held.hosted() && !TaskGroups.isWaiting(this, held))
                                 .flatMap(held -> held.container().stream()),
                         heldExecutors().stream()
                                 .filter(executor -> executor.info().custom())

@@ -11,7 +11,7 @@ record CheckResults(Streams streams, Session session, ExecutorLifecycle lifecycl
             var status = Statuses.health(turn, held, changed.healthy(), changed.message());
             streams.queue(turn, session, held, status.withHealthResults(changed.results()));
             if (changed.kill()) {
-                lifecycle.stop(turn, changed.containerId(), Optional.empty());
+                lifecycle.stopNow(turn, changed.containerId(), Optional.empty());
             }
         });
     }

@@ -1,6 +1,7 @@
 package io.moorage.agent.engine;
 
 import io.moorage.api.ExitStatus;
+import io.moorage.api.GroupMemberKind;
 import io.moorage.api.TaskState;
 import io.moorage.api.TaskStatus;
 import io.moorage.api.containerizer.ContainerConfig;
@@ -67,11 +68,13 @@ record CommandExecutor(HeldTask task, Timers timers, Streams streams, Session se
         if (task.state() != TaskState.TASK_RUNNING && task.state() != TaskState.TASK_KILLING) {
             report(turn, Statuses.running(turn, current(turn)));
         }
-        if (task.killDeadline().isPresent()) {
-            // The first signal may have come before the process existed.
-            signal(turn, task.killDeadline().get().isAfter(turn.now()) ? SignalNames.SIGTERM : SignalNames.SIGKILL);
-        } else {
+        // The first signal may have come before the process existed.
+        if (task.killDeadline().isEmpty()) {
             watch(turn);
+        } else if (!task.killDeadline().get().isAfter(turn.now())) {
+            signal(turn, SignalNames.SIGKILL);
+        } else if (!TaskGroups.isNeededSidecar(turn.image(), task)) {
+            signal(turn, SignalNames.SIGTERM);
         }
     }
 
@@ -84,7 +87,17 @@ record CommandExecutor(HeldTask task, Timers timers, Streams streams, Session se
     @Override
     public void terminated(Turn turn, Termination termination) {
         unwatch(turn);
-        report(turn, terminalStatus(turn, termination));
+        var status = terminalStatus(turn, termination);
+        boolean failedInit = task.kind() == GroupMemberKind.INIT && status.state() == TaskState.TASK_FAILED;
+        report(turn, failedInit ? Statuses.ofFailedInit(task, status) : status);
+    }
+
+    /** Gives a member of a group that waited for an init container its terminal status. */
+    void cancelled(Turn turn, String cause) {
+        var message = "Not started. " + cause;
+        report(
+                turn,
+                Statuses.evicted(turn, task, Optional.empty()).orElseGet(() -> Statuses.failed(turn, task, message)));
     }
 
     private TaskStatus terminalStatus(Turn turn, Termination termination) {

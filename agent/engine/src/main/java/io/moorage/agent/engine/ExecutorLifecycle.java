@@ -2,7 +2,6 @@ package io.moorage.agent.engine;
 
 import io.moorage.api.ContainerId;
 import io.moorage.api.ExitStatus;
-import io.moorage.api.TaskState;
 import io.moorage.api.containerizer.ContainerConfig;
 import io.moorage.api.containerizer.ContainerEvent;
 import io.moorage.api.containerizer.SigtermScope;
@@ -31,6 +30,7 @@ final class ExecutorLifecycle {
     private final Streams streams;
     private final Session session;
     private final ExecutorTasks connections;
+    private final GroupLifecycle groups;
 
     /** Why containers are being destroyed. Not journalled, so that a kill for disk usage needs no disk space. */
     private final Map<ContainerId, Termination.Violation> violations = new HashMap<>();
@@ -43,6 +43,11 @@ final class ExecutorLifecycle {
         this.streams = streams;
         this.session = session;
         this.connections = connections;
+        groups = new GroupLifecycle(config, this);
+    }
+
+    GroupLifecycle groups() {
+        return groups;
     }
 
     Optional<Executor> find(Turn turn, ContainerId id) {
@@ -62,11 +67,7 @@ final class ExecutorLifecycle {
             find(turn, id).flatMap(Executor::killDeadline).ifPresent(at -> scheduleSigkill(turn, container, at));
         }
         turn.order(new AgentOutput.Recover(running));
-        turn.image()
-                .heldTasks()
-                .filter(held -> !held.live() && !held.hosted())
-                .toList()
-                .forEach(held -> stopGroupUnlessFinished(turn, held));
+        groups.resume(turn);
         turn.image().heldExecutors().forEach(held -> followNested(turn, held.containerId()));
     }
 
@@ -76,10 +77,12 @@ final class ExecutorLifecycle {
         switch (event) {
             case ContainerEvent.Progress progress ->
                 executor.ifPresent(known -> known.progressed(turn, progress.message(), progressDue(turn, id)));
-            case ContainerEvent.Started started ->
+            case ContainerEvent.Started started -> {
                 executor.ifPresentOrElse(
                         known -> known.started(turn, started),
                         () -> turn.order(new AgentOutput.Signal(id, SignalNames.SIGKILL)));
+                task(turn, id).ifPresent(member -> groups.releaseNetwork(turn, member));
+            }
             case ContainerEvent.Exited exited -> {
                 exited.reason()
                         .ifPresent(reason ->
@@ -137,22 +140,40 @@ final class ExecutorLifecycle {
 
     /** Asks an executor to exit within {@code gracePeriod}, or its default. Asking again can only shorten the time. */
     void stop(Turn turn, ContainerId id, Optional<Duration> gracePeriod) {
+        var task = turn.image().containers().get(id);
+        if (task == null || !groups.stopOthersFirst(turn, task, gracePeriod)) {
+            stopNow(turn, id, gracePeriod);
+        }
+    }
+
+    /** Like {@link #stop}, but regardless of the order within a task group. */
+    void stopNow(Turn turn, ContainerId id, Optional<Duration> gracePeriod) {
         find(turn, id).ifPresent(executor -> {
-            var grace = gracePeriod.orElseGet(() -> executor.gracePeriod(config));
-            var deadline = grace.isNegative()
-                    ? turn.now()
-                    : turn.now().plus(ExecutorTimeouts.atMost(grace, ExecutorTimeouts.MAX));
-            var before = executor.killDeadline();
-            if (before.isPresent() && (gracePeriod.isEmpty() || !deadline.isBefore(before.get()))) {
-                return;
+            boolean first = executor.killDeadline().isEmpty();
+            if (first || gracePeriod.isPresent()) {
+                killBy(turn, executor, deadline(turn.now(), gracePeriod.orElseGet(() -> executor.gracePeriod(config))));
             }
-            turn.journal(executor.stopping(deadline));
-            scheduleSigkill(turn, executor.container(), deadline);
-            if (before.isEmpty()) {
+            if (first) {
                 executor.requestStop(turn);
                 followNested(turn, id);
             }
         });
+    }
+
+    /** Sets the time of SIGKILL, unless an earlier one is set. */
+    void killBy(Turn turn, Executor executor, Instant deadline) {
+        if (executor.killDeadline().map(deadline::isBefore).orElse(true)) {
+            turn.journal(executor.stopping(deadline));
+            scheduleSigkill(turn, executor.container(), deadline);
+        }
+    }
+
+    static Instant deadline(Instant from, Duration gracePeriod) {
+        return gracePeriod.isNegative() ? from : from.plus(ExecutorTimeouts.atMost(gracePeriod, ExecutorTimeouts.MAX));
+    }
+
+    private static Optional<HeldTask> task(Turn turn, ContainerId id) {
+        return Optional.ofNullable(turn.image().containers().get(id));
     }
 
     private void scheduleSigkill(Turn turn, ContainerConfig container, Instant deadline) {
@@ -182,7 +203,10 @@ final class ExecutorLifecycle {
 
     /** Sends SIGKILL now, and again until the container has terminated. */
     void sigkill(Turn turn, ContainerId id) {
-        if (find(turn, id).filter(Executor::hasProcess).isPresent()) {
+        boolean waiting = task(turn, id)
+                .filter(held -> TaskGroups.isWaiting(turn.image(), held))
+                .isPresent();
+        if (!waiting && find(turn, id).filter(Executor::hasProcess).isPresent()) {
             turn.order(new AgentOutput.Signal(id, SignalNames.SIGKILL));
             timers.set(new Timers.Sigkill(id), turn.now().plus(SIGKILL_AGAIN));
         }
@@ -195,21 +219,16 @@ final class ExecutorLifecycle {
         timers.cancel(new Timers.Warning(id));
         progressReported.remove(id);
         find(turn, id).ifPresent(executor -> executor.terminated(turn, termination));
-        turn.order(new AgentOutput.Remove(id));
-        if (task != null) {
-            stopGroupUnlessFinished(turn, task);
+        if (task == null) {
+            turn.order(new AgentOutput.Remove(id));
+        } else {
+            groups.terminated(
+                    turn,
+                    task,
+                    turn.image().task(task.key()).map(held -> held.pending().getLast()));
             task.executorKey()
                     .flatMap(turn.image()::executor)
                     .ifPresent(parent -> followNested(turn, parent.containerId()));
-        }
-    }
-
-    private void stopGroupUnlessFinished(Turn turn, HeldTask terminated) {
-        if (turn.image()
-                .task(terminated.key())
-                .filter(held -> held.state() == TaskState.TASK_FINISHED)
-                .isEmpty()) {
-            TaskGroups.members(turn, terminated).forEach(member -> stop(turn, member.containerId(), Optional.empty()));
         }
     }
 

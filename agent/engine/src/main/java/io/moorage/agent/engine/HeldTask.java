@@ -6,6 +6,7 @@ import io.moorage.api.ContainerId;
 import io.moorage.api.ExecutorInfo;
 import io.moorage.api.ExecutorKey;
 import io.moorage.api.FrameworkId;
+import io.moorage.api.GroupMemberKind;
 import io.moorage.api.TaskId;
 import io.moorage.api.TaskInfo;
 import io.moorage.api.TaskKey;
@@ -125,6 +126,14 @@ public record HeldTask(
     /** Returns the IDs of the tasks that were launched together with this one; empty outside a group. */
     List<TaskId> group() {
         return task.map(TaskInfo::group).orElse(List.of());
+    }
+
+    GroupMemberKind kind() {
+        return task.map(GroupMemberKind::of).orElse(GroupMemberKind.MAIN);
+    }
+
+    String name() {
+        return task.map(TaskInfo::name).filter(name -> !name.isEmpty()).orElse(taskId.value());
     }
 
     /** Returns the container that an accepted task runs in. */

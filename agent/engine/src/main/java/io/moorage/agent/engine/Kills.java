@@ -50,7 +50,8 @@ record Kills(
         var max = maxGracePeriod.orElse(ExecutorTimeouts.MAX);
         for (var held : turn.image().heldTasks().filter(HeldTask::live).toList()) {
             if (!spared.contains(held.containerId())) {
-                end(turn, held, Optional.of(ExecutorTimeouts.atMost(held.gracePeriod(config), max)));
+                var own = Optional.of(ExecutorTimeouts.atMost(held.gracePeriod(config), max));
+                end(turn, held, TaskGroups.isNeededSidecar(turn.image(), held) ? maxGracePeriod : own);
             }
         }
         for (var executor : turn.image().heldExecutors()) {

@@ -227,7 +227,10 @@ final class Launches {
         });
         var executor = executor(turn, launch, first).orElseThrow();
         if (!executor.info().custom()) {
-            containers.ofGroup(turn, executor, unit).forEach(member -> startContainer(turn, launch, member));
+            var members = containers.ofGroup(turn, executor, unit);
+            members.forEach(member -> turn.journal(new JournalRecord.LaunchAccepted(member, launch.terms())));
+            var held = turn.image().task(launch.frameworkId(), first.taskId()).orElseThrow();
+            lifecycle.groups().launch(turn, TaskGroups.members(turn, held));
             return;
         }
         var shared = executor.container().withEnvironment(new TreeMap<>());

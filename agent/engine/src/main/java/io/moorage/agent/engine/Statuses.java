@@ -118,6 +118,11 @@ final class Statuses {
                         sentence);
     }
 
+    static TaskStatus ofFailedInit(HeldTask held, TaskStatus status) {
+        var message = "Init container '%s' failed: %s".formatted(held.name(), status.message());
+        return status.with(status.state(), status.reason(), shortened(message));
+    }
+
     /** Who ran out of time was killed for that, whatever else was asked for since. */
     private static TaskStatus killed(
             Turn turn, HeldTask held, StatusSource source, Optional<StatusReason> reason, String message) {

@@ -1,6 +1,7 @@
 package io.moorage.engine.command;
 
 import io.moorage.api.AgentInfo;
+import io.moorage.api.GroupMemberKind;
 import io.moorage.api.TaskInfo;
 import io.moorage.engine.change.Change;
 import io.moorage.engine.change.DurableChange;
@@ -95,6 +96,9 @@ public record CapabilityGate(
                 .filter(info -> !info.hasImage() && !info.volumes().isEmpty())
                 .isPresent()) {
             needed.add("process-volumes");
+        }
+        if (GroupMemberKind.of(task) != GroupMemberKind.MAIN) {
+            needed.add(GroupMemberKind.CAPABILITY);
         }
         var missing = Capabilities.missing(needed, agent.capabilities());
         return missing.isEmpty()

@@ -61,6 +61,7 @@ final class InstanceFacts implements InstanceListener<Instance> {
         state.put(status.container()
                 .map(ContainerStatus::ip)
                 .filter(ip -> ownAddress && !ip.isEmpty())
+                .filter(ip -> !instance.isPod() || !new LaunchedPod(state, instance).isInit(status.taskId()))
                 .map(reached::withIp)
                 .orElse(reached));
     }
@@ -94,8 +95,10 @@ final class InstanceFacts implements InstanceListener<Instance> {
         if (instance.details().live().count() <= 1) {
             gone(turn, instance, status);
         } else if (status.state() == TaskState.TASK_FINISHED
-                && new PodExits(state, instance).continuesWithout(status.taskId())) {
+                && new LaunchedPod(state, instance).continuesWithout(status.taskId())) {
             reached(turn, instance, status);
+        } else if (new LaunchedPod(state, instance).followsMain(status)) {
+            state.put(instance.withContainer(status));
         } else {
             // The instance keeps its place until its other containers have terminated.
             state.put(instance.withContainer(status)

@@ -1,6 +1,7 @@
 package io.moorage.service.model;
 
 import io.moorage.api.ConfigFileRules;
+import io.moorage.api.GroupMemberKind;
 import io.moorage.api.SharedDirectory;
 import io.moorage.workload.json.Cursor;
 import io.moorage.workload.spec.SpecLimits;
@@ -60,9 +61,20 @@ final class PodContainerReader {
                 .fieldNames()
                 .forEachRemaining(path -> ConfigFileRules.pathProblem(path, container.has("image"), List.of(), shared)
                         .ifPresent(problem -> container.invalidAt("files/" + path, "%s", problem)));
+        var kind = kind();
         return app.readApp(AppId.parse("container"))
                 .map(task -> new PodDefinition.Container(
-                        container.get("name").asText(), task, endpoints.indicesOf(container), directories));
+                        container.get("name").asText(), kind, task, endpoints.indicesOf(container), directories));
+    }
+
+    private GroupMemberKind kind() {
+        var kind = container.choice("kind", GroupMemberKind.class, GroupMemberKind.MAIN);
+        for (var field : List.of("endpoints", "healthCheck", "check")) {
+            if (kind == GroupMemberKind.INIT && container.has(field)) {
+                container.invalidAt(field, "An init container runs to completion, so it cannot have '%s'.", field);
+            }
+        }
+        return kind;
     }
 
     private void inherit(String field, String pointer) {

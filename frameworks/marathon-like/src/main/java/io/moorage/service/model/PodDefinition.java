@@ -1,6 +1,7 @@
 package io.moorage.service.model;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.moorage.api.GroupMemberKind;
 import io.moorage.api.SharedDirectory;
 import io.moorage.workload.json.JsonText;
 import io.moorage.workload.offer.Sizes;
@@ -22,7 +23,12 @@ public record PodDefinition(ObjectNode json, List<Container> containers, Sizes e
      * @param task the container as an app; its checks refer to the ports of the whole pod
      * @param ports the indices of its endpoints among the ports of the pod
      */
-    public record Container(String name, AppDefinition task, List<Integer> ports, List<SharedDirectory> directories) {
+    public record Container(
+            String name,
+            GroupMemberKind kind,
+            AppDefinition task,
+            List<Integer> ports,
+            List<SharedDirectory> directories) {
         public Container {
             ports = List.copyOf(ports);
             directories = List.copyOf(directories);

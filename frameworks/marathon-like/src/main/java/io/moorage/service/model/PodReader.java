@@ -2,6 +2,7 @@ package io.moorage.service.model;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.moorage.api.GroupMemberKind;
 import io.moorage.api.Value;
 import io.moorage.framework.model.Result;
 import io.moorage.workload.json.Cursor;
@@ -169,6 +170,9 @@ public final class PodReader {
                         "name", "The pod's ID and this name may have %d characters together.", ID_AND_NAME_LENGTH_MAX);
             }
         });
+        if (pod.problems().all().isEmpty() && members.stream().noneMatch(one -> one.kind() == GroupMemberKind.MAIN)) {
+            pod.invalidAt("containers", "A pod needs at least one main container. Remove 'kind' from one.");
+        }
         if (pod.problems().all().isEmpty()
                 && whole.networking().mode() != NetworkSpec.Mode.HOST
                 && whole.spec().image().isPresent()

@@ -21,7 +21,8 @@ final class PodSchema {
     private static final JsonNode POD = ((Parsed.Document) JsonText.parse("""
             {"id": null, "role": null, "user": null, "labels": null, "environment": null, "secrets": null,
              "containers": [{
-               "name": null, "user": null, "labels": null, "environment": null, "tty": null, "files": null, "linuxInfo": null,
+               "name": null, "kind": null, "user": null, "labels": null, "environment": null,
+               "tty": null, "files": null, "linuxInfo": null,
                "exec": {"command": {"shell": null, "argv": null}, "overrideEntrypoint": null},
                "resources!": {"cpus": 1, "mem": 128, "disk": 0, "gpus": 0},
                "resourceLimits": {"cpus": null, "mem": null},

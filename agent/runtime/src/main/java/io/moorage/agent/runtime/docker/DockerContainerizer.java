@@ -10,6 +10,7 @@ import io.moorage.api.Blob;
 import io.moorage.api.ContainerId;
 import io.moorage.api.ContainerInfo;
 import io.moorage.api.ExitStatus;
+import io.moorage.api.GroupMemberKind;
 import io.moorage.api.containerizer.ContainerConfig;
 import io.moorage.api.containerizer.ContainerEvent;
 import io.moorage.api.containerizer.ContainerListener;
@@ -328,6 +329,7 @@ public final class DockerContainerizer implements Containerizer {
         work.finish(
                 container.id(),
                 container.log(),
+                ended.code() == 0 && GroupMemberKind.of(container.config().task()) == GroupMemberKind.INIT,
                 limitation -> turns.post(() -> {
                     var seen = new EngineState.Ended(ended.code(), ended.outOfMemory() || container.outOfMemory());
                     var exit = seen.exit(container.wasSent(EngineWork.SIGKILL));

@@ -272,14 +272,20 @@ final class EngineWork implements AutoCloseable {
         });
     }
 
-    /** It has ended: brings the rest of its output home. */
-    void finish(ContainerId id, SandboxLog log, Consumer<Optional<Limitation>> finished) {
+    /**
+     * It has ended: brings the rest of its output home.
+     *
+     * @param keepsNetwork whether its group's network must stay until {@link #remove}, for members that start later
+     */
+    void finish(ContainerId id, SandboxLog log, boolean keepsNetwork, Consumer<Optional<Limitation>> finished) {
         submit(orders, () -> {
             if (!log.finish(OUTPUT_STALL_MAX)) {
                 LOG.warn("The output of container '{}' may be incomplete in its sandbox.", id.value());
             }
             isolators.destroy(id);
-            groups.leave(id);
+            if (!keepsNetwork) {
+                groups.leave(id);
+            }
             finished.accept(isolators.limitation(id));
         });
     }

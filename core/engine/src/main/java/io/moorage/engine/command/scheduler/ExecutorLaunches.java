@@ -5,6 +5,7 @@ import io.moorage.api.ExecutorId;
 import io.moorage.api.ExecutorInfo;
 import io.moorage.api.ExecutorKey;
 import io.moorage.api.FrameworkId;
+import io.moorage.api.GroupMemberKind;
 import io.moorage.api.ResourceRules;
 import io.moorage.api.Resources;
 import io.moorage.api.Role;
@@ -72,7 +73,24 @@ final class ExecutorLaunches {
                 .findFirst()
                 .map(task -> "Task '%s' specifies an executor that differs from its group's. Remove it."
                         .formatted(task.taskId().value()))
-                .or(() -> group.executor().custom() ? Optional.empty() : GroupNetworkRules.problem(group));
+                .or(() -> group.executor().custom() ? Optional.empty() : GroupNetworkRules.problem(group))
+                .or(() -> group.executor().custom() ? Optional.empty() : kindProblem(group));
+    }
+
+    private static Optional<String> kindProblem(SchedulerCall.LaunchGroup group) {
+        boolean hasMain = false;
+        for (var task : group.tasks()) {
+            var kind = GroupMemberKind.labelled(task);
+            if (kind.isEmpty()) {
+                return Optional.of("Label '%s' of task '%s' must be init, main or sidecar."
+                        .formatted(GroupMemberKind.LABEL, task.taskId().value()));
+            }
+            hasMain |= kind.get() == GroupMemberKind.MAIN;
+        }
+        return hasMain || group.tasks().isEmpty()
+                ? Optional.empty()
+                : Optional.of("A task group needs at least one main task. Remove label '%s' from one."
+                        .formatted(GroupMemberKind.LABEL));
     }
 
     private Optional<String> memberProblem(TaskInfo task, ExecutorInfo info) {

@@ -6,6 +6,7 @@ import io.moorage.api.CommandInfo;
 import io.moorage.api.ExecutorId;
 import io.moorage.api.ExecutorInfo;
 import io.moorage.api.Filters;
+import io.moorage.api.GroupMemberKind;
 import io.moorage.api.Offer;
 import io.moorage.api.Resources;
 import io.moorage.api.SecretReference;
@@ -22,7 +23,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class ExecutorLaunchTest {
     private static final ExecutorInfo EXECUTOR = executor(0.5);
@@ -89,6 +93,32 @@ class ExecutorLaunchTest {
         assertError("small", "Task 'large' needs");
         assertError("large", "Task 'large' needs");
         assertThat(scene.live(agent.id()).uses()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            init    | main | lacks the capabilities [group-lifecycle]
+            sidecar | main | lacks the capabilities [group-lifecycle]
+            first   | main | must be init, main or sidecar
+            sidecar | init | at least one main task
+            """)
+    void shouldRejectAGroupWhoseKindsTheAgentCannotRun(String first, String second, String message) {
+        // given
+        var tasks = Stream.of(first, second)
+                .map(kind -> TaskInfo.builder(new TaskId(kind), agent.id())
+                        .resources(Resources.of(0.5, 32, 0))
+                        .command(CommandInfo.shell("run", Map.of()))
+                        .labels(new TreeMap<>(Map.of(GroupMemberKind.LABEL, kind)))
+                        .build())
+                .toList();
+        var group = new SchedulerCall.LaunchGroup(ExecutorInfo.builtIn(new ExecutorId("g"), Resources.NONE), tasks);
+
+        // when
+        framework.call(new SchedulerCall.Accept(List.of(offer().id()), List.of(group), Filters.DEFAULT));
+
+        // then
+        assertError(first, message);
+        assertError(second, message);
     }
 
     private void assertError(String task, String message) {

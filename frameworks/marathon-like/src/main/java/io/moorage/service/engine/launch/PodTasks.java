@@ -2,6 +2,7 @@ package io.moorage.service.engine.launch;
 
 import io.moorage.api.ExecutorId;
 import io.moorage.api.ExecutorInfo;
+import io.moorage.api.GroupMemberKind;
 import io.moorage.api.Resources;
 import io.moorage.api.TaskId;
 import io.moorage.api.TaskInfo;
@@ -12,6 +13,8 @@ import io.moorage.service.model.AppDefinition;
 import io.moorage.service.model.PodDefinition;
 import io.moorage.workload.spec.TaskBuilder;
 import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.stream.IntStream;
 
 /** The builder of the task group of one pod instance. */
@@ -47,6 +50,17 @@ public record PodTasks(App app, Instance instance, List<Integer> hostPorts) {
         return InstanceTask.configure(task.build(taskId, container.name(), instance.agentId()), definition, ports, task)
                 .discovery(InstanceTask.discovery(app, ports, container.ports()::contains))
                 .sharedDirectories(container.directories())
+                .labels(labels(container, definition))
                 .build();
+    }
+
+    /** Only the field {@code kind} decides, whatever labels the user has set. */
+    private static SortedMap<String, String> labels(PodDefinition.Container container, AppDefinition definition) {
+        var labels = new TreeMap<>(definition.labels());
+        labels.remove(GroupMemberKind.LABEL);
+        if (container.kind() != GroupMemberKind.MAIN) {
+            labels.put(GroupMemberKind.LABEL, container.kind().labelValue());
+        }
+        return labels;
     }
 }
