@@ -105,6 +105,7 @@ class EveryAgentTest {
         host.settle(5);
         assertThat(agentsOf("v1")).containsExactlyInAnyOrder(a, c);
         assertThat(host.sharing().demands()).isEmpty();
+        assertThat(app().at("/moorage.explain/lastExits")).hasSize(1);
 
         host.reactivateAgent(b);
         host.settle(5);

@@ -122,6 +122,9 @@ final class InstanceFacts implements InstanceListener<Instance> {
         if (instance.stopping() || app.isEmpty()) {
             return;
         }
+        if (status.drained() && app.get().definition().everyAgent()) {
+            return; // Every drain stops such an instance, and a few drains must not look like a crash loop.
+        }
         var history = state.history(instance.appId())
                 .with(new Exit(
                         status.taskId(),
