@@ -60,6 +60,13 @@ final class Leaving {
             (labelled ? last : first).add(held.containerId());
         });
         last.removeAll(first);
+        // The members of a task group have their own containers, and stopping their executor would kill them.
+        for (var executor : turn.image().heldExecutors()) {
+            var tasks = turn.image().tasksOf(executor);
+            if (!tasks.isEmpty() && tasks.stream().map(HeldTask::containerId).allMatch(last::contains)) {
+                last.add(executor.containerId());
+            }
+        }
         return first.isEmpty() ? Set.of() : last;
     }
 

@@ -28,6 +28,7 @@ class GroupLifecycleTest {
 
     private final EngineHarness agent = EngineHarness.registered();
     private List<String> names = List.of();
+    private boolean drainedLast;
     private Optional<ContainerInfo> container = Optional.empty();
 
     @Test
@@ -123,6 +124,19 @@ class GroupLifecycleTest {
         assertThat(agent.held("sidecar1").killDeadline()).contains(agent.now.plusSeconds(5));
     }
 
+    @Test
+    void shouldDrainALabelledGroupAfterOtherTasks() {
+        drainedLast = true;
+        run("main1", "main2");
+        agent.launch(EngineHarness.task("other"));
+        agent.started("other");
+
+        assertThat(orders(agent.say(new ToAgent.Drain(Optional.of(new DrainConfig(Optional.empty(), false))))))
+                .isEmpty();
+        assertThat(orders(agent.exited("other", SUCCESS)))
+                .containsExactlyInAnyOrder("signal15 main1", "signal15 main2");
+    }
+
     private void run(String... members) {
         launch(members);
         names.forEach(agent::started);
@@ -135,7 +149,11 @@ class GroupLifecycleTest {
                         .executor(Optional.of(EXECUTOR))
                         .container(container)
                         .group(names.stream().map(TaskId::new).toList())
-                        .labels(new TreeMap<>(Map.of(GroupMemberKind.LABEL, name.replaceAll("\\d", ""))))
+                        .labels(new TreeMap<>(Map.of(
+                                GroupMemberKind.LABEL,
+                                name.replaceAll("\\d", ""),
+                                DrainConfig.LAST_LABEL,
+                                String.valueOf(drainedLast))))
                         .build())
                 .toList();
         return agent.say(new ToAgent.Launch(
