@@ -38,7 +38,7 @@ public final class DefinitionFile {
      * @throws InvalidTextException if the text is malformed or contains anything but definitions
      */
     public static List<Definition> parse(String file, String text, Consumer<String> warnings) {
-        return parse(file, text, Optional.of(Map.of()), warnings);
+        return parse(file, text, Optional.empty(), warnings);
     }
 
     /** The same, with the values of variables. If they are absent, references to variables are plain text. */
@@ -55,6 +55,11 @@ public final class DefinitionFile {
                     duplicate.line(),
                     "Duplicate key '%s' overrides the value on line %d."
                             .formatted(duplicate.key(), duplicate.earlierLine()));
+        }
+        if (values.isEmpty()
+                && documents.stream().anyMatch(document -> document.toString().contains("${var."))) {
+            warnings.accept("%s is sent with its ${var.NAME} as text. To fill variables, pass --var or --vars."
+                    .formatted(file));
         }
         values.map(DefinitionVariables::new).ifPresent(variables -> {
             documents.forEach(document -> variables.substitute(document, source, text));

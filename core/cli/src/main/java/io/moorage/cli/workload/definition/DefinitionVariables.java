@@ -30,7 +30,8 @@ final class DefinitionVariables {
             Pattern.compile("(?<escape>\\$)?\\$\\{var\\.(?<name>" + NAME + ")(?::-(?<default>[^}]*))?}");
 
     /** Keys that hold text in every kind, including the kinds whose fields the CLI does not know. */
-    private static final Set<String> TEXT_KEYS = Set.of("env", "labels", "args", "cmd", "command", "image", "version");
+    private static final Set<String> TEXT_KEYS =
+            Set.of("env", "labels", "args", "cmd", "command", "image", "version", "files");
 
     private final Map<String, String> values;
     private final Set<String> used = new HashSet<>();
@@ -47,7 +48,7 @@ final class DefinitionVariables {
 
     /** Changes a document in place. The file's text is used only to find the line of an error. */
     void substitute(JsonNode document, SourceMap source, String text) {
-        substitute(document, new Position(source, text, 1, false));
+        substitute(document, new Position(source, text, 1, false, false));
     }
 
     private JsonNode substitute(JsonNode node, Position at) {
@@ -83,6 +84,12 @@ final class DefinitionVariables {
                     "variable '%1$s' has no value%2$s; pass --var %1$s=VALUE, or write $%3$s for the text itself"
                             .formatted(name, advice, reference.group()));
         }
+        if (at.inFiles() && value.contains("{{")) {
+            throw new InvalidTextException(
+                    at.lineOf(reference.group()),
+                    "variable '%s' contains '{{', which the file's template would evaluate; put it in 'env' and insert it from there"
+                            .formatted(name));
+        }
         used.add(name);
         inserted += value.length();
         if (inserted > INSERTED_MAX) {
@@ -92,9 +99,14 @@ final class DefinitionVariables {
         return value;
     }
 
-    private record Position(SourceMap source, String text, int keyLine, boolean textOnly) {
+    private record Position(SourceMap source, String text, int keyLine, boolean textOnly, boolean inFiles) {
         Position below(JsonNode object, String key) {
-            return new Position(source, text, source.line(object, key), textOnly || TEXT_KEYS.contains(key));
+            return new Position(
+                    source,
+                    text,
+                    source.line(object, key),
+                    textOnly || TEXT_KEYS.contains(key),
+                    inFiles || key.equals("files"));
         }
 
         /** Only keys have recorded lines, but a list or a block of text continues below its key. */

@@ -17,15 +17,12 @@ public final class VariableOptions {
             description = "the value of $${var.NAME} in the file; may be repeated")
     private List<String> assignments = new ArrayList<>();
 
-    @Option(names = "--no-vars", description = "treat every $${var.NAME} in the file as plain text")
-    private boolean disabled;
+    @Option(names = "--vars", description = "fill the file's variables from their defaults; implied by --var")
+    private boolean enabled;
 
-    /** Returns the values by name, or empty if variables are disabled. The last value of a name wins. */
+    /** Returns the values by name, or empty if neither flag was given. The last value of a name wins. */
     public Optional<Map<String, String>> values() {
-        if (disabled && !assignments.isEmpty()) {
-            throw FailedException.usage(
-                    "Cannot use --var with --no-vars.", "--no-vars disables variables.", "Remove one of them.");
-        }
+
         var values = new HashMap<String, String>();
         for (var assignment : assignments) {
             var parts = assignment.split("=", 2);
@@ -37,13 +34,13 @@ public final class VariableOptions {
             }
             values.put(parts[0], parts[1]);
         }
-        return disabled ? Optional.empty() : Optional.of(values);
+        return enabled || !values.isEmpty() ? Optional.of(values) : Optional.empty();
     }
 
     /** Returns the same flags for a shell, each with a leading space. */
     public String asArguments() {
-        return disabled
-                ? " --no-vars"
+        return enabled && assignments.isEmpty()
+                ? " --vars"
                 : assignments.stream()
                         .map(assignment -> " --var '%s'".formatted(assignment.replace("'", "'\\''")))
                         .collect(Collectors.joining());

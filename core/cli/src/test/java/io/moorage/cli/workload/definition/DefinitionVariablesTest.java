@@ -80,6 +80,13 @@ class DefinitionVariablesTest {
                         .get("cmd")
                         .asText())
                 .isEqualTo("$${var.A} $${var.A:-b} ${var.B}");
+        assertThat(warnings.getLast()).endsWith("To fill variables, pass --var or --vars.");
+    }
+
+    @Test
+    void shouldNotLetAValueBecomePartOfATemplate() {
+        assertThatThrownBy(() -> parse("id: a\ncmd: x\nfiles:\n  f: ${var.V}", Map.of("V", "{{secret pw}}")))
+                .hasMessageStartingWith("Line 4: variable 'V' contains '{{'");
     }
 
     @Test
@@ -101,8 +108,7 @@ class DefinitionVariablesTest {
         assertThat(unknown.exitCode()).isEqualTo(2);
         assertThat(unknown.errors()).contains("Line 4: variable 'TAG' has no value (did you mean 'TAGS'?)");
         assertThat(terminal.run("run", file, "--var", "TAG").errors()).contains("Expected NAME=VALUE.");
-        assertThat(terminal.run("run", file, "--var", "A=1", "--no-vars").errors())
-                .contains("Cannot use --var with --no-vars.");
+        assertThat(terminal.run("run", file, "--vars").errors()).contains("Line 4: variable 'TAG' has no value");
         assertThat(terminal.run("run", "--help").output()).contains("the value of ${var.NAME} in");
     }
 
