@@ -20,6 +20,7 @@ final class HoldSearch {
     private final Cluster cluster;
     private final Work work;
     private final List<Running> spare;
+    private final boolean lenderWaits;
 
     /**
      * @param ended the tasks that must end first
@@ -27,8 +28,12 @@ final class HoldSearch {
      */
     record Found(Placement placement, List<Running> ended, Optional<Instant> start) {}
 
-    /** @param spare elastic tasks that will be asked to leave once the finite ones have ended */
-    HoldSearch(Cluster cluster, Work work, List<Running> spare) {
+    /**
+     * @param spare elastic tasks that will be asked to leave once the finite ones have ended
+     * @param lenderWaits whether a framework that gave up tasks for a running turn is still below its share
+     */
+    HoldSearch(Cluster cluster, Work work, List<Running> spare, boolean lenderWaits) {
+        this.lenderWaits = lenderWaits;
         this.spare = spare;
         this.cluster = cluster;
         this.work = work;
@@ -78,9 +83,9 @@ final class HoldSearch {
     private List<Running> usable() {
         var outlasted = work.waiting.outlasted;
         outlasted.removeIf(key -> cluster.view.task(key).isEmpty());
-        // Otherwise two roles could pass a turn back and forth, and keep everyone else below their share.
-        Predicate<Running> followsTurn =
-                task -> task.onTurn && work.finite() && cluster.shares().aboveWith(work.claimant, work.unit);
+        // Otherwise two roles could pass a turn back and forth, and keep the lender below its share.
+        Predicate<Running> followsTurn = task ->
+                lenderWaits && task.onTurn && work.finite() && cluster.shares().aboveWith(work.claimant, work.unit);
         return cluster.finite().stream()
                 .filter(task -> !task.leaving && !task.awaited && !outlasted.contains(task.task.key()))
                 .filter(followsTurn.negate())

@@ -137,7 +137,7 @@ final class HoldTurns {
                     now.plus(Times.HOLD_MIN),
                     now.plus(Duration.between(Times.later(waiting.seenAt, waiting.demand.since()), now)));
         }
-        var search = new HoldSearch(cluster, work, work.overdue ? spare.apply(work) : List.of());
+        var search = new HoldSearch(cluster, work, work.overdue ? spare.apply(work) : List.of(), lenderWaits());
         var found = search.find(expiry, claim == null ? Optional.empty() : claim.start());
         if (found.isEmpty()) {
             countTimeShutOut(work, search);
@@ -172,6 +172,18 @@ final class HoldTurns {
         } else {
             waiting.shutOutSince = null;
         }
+    }
+
+    /** Also keeps such a framework in memory for as long as the turn lasts. */
+    private boolean lenderWaits() {
+        if (memory.onTurn.isEmpty()) {
+            return false;
+        }
+        var lenders = memory.yieldedAt.keySet().stream()
+                .filter(claimant -> cluster.shares().below(claimant))
+                .toList();
+        lenders.forEach(claimant -> memory.yieldedAt.put(claimant, cluster.now));
+        return !lenders.isEmpty();
     }
 
     private Stream<Running> finiteTasks(Role role) {
