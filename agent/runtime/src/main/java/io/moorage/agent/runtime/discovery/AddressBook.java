@@ -1,0 +1,65 @@
+package io.moorage.agent.runtime.discovery;
+
+import io.moorage.api.Role;
+import io.moorage.api.discovery.ServiceAddresses;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Consumer;
+
+/** The services' addresses as last received from a leader. They stay while no leader is connected. Thread-safe. */
+public final class AddressBook {
+
+    private final List<Consumer<Set<String>>> listeners = new CopyOnWriteArrayList<>();
+    private volatile Optional<Map<String, ServiceAddresses>> services = Optional.empty();
+
+    /** Returns all services by name, or empty until a leader has sent the complete list. */
+    public Optional<Map<String, ServiceAddresses>> services() {
+        return services;
+    }
+
+    /** Returns a service if it exists and tasks of the role may see it. */
+    public Optional<ServiceAddresses> find(String name, Role reader) {
+        return services.map(all -> all.get(name)).filter(service -> service.isVisibleTo(reader));
+    }
+
+    /**
+     * Adds a listener for the names of added, changed and removed services. It is also called for the first complete
+     * list, even an empty one, and must not block.
+     */
+    public void listen(Consumer<Set<String>> listener) {
+        listeners.add(listener);
+    }
+
+    /** Replaces all services. */
+    public synchronized void replace(Collection<ServiceAddresses> all) {
+        update(all, new HashMap<>());
+    }
+
+    /** Applies a change. Ignored before the first complete list. */
+    public synchronized void change(Collection<ServiceAddresses> changed, Collection<String> removed) {
+        services.ifPresent(current -> {
+            var kept = new HashMap<>(current);
+            removed.forEach(kept::remove);
+            update(changed, kept);
+        });
+    }
+
+    private void update(Collection<ServiceAddresses> changed, Map<String, ServiceAddresses> next) {
+        changed.forEach(service -> next.put(service.name(), service));
+        boolean first = services.isEmpty();
+        var before = services.orElse(Map.of());
+        var names = new HashSet<>(before.keySet());
+        names.addAll(next.keySet());
+        names.removeIf(name -> next.containsKey(name) && next.get(name).equals(before.get(name)));
+        services = Optional.of(Map.copyOf(next));
+        if (first || !names.isEmpty()) {
+            listeners.forEach(listener -> listener.accept(Set.copyOf(names)));
+        }
+    }
+}
