@@ -23,6 +23,7 @@ import io.moorage.cli.secrets.SecretVerb;
 import io.moorage.cli.tasks.ExecVerb;
 import io.moorage.cli.tasks.FilesVerb;
 import io.moorage.cli.tasks.LogsVerb;
+import io.moorage.cli.tasks.SignalVerb;
 import io.moorage.cli.tasks.TopVerb;
 import io.moorage.cli.usage.UsageVerb;
 import io.moorage.cli.volumes.VolumeVerb;
@@ -200,6 +201,7 @@ public final class Moor {
         verbs.put("pause", DeploymentControlVerb.Pause::new);
         verbs.put("resume", DeploymentControlVerb.Resume::new);
         verbs.put("kill", KillVerb::new);
+        verbs.put("signal", SignalVerb::new);
         verbs.put("rm", RmVerb::new);
         verbs.put("explain", ExplainVerb::new);
         verbs.put("jobs", JobsVerb::new);

@@ -33,6 +33,7 @@ class WorkloadMatrixTest {
             explain ID           | /web: running; service:/web      | pod:/clock: ready          | cron:nightly             | batch:sweep             | crew:demo: ready
             logs ID              | from service                     | from pod                   | from cron                | from batch              | from crew
             exec ID -- true      | f/service-1/exec                 | f/pod-1/exec               | f/cron-1/exec            | f/batch-1/exec          | f/crew-1/exec
+            signal ID HUP        | HUP to service-1                 | HUP to pod-1               | HUP to cron-1            | HUP to batch-1          | HUP to crew-1
             kill ID              | DELETE /v2/apps/web/tasks        | clock::instances/i-1       | task/kill/nightly        | (batch cancel sweep)    | (moor rm crew:demo)
             rm ID                | Removed /web; Removed service:   | Removed pod:/clock         | Removed cron:nightly     | Removed batch:sweep     | Removed crew:demo
             scale ID 1           | from 1 to 1; of service:/web     | of pod:/clock to 1         | (moor run FILE)          | (moor batch --help)     | of crew:demo to 1
@@ -67,6 +68,7 @@ class WorkloadMatrixTest {
                      "tasks":[{"id":"%s-1","agentId":"a","state":"TASK_RUNNING"}]}""".formatted(id, !kind.matches("cron|batch"), kind))
                     .answer("POST " + path, 200, "{\"component\":\"main\"}")
                     .answer("DELETE " + path, 200, "{}")
+                    .answer("POST /moorage/v1/tasks/f/%s-1/signal".formatted(kind), 200, "{}")
                     .answer("GET /moorage/v1/tasks/f/%s-1/file".formatted(kind), 200, "text/plain", "from " + kind);
         });
     }

@@ -18,6 +18,9 @@ public final class Capabilities {
     /** An agent runs and evicts revocable tasks; a master accepts its estimates. */
     public static final String RECLAIM = "reclaim";
 
+    /** An agent signals the main process of a task. */
+    public static final String SIGNAL = "signal";
+
     public static final SortedSet<String> MASTER = sorted(Set.of(
             ADVERTISED,
             RECLAIM,
@@ -50,6 +53,7 @@ public final class Capabilities {
             "metrics",
             "networks",
             "process-volumes",
+            SIGNAL,
             "secrets",
             "task-files",
             "task-groups"));

@@ -175,6 +175,11 @@ public sealed interface ToAgent extends LinkMessage {
     @Requires("exec")
     record OpenExec(String ticket, TaskKey task, ExecRequest request) implements ToAgent {}
 
+    /** Signals a task's main process. It is not idempotent, so it is sent once and is lost if the link breaks. */
+    @TypeName("SignalTask")
+    @Requires(Capabilities.SIGNAL)
+    record SignalTask(TaskKey task, int signal) implements ToAgent {}
+
     /** The response to {@link ToMaster.ResolveSecrets}: all values in order, or else the reason to wait. */
     @TypeName("SecretValues")
     @Requires("secrets")

@@ -264,6 +264,21 @@ class EveryRouteTest {
     }
 
     @Test
+    void shouldAuthorizeAndAuditASignal() throws IOException {
+        // given
+        var order = "POST /moorage/v1/tasks/%s/red-task/signal {\"signal\":\"HUP\"}".formatted(tenants.redId);
+
+        // then: blue and the clerk cannot see the task, and red may not tear down its framework
+        for (var who : List.of(tenants.blue, tenants.clerk, tenants.red)) {
+            assertThat(order(who, order).statusCode()).isEqualTo(403);
+        }
+        var authorized = order(tenants.ops, order);
+        assertThat(authorized.statusCode()).isEqualTo(409);
+        assertThat(authorized.body()).contains("lacks the capability 'signal'");
+        assertThat(audited().getLast().encode()).contains("ops", "red-task/signal", "HUP");
+    }
+
+    @Test
     void shouldWriteDownWhatFrameworksDo() throws IOException {
         // when / then
         var mine = audited().stream()

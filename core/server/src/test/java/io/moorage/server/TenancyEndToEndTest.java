@@ -332,6 +332,7 @@ class TenancyEndToEndTest {
         403 PUT ~secrets/x?role=blue {'value':'x'}
         403 GET SANDBOX/files
         403 GET SANDBOX/file?path=stdout
+        403 POST SANDBOX/signal {'signal':'KILL'}
         403 POST SANDBOX/exec {'command':['true']}""".replace("~", "/moorage/v1/")
                 .replace("TASK", task)
                 .replace("LATER", LATER)
@@ -379,6 +380,9 @@ class TenancyEndToEndTest {
         assertThat(pink.send(app("pink-locked", ",'role':'pink/locked'"))).startsWith("201");
         assertThat(pink.send("POST " + running(pink, "pink-locked") + "/exec {'command':['true']}"))
                 .contains("rule 'exec'");
+        var signal = "POST " + running(pink, "pink-locked") + "/signal {'signal':'%s'}";
+        assertThat(pink.send(signal.formatted("CONT"))).startsWith("200");
+        assertThat(pink.send(signal.formatted("NONE"))).startsWith("400");
     }
 
     @Test

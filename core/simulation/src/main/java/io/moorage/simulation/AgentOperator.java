@@ -13,6 +13,7 @@ import io.moorage.api.ResourceOperation.Reserve;
 import io.moorage.api.ResourceOperation.Unreserve;
 import io.moorage.api.Resources;
 import io.moorage.api.Role;
+import io.moorage.api.TaskKey;
 import io.moorage.api.Value.Scalar;
 import io.moorage.engine.change.DurableChange.AgentDrainStarted;
 import io.moorage.engine.command.Command;
@@ -183,6 +184,11 @@ public final class AgentOperator {
     public void deactivate(AgentId id) {
         world.trace("operator: deactivates %s", id.value());
         order(id, Promise.DEACTIVATED, ticket -> new Command.DeactivateAgent(ticket, id));
+    }
+
+    public void signal(TaskKey task, int signal, Runnable onConfirm) {
+        world.trace("operator: sends signal %d to %s", signal, task.taskId().value());
+        masters.current().operate(ticket -> new Command.SignalTask(ticket, task, signal), onConfirm);
     }
 
     public void markGone(AgentId id) {

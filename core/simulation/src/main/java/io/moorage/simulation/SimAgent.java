@@ -290,6 +290,8 @@ public final class SimAgent implements SimLink.End {
 
             case AgentOutput.Resize resize -> {}
             case AgentOutput.Signal signal -> signal(signal.containerId(), signal.signal());
+            case AgentOutput.SignalMain signal ->
+                host.signalMain(signal.config().containerId(), signal.signal());
             case AgentOutput.Remove remove -> host.remove(remove.containerId());
             case AgentOutput.Recover recover ->
                 host.recover(recover.known(), event -> handle(new AgentInput.Container(event)));

@@ -8,6 +8,7 @@ import io.moorage.api.containerizer.ContainerConfig;
 import io.moorage.api.containerizer.ContainerEvent;
 import io.moorage.api.containerizer.ContainerListener;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -22,6 +23,7 @@ public final class SimHost {
     /** How a task ends by itself, and how long after its start. */
     public record Ending(ExitStatus exit, Duration after) {}
 
+    private final List<Integer> mainSignals = new ArrayList<>();
     private final SimWorld world;
     private final String name;
     private final Function<TaskInfo, Optional<Ending>> behaviour;
@@ -220,6 +222,22 @@ public final class SimHost {
                 world.reach("task ignores SIGTERM");
             }
         }
+    }
+
+    /** Tasks handle every signal but SIGKILL. */
+    void signalMain(ContainerId id, int signal) {
+        var process = processes.get(id.value());
+        if (process != null && process.running()) {
+            mainSignals.add(signal);
+            if (signal == 9) {
+                signal(id, signal);
+            }
+        }
+    }
+
+    /** Returns the signals that main processes have received, in order. */
+    List<Integer> mainSignals() {
+        return List.copyOf(mainSignals);
     }
 
     void remove(ContainerId id) {

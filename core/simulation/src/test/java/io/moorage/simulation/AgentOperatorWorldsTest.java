@@ -5,9 +5,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.moorage.api.AgentId;
 import io.moorage.api.DrainConfig;
+import io.moorage.api.TaskKey;
 import io.moorage.engine.state.AdmittedAgent;
 import io.moorage.engine.state.DrainInfo;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -63,6 +65,36 @@ class AgentOperatorWorldsTest {
     private void drain(SimAgent agent) {
         operator.drain(id(agent), new DrainConfig(Optional.of(Duration.ofSeconds(2)), false));
         cluster.run(Duration.ofSeconds(1));
+    }
+
+    @Test
+    void shouldDeliverASignalAtMostOnceAndLeaveTheTaskRunning() {
+        // given
+        live();
+        var agent = busy();
+        var container = agent.host().running().getFirst();
+        var task = new TaskKey(container.frameworkId(), container.task().taskId());
+        var confirmed = new ArrayList<Integer>();
+        cluster.run(Duration.ofSeconds(5)); // The master learns that the task is running.
+
+        // when
+        for (int signal : List.of(1, 15)) {
+            operator.signal(task, signal, () -> confirmed.add(signal));
+            cluster.run(Duration.ofSeconds(5));
+        }
+        operator.signal(task, 10, () -> {});
+        killInTurns(agent);
+        cluster.run(Duration.ofMinutes(1));
+
+        // then
+        assertThat(confirmed).containsExactly(1, 15);
+        assertThat(agent.host().mainSignals()).startsWith(1, 15).doesNotHaveDuplicates();
+        assertThat(agent.host().running()).contains(container);
+        operator.signal(task, 9, () -> {});
+        cluster.runUntil(
+                "the task is replaced",
+                Duration.ofMinutes(1),
+                () -> !agent.host().running().contains(container) && cluster.running("steady") == TASKS);
     }
 
     @Test

@@ -347,6 +347,7 @@ public final class Agent implements AutoCloseable {
                 reclaim.launching();
             }
             case AgentOutput.Signal signal -> containerizers.signal(signal.containerId(), signal.signal());
+            case AgentOutput.SignalMain signal -> containerizers.signalMain(signal);
             case AgentOutput.Remove remove -> {
                 executors.remove(remove.containerId());
                 sessions.containerExited(remove.containerId(), new ExitStatus.Unknown());

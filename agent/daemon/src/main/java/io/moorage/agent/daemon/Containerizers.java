@@ -13,6 +13,10 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -21,9 +25,21 @@ import org.slf4j.LoggerFactory;
 final class Containerizers implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Containerizers.class);
 
+    static final int SIGNALS_WAITING_MAX = 4_096;
+
     private final List<Containerizer> all;
     private final ContainerListener listener;
     private final Map<ContainerId, Containerizer> byContainer = new HashMap<>();
+
+    /** One thread, so that a task receives signals in the order of their requests. */
+    private final ExecutorService signals = new ThreadPoolExecutor(
+            0,
+            1,
+            1,
+            TimeUnit.MINUTES,
+            new LinkedBlockingQueue<>(SIGNALS_WAITING_MAX),
+            Thread.ofPlatform().daemon().name("task-signals").factory(),
+            (dropped, pool) -> LOG.warn("Dropped a signal: too many are waiting (limit {}).", SIGNALS_WAITING_MAX));
 
     Containerizers(List<Containerizer> all, ContainerListener listener) {
         this.all = List.copyOf(all);
@@ -75,6 +91,20 @@ final class Containerizers implements AutoCloseable {
         attempt(id, containerizer -> containerizer.signal(id, signal));
     }
 
+    /** A signal that cannot be delivered is logged, and does not fail the container. */
+    void signalMain(AgentOutput.SignalMain order) {
+        var task = order.config().task().taskId().value();
+        choose(order.config())
+                .ifPresent(runtime -> signals.execute(() -> {
+                    try {
+                        runtime.signalMain(order.config(), order.pid(), order.signal());
+                        LOG.debug("Sent signal {} to task '{}'.", order.signal(), task);
+                    } catch (IOException | RuntimeException e) {
+                        LOG.warn("Cannot send signal {} to task '{}': {}", order.signal(), task, e.getMessage());
+                    }
+                }));
+    }
+
     void remove(ContainerId id) {
         attempt(id, containerizer -> containerizer.remove(id));
         byContainer.remove(id);
@@ -82,6 +112,7 @@ final class Containerizers implements AutoCloseable {
 
     @Override
     public void close() {
+        signals.shutdownNow();
         for (var containerizer : all) {
             try {
                 containerizer.close();

@@ -18,6 +18,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import org.junit.jupiter.api.Test;
 
@@ -88,6 +92,30 @@ class ContainerizersTest {
                 .contains("broken");
     }
 
+    @Test
+    void shouldLimitWaitingSignalsAndNotFailAContainerForThem() throws InterruptedException {
+        // given
+        int max = Containerizers.SIGNALS_WAITING_MAX;
+        var config = config("c-1");
+        runtimes.signalMain(new AgentOutput.SignalMain(config, 42, 0));
+        assertThat(odd.signals.poll(1, TimeUnit.MINUTES)).isZero();
+
+        // when
+        for (int signal = 1; signal <= max + 1; signal++) {
+            runtimes.signalMain(new AgentOutput.SignalMain(config, 42, signal));
+        }
+        odd.released.complete(true);
+
+        // then
+        for (int signal = 1; signal <= max; signal++) {
+            assertThat(odd.signals.poll(1, TimeUnit.MINUTES)).isEqualTo(signal);
+        }
+        runtimes.signalMain(new AgentOutput.SignalMain(config, 42, 0));
+        assertThat(odd.signals.poll(1, TimeUnit.MINUTES)).isZero();
+        assertThat(events).isEmpty();
+        runtimes.close();
+    }
+
     private static ContainerConfig config(String id) {
         var task = TaskInfo.process(
                 new TaskId("task"), "task", new AgentId("agent"), Resources.NONE, CommandInfo.shell("true", Map.of()));
@@ -97,6 +125,8 @@ class ContainerizersTest {
 
     private static final class RecordingRuntime implements Containerizer {
         private final List<String> orders = new ArrayList<>();
+        private final BlockingQueue<Integer> signals = new LinkedBlockingQueue<>();
+        private final CompletableFuture<Boolean> released = new CompletableFuture<>();
         private final String name;
         private final Predicate<String> accepted;
         private boolean broken;
@@ -133,6 +163,15 @@ class ContainerizersTest {
         @Override
         public void signal(ContainerId containerId, int signal) {
             orders.add("signal " + containerId.value() + " " + signal);
+        }
+
+        @Override
+        public void signalMain(ContainerConfig container, long pid, int signal) {
+            signals.add(signal);
+            released.join();
+            if (signal == 0) {
+                throw new IllegalStateException("broken");
+            }
         }
 
         @Override

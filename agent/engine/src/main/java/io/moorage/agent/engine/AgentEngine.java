@@ -233,6 +233,7 @@ public final class AgentEngine {
                         .ifPresent(executor ->
                                 executorTasks.send(turn, executor, new ExecutorEvent.Message(message.data())));
             case ToAgent.Kill kill -> kills.kill(turn, kill);
+            case ToAgent.SignalTask signal -> kills.signal(turn, signal);
             case ToAgent.Acknowledge acknowledge -> acknowledge(turn, acknowledge);
             case ToAgent.Acknowledgements several -> several.all().forEach(one -> acknowledge(turn, one));
             case ToAgent.RepeatUpdates repeat -> streams.sendAll(turn, session, repeat.frameworkId());

@@ -39,6 +39,9 @@ public sealed interface AgentOutput {
     /** Signals all processes of a container. */
     record Signal(ContainerId containerId, int signal) implements AgentOutput {}
 
+    /** Signals the main process of a running container, without stopping the container. */
+    record SignalMain(ContainerConfig config, long pid, int signal) implements AgentOutput {}
+
     /** Forgets a container whose end is in the journal. */
     record Remove(ContainerId containerId) implements AgentOutput {}
 

@@ -28,6 +28,15 @@ record Kills(
         }
     }
 
+    /** Passes a user's signal on. Nothing is journalled: if the task exits, it has finished or failed by itself. */
+    void signal(Turn turn, ToAgent.SignalTask signal) {
+        turn.image()
+                .task(signal.task())
+                .filter(held -> held.live() && !held.hosted() && held.pid().isPresent())
+                .ifPresent(held -> turn.order(new AgentOutput.SignalMain(
+                        held.container().orElseThrow(), held.pid().orElseThrow(), signal.signal())));
+    }
+
     /** Kills a task that has reached its maximum completion time, without a grace period. */
     void outOfTime(Turn turn, TaskKey key) {
         turn.image()

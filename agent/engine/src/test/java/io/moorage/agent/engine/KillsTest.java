@@ -9,6 +9,7 @@ import io.moorage.api.CommandInfo;
 import io.moorage.api.ExitStatus;
 import io.moorage.api.Role;
 import io.moorage.api.TaskId;
+import io.moorage.api.TaskKey;
 import io.moorage.api.TaskState;
 import io.moorage.api.containerizer.SigtermScope;
 import io.moorage.link.ExponentialBackoff;
@@ -21,6 +22,26 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class KillsTest {
+    @Test
+    void shouldPassASignalOnlyToARunningTaskAndNotCountItAsAKill() {
+        // given
+        var harness = EngineHarness.registered();
+        var signal = new ToAgent.SignalTask(new TaskKey(EngineHarness.FRAMEWORK, new TaskId("t")), 15);
+        assertThat(harness.say(signal)).isEmpty();
+        harness.launch(task("t"));
+        assertThat(harness.say(signal)).isEmpty();
+        harness.started("t");
+
+        // when
+        var running = harness.say(signal);
+        harness.exited("t", new ExitStatus.Signalled(15));
+
+        // then
+        assertThat(told(running)).isEqualTo("main15");
+        assertThat(harness.held("t").state()).isEqualTo(TaskState.TASK_FAILED);
+        assertThat(harness.say(signal)).isEmpty();
+    }
+
     @Test
     void shouldSignalPolitelyAndThenFinallyUntilTheTaskIsGone() {
         // given

@@ -148,6 +148,11 @@ public final class AttachedChild implements AutoCloseable {
         }
     }
 
+    /** Signals one process. Returns false if it has exited or the caller may not signal it. */
+    public static boolean signalProcess(ProcessHandle process, int signal) {
+        return process.pid() > 1 && process.isAlive() && Libc.kill((int) process.pid(), signal) == 0;
+    }
+
     @Override
     public void close() {
         ours.forEach(Descriptor::close);

@@ -61,4 +61,9 @@ public abstract class ForwardingContainerizer implements Containerizer {
     public ExecProcess exec(ContainerConfig config, long pid, ExecRequest request) throws IOException {
         return runtime.exec(config, pid, request);
     }
+
+    @Override
+    public void signalMain(ContainerConfig container, long pid, int signal) throws IOException {
+        runtime.signalMain(container, pid, signal);
+    }
 }

@@ -71,4 +71,17 @@ public interface Containerizer extends ExtensionPoint, AutoCloseable {
     default ExecProcess exec(ContainerConfig container, long pid, ExecRequest request) throws IOException {
         throw new IOException("runtime '%s' cannot run commands in its containers".formatted(name()));
     }
+
+    /**
+     * Signals the main process of a running container, without starting to stop the container. For a shell command that
+     * is the program that the shell runs, unless the command traps the signal. Like {@link #exec}, this method may block
+     * and is called from any thread, and an exception does not fail the container.
+     *
+     * @param pid as reported in {@link ContainerEvent.Started}
+     * @throws IOException with the cause if the signal cannot be sent
+     * @since 0.3
+     */
+    default void signalMain(ContainerConfig container, long pid, int signal) throws IOException {
+        throw new IOException("runtime '%s' cannot signal a main process".formatted(name()));
+    }
 }

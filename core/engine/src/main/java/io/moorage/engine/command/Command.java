@@ -16,6 +16,7 @@ import io.moorage.api.ResourceOperation;
 import io.moorage.api.Role;
 import io.moorage.api.RolePriority;
 import io.moorage.api.TaskId;
+import io.moorage.api.TaskKey;
 import io.moorage.api.allocation.Grant;
 import io.moorage.api.scheduler.Batch;
 import io.moorage.api.scheduler.Incarnation;
@@ -206,6 +207,9 @@ public sealed interface Command {
 
     /** Stores a secret; if {@code replaces} is present, only while that version is the stored one. */
     record SetSecret(Ticket ticket, StoredSecret secret, Optional<StoredSecret> replaces) implements Command {}
+
+    /** Sends a signal to the main process of a running task. */
+    record SignalTask(Ticket ticket, TaskKey task, int signal) implements Command {}
 
     /** Removes a secret. */
     record RemoveSecret(Ticket ticket, SecretId id) implements Command {}

@@ -9,6 +9,8 @@ import io.moorage.api.TaskInfo;
 import io.moorage.api.TaskKey;
 import io.moorage.api.TerminalSize;
 import io.moorage.api.containerizer.ExecRequest;
+import io.moorage.api.containerizer.Signals;
+import io.moorage.engine.command.Command;
 import io.moorage.engine.state.LiveAgent;
 import io.moorage.link.ExecFrame;
 import io.moorage.link.ToAgent;
@@ -30,7 +32,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** The routes of exec sessions. A POST is authorized and audited, and yields the ticket for a WebSocket. */
+/** The routes of signals and exec sessions. A session starts with an audited POST that yields a WebSocket ticket. */
 public final class ExecRoutes implements Feature {
 
     private final MasterContext master;
@@ -48,6 +50,10 @@ public final class ExecRoutes implements Feature {
         routes.add(
                 TaskApi.OPEN_EXEC,
                 context -> JsonBody.read(context, TaskApi.OPEN_EXEC.request(), body -> open(context, body)));
+        routes.command(
+                TaskApi.SIGNAL,
+                (call, ticket) -> new Command.SignalTask(
+                        ticket, task(call.context()), Signals.parse(call.body().signal())));
         routes.handle(AgentLinkApi.AUTHORIZE_CONTAINER_CALL, call -> authorizeForAgent(call.context(), call.body()));
         routes.add(TaskApi.ATTACH_EXEC, context -> {
             if (!relays.redeem(context.request())) {
@@ -71,8 +77,7 @@ public final class ExecRoutes implements Feature {
                 given.command(),
                 new TreeMap<>(given.env().orElse(Map.of())),
                 given.tty().map(tty -> new TerminalSize(tty.rows(), tty.columns())));
-        var key =
-                new TaskKey(new FrameworkId(context.pathParam("frameworkId")), new TaskId(context.pathParam("taskId")));
+        var key = task(context);
         var published = master.loop().published();
         var state = published.state();
         var agent = state.live()
@@ -93,6 +98,10 @@ public final class ExecRoutes implements Feature {
                 context, key, Optional.of(task.get().role()), user(task.get().info()))) {
             reserve(context, agent.orElseThrow(), key, request);
         }
+    }
+
+    private static TaskKey task(RoutingContext context) {
+        return new TaskKey(new FrameworkId(context.pathParam("frameworkId")), new TaskId(context.pathParam("taskId")));
     }
 
     private static String user(TaskInfo task) {

@@ -291,6 +291,7 @@ public final class Authority {
                         || allows(caller, Action.UPDATE_MAINTENANCE_SCHEDULE, Optional.empty());
             case Command.StartMaintenance c -> allows(caller, Action.START_MAINTENANCE, Optional.empty());
             case Command.StopMaintenance c -> allows(caller, Action.STOP_MAINTENANCE, Optional.empty());
+            case Command.SignalTask c -> mayKill(caller, state, c.task());
             case Command.ConfirmRestore c -> managesBackups(caller);
             case Command.AllowRestoreEdits c -> managesBackups(caller);
             case Command.SetSecret c -> managesSecrets(caller, c.secret().id().role());
@@ -330,6 +331,22 @@ public final class Authority {
             case Command.MakeOffers c -> never(command);
             case Command.PlanMade c -> never(command);
         };
+    }
+
+    /** A plugin's task is killed through the plugin's routes, and any other task by a teardown of its framework. */
+    private boolean mayKill(Caller caller, ClusterState state, TaskKey task) {
+        return state.decided()
+                .framework(task.frameworkId())
+                .map(framework -> sight(caller).task(state, task)
+                        && framework
+                                .plugin()
+                                .map(plugin -> mayUse(caller, plugin, false))
+                                .orElseGet(() -> allowsOf(
+                                        caller,
+                                        Action.TEARDOWN_FRAMEWORK,
+                                        framework.info(),
+                                        framework.info().principal())))
+                .orElse(seesAll(caller));
     }
 
     /** ACLs that predate secrets have no rule for them, but may already hide a role from the caller. */

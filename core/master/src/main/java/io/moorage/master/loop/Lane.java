@@ -63,6 +63,7 @@ public enum Lane {
             case Command.SetSecret c -> CALLS;
             case Command.RemoveSecret c -> CALLS;
             case Command.Explain c -> READS;
+            case Command.SignalTask c -> CALLS;
             case Command.DeactivateAgent c -> CALLS;
             case Command.DrainAgent c -> CALLS;
             case Command.MarkAgentGone c -> CALLS;

@@ -18,7 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Sandbox files, exec sessions and the measured usage of tasks. */
+/** Sandbox files, exec sessions, signals and the measured usage of tasks. */
 public final class TaskApi {
     private static final Parameter PATH = Parameter.text("path", "Relative to the sandbox.");
     private static final Parameter AGENT =
@@ -49,6 +49,11 @@ public final class TaskApi {
             .accepts(ExecRequest.class, 128 * 1024)
             .returns(201, "The session is waiting for its WebSocket.", ExecTicket.class);
 
+    public static final Operation<SignalRequest, Empty> SIGNAL = Operation.post(
+                    "/tasks/{frameworkId}/{taskId}/signal", WRITE, "Send a signal to a task's main process")
+            .accepts(SignalRequest.class)
+            .commits();
+
     public static final Operation<Empty, Void> ATTACH_EXEC = Operation.get(
                     "/exec", OWN_CREDENTIAL, "Connect to an exec session")
             .onStandby(TUNNEL)
@@ -69,6 +74,10 @@ public final class TaskApi {
             Optional<Map<String, String>> env,
             @Field(acceptsNull = true) Optional<ExecTerminal> tty)
             implements Confidential {}
+
+    public record SignalRequest(
+            @Field("A name such as HUP or SIGUSR1, or a number from 1 to 64.")
+            String signal) {}
 
     public record ExecTerminal(int rows, int columns) {}
 

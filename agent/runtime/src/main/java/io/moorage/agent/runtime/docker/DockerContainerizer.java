@@ -436,4 +436,9 @@ public final class DockerContainerizer implements Containerizer {
     public ExecProcess exec(ContainerConfig container, long pid, ExecRequest request) throws IOException {
         return new DockerExec(engine, CustomNames.reference(config.owner(), container), container, pid, request);
     }
+
+    @Override
+    public void signalMain(ContainerConfig container, long pid, int signal) throws IOException {
+        DockerSignal.send(engine, CustomNames.reference(config.owner(), container), container, signal);
+    }
 }

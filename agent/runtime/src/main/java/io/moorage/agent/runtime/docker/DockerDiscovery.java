@@ -195,10 +195,15 @@ public final class DockerDiscovery implements Containerizer {
 
     @Override
     public ExecProcess exec(ContainerConfig container, long pid, ExecRequest request) throws IOException {
-        DockerContainerizer docker;
-        synchronized (this) {
-            docker = runtime.orElseThrow(() -> new IOException("Docker is not available"));
-        }
-        return docker.exec(container, pid, request);
+        return docker().exec(container, pid, request);
+    }
+
+    @Override
+    public void signalMain(ContainerConfig container, long pid, int signal) throws IOException {
+        docker().signalMain(container, pid, signal);
+    }
+
+    private synchronized DockerContainerizer docker() throws IOException {
+        return runtime.orElseThrow(() -> new IOException("Docker is not available"));
     }
 }

@@ -1,6 +1,7 @@
 package io.moorage.agent.runtime.docker;
 
 import com.github.dockerjava.api.command.CreateContainerCmd;
+import com.github.dockerjava.api.command.InspectContainerResponse;
 import com.github.dockerjava.api.exception.DockerException;
 import com.github.dockerjava.api.model.HostConfig;
 import java.util.Arrays;
@@ -16,7 +17,7 @@ import org.slf4j.LoggerFactory;
  */
 final class ShellTermination {
     private static final Logger LOG = LoggerFactory.getLogger(ShellTermination.class);
-    private static final String SHELL = "/bin/sh";
+    static final String SHELL = "/bin/sh";
 
     /** Has no line break, so that the command keeps its line numbers. Also identifies the containers of earlier runs. */
     private static final String HANDLER =
@@ -41,11 +42,7 @@ final class ShellTermination {
         try {
             var container =
                     engine.call(docker -> docker.inspectContainerCmd(name).exec());
-            var arguments = container.getConfig().getCmd();
-            if (!hasOwnPids(container.getHostConfig())
-                    || arguments == null
-                    || arguments.length != 2
-                    || !arguments[1].startsWith(HANDLER)) {
+            if (!installed(container)) {
                 return false;
             }
             // Docker's init would forward the signal, and the command would receive it twice.
@@ -59,6 +56,15 @@ final class ShellTermination {
             LOG.debug("Cannot signal all processes of container '{}': {}", name, e.getMessage());
             return false;
         }
+    }
+
+    /** Returns whether the container runs a shell command with the handler, in its own PID namespace. */
+    static boolean installed(InspectContainerResponse container) {
+        var arguments = container.getConfig().getCmd();
+        return hasOwnPids(container.getHostConfig())
+                && arguments != null
+                && arguments.length == 2
+                && arguments[1].startsWith(HANDLER);
     }
 
     /** In a shared PID namespace, "every process" would include those of the host or of another container. */

@@ -76,7 +76,7 @@ record ConfinedProcess(ProcessHandle handle) {
         return Path.of("/proc/" + handle.pid());
     }
 
-    private List<String> strings(String file) throws IOException {
+    List<String> strings(String file) throws IOException {
         var text = new String(Files.readAllBytes(directory().resolve(file)), StandardCharsets.UTF_8);
         return text.isEmpty() ? List.of() : List.of(text.split("\0", -1));
     }

@@ -459,4 +459,18 @@ public final class ProcessContainerizer implements Containerizer {
     public ExecProcess exec(ContainerConfig container, long pid, ExecRequest request) throws IOException {
         return new ProcessExec(container, pid, users.of(container.task()), request);
     }
+
+    @Override
+    public void signalMain(ContainerConfig container, long pid, int signal) throws IOException {
+        try {
+            // Only the keeper knows that the pid has not been reused, for example while the agent was down.
+            var task = tasks().get(container.containerId());
+            if (task == null || !task.running()) {
+                throw new IOException("the task has exited");
+            }
+            MainProcess.signal(container.task().command(), task.identity().pid(), signal);
+        } catch (KeeperUnavailableException e) {
+            throw new IOException(e.getMessage(), e);
+        }
+    }
 }

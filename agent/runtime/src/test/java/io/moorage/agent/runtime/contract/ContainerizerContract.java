@@ -41,6 +41,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What every {@link Containerizer} promises. A test of one extends this; its tasks need {@code /bin/sh}, {@code sleep} and {@code setsid}. */
@@ -215,6 +216,33 @@ public abstract class ContainerizerContract {
         // then
         assertThat(Path.of(task.sandbox(), "stdout")).hasContent("started");
         assertThat(events.of(task.containerId())).hasSize(2);
+    }
+
+    /** PROGRAM exits with 7 at the signal, and with 1 if its own child is signalled. */
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            quoteCharacter = '`',
+            value = {
+                "1 | PROGRAM; exit $(($? + 10)) | 17",
+                "15 | trap : EXIT; (PROGRAM; exit $(($? + 10))); exit $(($? + 10)) | 27",
+                "10 | exec PROGRAM | 7",
+                "1 | trap 'kill -0 $! && exit 5' HUP; PROGRAM & wait | 5"
+            })
+    void shouldSignalOnlyTheMainProcess(int signal, String command, int exitCode) throws IOException {
+        // given
+        var program = "sh -c 'trap \"kill -0 \\$! && exit 7\" $((%d)); sleep 600 & echo ready; wait; exit 1'"
+                .formatted(signal);
+        var task = shell(command.replace("PROGRAM", program));
+        containerizer.launch(task);
+        long pid = events.started(task.containerId()).pid();
+        TaskOutput.awaitLine(Path.of(task.sandbox(), "stdout"));
+
+        // when
+        containerizer.signalMain(task, pid, signal);
+
+        // then
+        assertThat(events.exited(task.containerId()).exit()).isEqualTo(new ExitStatus.Exited(exitCode));
     }
 
     @Test

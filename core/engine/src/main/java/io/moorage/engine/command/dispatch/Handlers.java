@@ -84,6 +84,7 @@ import io.moorage.engine.command.secrets.SecretHandler;
 import io.moorage.engine.command.tasks.AgentAcceptedLaunchHandler;
 import io.moorage.engine.command.tasks.AgentUpdatesHandler;
 import io.moorage.engine.command.tasks.ExecutorHandler;
+import io.moorage.engine.command.tasks.SignalHandler;
 import io.moorage.engine.command.tasks.SurvivorAdoption;
 import io.moorage.engine.command.time.BeginEpochHandler;
 import io.moorage.engine.command.time.PassTimeHandler;
@@ -209,6 +210,7 @@ public final class Handlers {
             case RevokeToken c -> answer(parts, c.ticket(), revokeToken.handle(view, c, now));
             case Command.SetSecret c -> answer(parts, c.ticket(), SecretHandler.set(view, c));
             case Command.RemoveSecret c -> answer(parts, c.ticket(), SecretHandler.remove(view, c.id()));
+            case Command.SignalTask c -> answer(parts, c.ticket(), SignalHandler.handle(view, c));
             case Explain c -> accept(parts, explain.handle(view, c, now));
             case DeactivateAgent c -> answer(parts, c.ticket(), deactivateAgent.handle(view, c, now));
             case DrainAgent c -> answer(parts, c.ticket(), drainAgent.handle(view, c, now));

@@ -27,6 +27,7 @@ final class HoldFilter {
             case Command.EndFramework c -> reject(c.ticket());
             case Command.TearDownFramework c -> reject(c.ticket());
             case Command.RemoveSecret c -> reject(c.ticket());
+            case Command.SignalTask c -> reject(c.ticket());
             case Command.DrainAgent c -> reject(c.ticket());
             case Command.MarkAgentGone c -> reject(c.ticket());
             case Command.ConvertResources c -> reject(c.ticket());
