@@ -14,6 +14,7 @@ public final class Descriptor implements AutoCloseable {
     static final int O_NOCTTY = 0x100;
     private static final int O_NONBLOCK = 0x800;
     private static final int O_CLOEXEC = 0x80000;
+    private static final int O_PATH = 0x200000;
     private static final int F_SETFL = 4;
     private static final int EAGAIN = 11;
     private static final int POLLIN = 1;
@@ -30,6 +31,11 @@ public final class Descriptor implements AutoCloseable {
     /** Opens a file, directory or namespace for reading. */
     public static Descriptor open(Path path) throws IOException {
         return open(path.toString(), 0);
+    }
+
+    /** Refers to a file of any type without opening its content. */
+    public static Descriptor locate(Path path) throws IOException {
+        return open(path.toString(), O_PATH);
     }
 
     static Descriptor open(String path, int flags) throws IOException {

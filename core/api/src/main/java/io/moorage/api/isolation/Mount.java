@@ -4,7 +4,7 @@ import io.moorage.api.Experimental;
 
 /**
  * A host file or directory that is bind-mounted for one container. For a process task this needs an agent that runs as
- * root, and an absolute target must already exist on the host.
+ * root. An absolute target need not exist on the host, and is never created there.
  *
  * @param hostPath an absolute path
  * @param containerPath an absolute path, or a path relative to the sandbox

@@ -76,7 +76,8 @@ record Bubblewrap(List<Path> hidden, List<Path> writable, List<String> launcher)
         // The agent has already mounted these. Those with a relative target are inside the sandbox directory.
         for (var mount : launch.mounts()) {
             if (mount.containerPath().startsWith("/")) {
-                command.addAll(bind(mount.readOnly() ? "--ro-bind" : "--dev-bind", Path.of(mount.containerPath())));
+                command.addAll(bindResolved(
+                        mount.readOnly() ? "--ro-bind" : "--dev-bind", resolve(Path.of(mount.containerPath()))));
             }
         }
         if (launch.uid().orElse(0) != 0) {
@@ -88,7 +89,18 @@ record Bubblewrap(List<Path> hidden, List<Path> writable, List<String> launcher)
 
     /** Resolves links first, because bwrap cannot mount on a path with an absolute link. */
     private static List<String> bind(String option, Path path) throws IOException {
-        var real = path.toRealPath();
+        return bindResolved(option, path.toRealPath());
+    }
+
+    /** Resolves the links of a mount point, which may exist only for the task. */
+    private static Path resolve(Path path) throws IOException {
+        var parent = path.getParent();
+        return parent == null || Files.exists(path)
+                ? path.toRealPath()
+                : resolve(parent).resolve(path.getFileName()).normalize();
+    }
+
+    private static List<String> bindResolved(String option, Path real) {
         // A bind alone would create the missing parent directories with mode 0700.
         return List.of("--dir", real.resolve("..").normalize().toString(), option, real.toString(), real.toString());
     }

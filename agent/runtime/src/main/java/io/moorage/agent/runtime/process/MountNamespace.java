@@ -1,61 +1,115 @@
 package io.moorage.agent.runtime.process;
 
+import io.moorage.agent.keeper.Descriptor;
+import io.moorage.api.ContainerId;
+import io.moorage.api.containerizer.ContainerConfig;
 import io.moorage.api.isolation.Mount;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
-import java.util.stream.Stream;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 
-/** The exec prefix that gives a process task a mount namespace with bind mounts. The host's mounts do not change. */
+/**
+ * Gives process tasks their own mount namespaces. The host's mounts do not change. The agent builds a namespace and
+ * holds it open, and an exec prefix enters it. Thread-safe.
+ */
 final class MountNamespace {
     /** The search path of commands that run before the task's environment is set. */
     static final String PATH = "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin";
 
-    private static final List<String> UNSHARE =
-            List.of("/usr/bin/env", "unshare", "--mount", "--propagation", "slave", "/bin/sh", "-c");
-    private static final String SCRIPT = """
-            while [ "$1" != -- ]; do
-              mount -n -o "$1" "$2" "$3" || { echo "Cannot mount '$2' at '$3'." >&2; exit 126; }
-              shift 3
-            done
-            shift
-            exec "$@"
-            """;
+    /** The agent may not create mount namespaces. */
+    static final class UnavailableException extends IOException {
+        private static final long serialVersionUID = 1;
 
-    private volatile boolean permitted;
-
-    /** Returns the prefix for mounts whose absolute targets exist. */
-    List<String> prefix(List<Mount> mounts) throws IOException {
-        if (mounts.isEmpty()) {
-            return List.of();
+        UnavailableException(String message, IOException cause) {
+            super(message, cause);
         }
-        if (!permitted) {
-            probe(mounts.getFirst());
-            permitted = true;
-        }
-        var prefix = new ArrayList<>(UNSHARE);
-        prefix.addAll(List.of(SCRIPT, "mount-volumes"));
-        // The read-only flag would not apply to nested mounts, so a read-only mount omits them.
-        mounts.forEach(mount -> prefix.addAll(
-                List.of(mount.readOnly() ? "bind,ro" : "rbind", mount.hostPath(), mount.containerPath())));
-        prefix.add("--");
-        return prefix;
     }
 
-    private static void probe(Mount mount) throws IOException {
-        var builder = new ProcessBuilder(
-                        Stream.concat(UNSHARE.stream(), Stream.of(":")).toList())
-                .redirectErrorStream(true);
-        builder.environment().put("PATH", PATH);
-        var process = builder.start();
-        try (var out = process.getInputStream()) {
-            var output = new String(out.readAllBytes(), StandardCharsets.UTF_8).strip();
-            if (process.onExit().join().exitValue() != 0) {
-                throw new IOException(
-                        "mounting '%s' needs a mount namespace (%s). Run the agent as root, or use a writable volume at a relative path"
-                                .formatted(mount.hostPath(), output));
+    private final Path staging;
+
+    /** Open until the container terminates: a slow wrapper must not find a number reused for another task. */
+    private final Map<ContainerId, List<Descriptor>> held = new ConcurrentHashMap<>();
+
+    /** @param staging a directory in the agent's data, which stays empty on the host */
+    MountNamespace(Path staging) {
+        this.staging = staging;
+    }
+
+    /** Builds a container's {@linkplain MountTree#build tree}, and returns the prefix that enters it. Blocks. */
+    List<String> prefix(ContainerConfig container, Map<Path, byte[]> files, List<Mount> mounts) throws IOException {
+        if (files.isEmpty() && mounts.isEmpty()) {
+            return List.of();
+        }
+        var tree = new MountTree(Files.createDirectories(staging).toRealPath());
+        var sandbox = Path.of(container.sandbox()).toRealPath();
+        var descriptors = held.computeIfAbsent(container.containerId(), id -> new CopyOnWriteArrayList<>());
+        onOwnThread(() -> {
+            leaveHost(mounts);
+            tree.build(files, mounts);
+            descriptors.add(Descriptor.open(Path.of("/proc/thread-self/ns/mnt")));
+            descriptors.add(tree.open(Path.of("/")));
+            descriptors.add(tree.open(sandbox));
+            tree.activate();
+        });
+        return List.of(
+                "/usr/bin/env",
+                "nsenter",
+                "--mount=" + descriptors.get(0).path(),
+                "--root=" + descriptors.get(1).path(),
+                "--wd=" + descriptors.get(2).path(),
+                "--");
+    }
+
+    void release(ContainerId id) {
+        var descriptors = held.remove(id);
+        if (descriptors != null) {
+            descriptors.forEach(Descriptor::close);
+        }
+    }
+
+    private static void leaveHost(List<Mount> mounts) throws UnavailableException {
+        try {
+            MountCalls.leaveHost();
+        } catch (IOException e) {
+            throw new UnavailableException(
+                    "mounting '%s' needs a mount namespace (%s). Run the agent as root, or use a writable volume at a relative path"
+                            .formatted(
+                                    mounts.isEmpty()
+                                            ? "files"
+                                            : mounts.getFirst().hostPath(),
+                                    e.getMessage()),
+                    e);
+        }
+    }
+
+    private interface Work {
+        void run() throws IOException;
+    }
+
+    /** A thread cannot be reused after it has left the host's namespace. */
+    private static void onOwnThread(Work work) throws IOException {
+        try {
+            CompletableFuture.runAsync(
+                            () -> {
+                                try {
+                                    work.run();
+                                } catch (IOException e) {
+                                    throw new CompletionException(e);
+                                }
+                            },
+                            Thread.ofPlatform().daemon().name("mount-namespace")::start)
+                    .join();
+        } catch (CompletionException e) {
+            if (e.getCause() instanceof IOException cause) {
+                throw cause;
             }
+            throw e;
         }
     }
 }

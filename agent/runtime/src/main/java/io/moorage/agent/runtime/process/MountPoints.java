@@ -8,11 +8,13 @@ import io.moorage.api.isolation.Preparation.Isolation;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermission;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * Validates the mounts of a process task and creates their targets in its sandbox, with the privileges of its user.
@@ -26,8 +28,27 @@ record MountPoints(ContainerConfig container, Optional<HostUser> user, Path agen
     private static final Pattern SYSTEM =
             Pattern.compile("/(bin|sbin|lib(32|64|x32)?|usr|etc|proc|sys|dev|run)(/.*)?", Pattern.DOTALL);
 
+    /** The switch of user looks up accounts here, as root. Some distributions keep their programs in the last two. */
+    private static final List<Path> TRUSTED = Stream.of(
+                    "/var/run",
+                    "/var/db/nscd",
+                    "/var/db/passwd.db",
+                    "/var/db/group.db",
+                    "/var/lib/extrausers",
+                    "/var/lib/misc",
+                    "/var/lib/samba",
+                    "/var/lib/sss",
+                    "/var/yp",
+                    "/nix",
+                    "/gnu")
+            .map(Path::of)
+            .toList();
+
+    /** A mirror of these would not follow the kernel's changes. */
+    private static final Pattern KERNEL = Pattern.compile("/(proc|sys|dev)(/.*)?", Pattern.DOTALL);
+
     /**
-     * Returns the bind mounts, with absolute targets. A writable volume in the sandbox becomes a link instead, which
+     * Returns the bind mounts, with absolute paths that contain no link. A writable volume in the sandbox becomes a link instead, which
      * needs no privileges, unless an exec prefix might hide the link's target.
      */
     List<Mount> prepare(Isolation isolation) throws IOException {
@@ -37,13 +58,16 @@ record MountPoints(ContainerConfig container, Optional<HostUser> user, Path agen
             var source = source(Path.of(volume.hostPath()));
             var target = target(volume);
             validate(volume, target, targets);
+            if (coversHostWithOwnFiles(volume)) {
+                requireUntrusted(volume, target, isolation);
+            }
             targets.add(target);
             if (target.startsWith(sandbox())
                     && !volume.readOnly()
                     && isolation.execPrefix().isEmpty()) {
                 link(source, target);
             } else {
-                mounts.add(bind(volume));
+                mounts.add(bind(new Mount(source.toString(), volume.containerPath(), volume.readOnly())));
             }
         }
         for (var mount : isolation.mounts()) {
@@ -57,31 +81,63 @@ record MountPoints(ContainerConfig container, Optional<HostUser> user, Path agen
         return mounts;
     }
 
+    /** Returns whether a setuid program could mistake the user's own files for the host's. */
+    boolean coversHostWithOwnFiles() {
+        return HostVolumes.of(container).stream().anyMatch(this::coversHostWithOwnFiles);
+    }
+
+    /** Any other source is a host path, which needs a grant. */
+    private boolean coversHostWithOwnFiles(Mount volume) {
+        var source = Path.of(volume.hostPath());
+        return user.isPresent()
+                && volume.containerPath().startsWith("/")
+                && (source.startsWith(container.sandbox())
+                        || source.startsWith(agentDirectory)
+                        || container.volumes().stream().anyMatch(own -> source.startsWith(own.hostPath()))
+                        || container.task().configFiles().containsKey(volume.containerPath()));
+    }
+
+    private static void requireUntrusted(Mount volume, Path target, Isolation isolation) throws IOException {
+        var covered = TRUSTED.stream()
+                .filter(path -> path.startsWith(target) || target.startsWith(path))
+                .findFirst();
+        for (var word : isolation.execPrefix()) {
+            var path = Path.of(word.startsWith("/") ? word : "/");
+            if (Files.isRegularFile(path)
+                    && (path.startsWith(target) || path.toRealPath().startsWith(target))) {
+                covered = Optional.of(path);
+            }
+        }
+        if (covered.isPresent()) {
+            throw new IOException(
+                    "a task without an image cannot mount its own files at '%s', because programs that run as root use '%s'"
+                            .formatted(volume.containerPath(), covered.get()));
+        }
+    }
+
+    /** A member's sandbox is inside its group's, where the user could replace it with a link. */
     private Path sandbox() throws IOException {
-        return Path.of(container.sandbox()).toRealPath();
+        var outer =
+                Path.of(container.parent().map(ContainerConfig.Parent::sandbox).orElse(container.sandbox()));
+        return outer.toRealPath().resolve(outer.relativize(Path.of(container.sandbox())));
     }
 
     private Path source(Path source) throws IOException {
         if (source.startsWith(container.sandbox())) {
             create(source, true);
         }
-        HostVolumes.existing(source);
+        var real = HostVolumes.existing(source).toRealPath();
         if (user.isPresent()) {
             // A bind mount would bypass the permissions of the parent directories.
-            runAsUser("test -e \"$1\"", source, "access");
+            runAsUser("test -e \"$1\"", real, "access");
         }
-        return source.toRealPath();
+        return real;
     }
 
     private Path target(Mount mount) throws IOException {
         var path = Path.of(mount.containerPath());
         if (path.isAbsolute()) {
-            if (!Files.exists(path)) {
-                throw new IOException(
-                        "mount point '%s' does not exist on this host. Create it, or use a path relative to the sandbox"
-                                .formatted(path));
-            }
-            return path.toRealPath();
+            return Files.exists(path) ? path.toRealPath() : missingTarget(path.normalize());
         }
         var sandbox = sandbox();
         var target = sandbox.resolve(path).normalize();
@@ -94,6 +150,24 @@ record MountPoints(ContainerConfig container, Optional<HostUser> user, Path agen
                     "mount point '%s' is outside the sandbox, or in a link or another volume".formatted(path));
         }
         return target;
+    }
+
+    /** The task cannot add files to the directory that gets the mount point; see {@link MountTree}. */
+    private Path missingTarget(Path path) throws IOException {
+        var existing = MountTree.existingPart(path);
+        if (existing.equals(path) || !Files.isDirectory(existing)) {
+            throw new IOException("cannot mount at '%s': '%s' is a file or a broken link".formatted(path, existing));
+        }
+        var directory = existing.toRealPath();
+        boolean writable = Files.getPosixFilePermissions(directory).contains(PosixFilePermission.OTHERS_WRITE)
+                || user.map(HostUser::uid).equals(Optional.of(Files.getAttribute(directory, "unix:uid")));
+        if (!directory.startsWith(sandbox())
+                && (writable || KERNEL.matcher(directory.toString()).matches())) {
+            throw new IOException(
+                    "mount point '%s' does not exist, and adding it would make '%s' read-only for the task. Create it on the host, or use another path"
+                            .formatted(path, existing));
+        }
+        return directory.resolve(existing.relativize(path));
     }
 
     private void validate(Mount volume, Path target, List<Path> others) throws IOException {
@@ -123,12 +197,14 @@ record MountPoints(ContainerConfig container, Optional<HostUser> user, Path agen
     private Mount bind(Mount mount) throws IOException {
         var target = target(mount);
         boolean directory = Files.isDirectory(Path.of(mount.hostPath()));
-        create(target, directory);
-        if (Files.isDirectory(target) != directory) {
+        if (target.startsWith(sandbox())) {
+            create(target, directory);
+        }
+        if (Files.exists(target) && Files.isDirectory(target) != directory) {
             throw new IOException("cannot mount '%s' at '%s': only one of them is a directory"
                     .formatted(mount.hostPath(), mount.containerPath()));
         }
-        return new Mount(mount.hostPath(), target.toString(), mount.readOnly());
+        return new Mount(Path.of(mount.hostPath()).toRealPath().toString(), target.toString(), mount.readOnly());
     }
 
     private void create(Path path, boolean directory) throws IOException {

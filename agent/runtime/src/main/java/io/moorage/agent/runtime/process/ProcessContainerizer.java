@@ -60,6 +60,7 @@ public final class ProcessContainerizer implements Containerizer {
     private final GracefulStops stops;
     private final StopMarkers stopMarkers;
     private final WrapperErrors wrapperErrors;
+    private final MountNamespace mountNamespace;
     private final Map<ContainerId, Container> containers = new HashMap<>();
     private ContainerListener listener = event -> {};
 
@@ -81,8 +82,11 @@ public final class ProcessContainerizer implements Containerizer {
         this.stops = new GracefulStops(this.isolators, orders);
         this.stopMarkers = new StopMarkers(config.keeperDirectory().resolve("stopping"));
         this.wrapperErrors = new WrapperErrors(config.keeperDirectory().resolve("wrapper-errors"));
+        this.mountNamespace = new MountNamespace(config.keeperDirectory().resolve("mounts"));
         this.containerStart = new ContainerStart(
-                link, new StartRequests(new IsolatorChain(List.of(plugins)), this.isolators, config, wrapperErrors));
+                link,
+                new StartRequests(
+                        new IsolatorChain(List.of(plugins)), this.isolators, config, wrapperErrors, mountNamespace));
         this.ending = new ContainerEnding(link, this.isolators);
         this.starters = Executors.newFixedThreadPool(
                 config.startsMax(),
@@ -418,6 +422,9 @@ public final class ProcessContainerizer implements Containerizer {
     }
 
     private void emit(ContainerEvent event) {
+        if (event instanceof ContainerEvent.Exited || event instanceof ContainerEvent.Failed) {
+            mountNamespace.release(event.containerId());
+        }
         try {
             listener.on(event);
         } catch (RuntimeException e) {

@@ -14,6 +14,8 @@ import io.moorage.api.isolation.Preparation.Isolation;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
@@ -37,9 +39,15 @@ final class StartRequests {
     private final IsolatorChain builtIn;
     private final ProcessConfig config;
     private final WrapperErrors wrapperErrors;
-    private final MountNamespace mountNamespace = new MountNamespace();
+    private final MountNamespace mountNamespace;
 
-    StartRequests(IsolatorChain plugins, IsolatorChain builtIn, ProcessConfig config, WrapperErrors wrapperErrors) {
+    StartRequests(
+            IsolatorChain plugins,
+            IsolatorChain builtIn,
+            ProcessConfig config,
+            WrapperErrors wrapperErrors,
+            MountNamespace mountNamespace) {
+        this.mountNamespace = mountNamespace;
         this.plugins = plugins;
         this.builtIn = builtIn;
         this.config = config;
@@ -53,12 +61,18 @@ final class StartRequests {
                 .tightened(new Limits(Limits.NONE.cpuShares(), Limits.NONE.memBytes(), config.pidsMax()));
         var inner = accepted(plugins.prepare(container, limits));
         requireNetworks(container, inner);
-        var mounts = new MountPoints(container, user, config.keeperDirectory().resolveSibling("")).prepare(inner);
+        var mountPoints =
+                new MountPoints(container, user, config.keeperDirectory().resolveSibling(""));
+        var mounts = mountPoints.prepare(inner);
         if (mounts.isEmpty() && inner.commandPrefix().isEmpty() && !ProgramSearch.finds(container)) {
             throw new IOException("program '%s' not found in the sandbox or on PATH"
                     .formatted(container.task().command().value()));
         }
-        inner = inner.plus(Isolation.execPrefix(mountNamespace.prefix(mounts), limits));
+        if (mountPoints.coversHostWithOwnFiles()) {
+            inner = inner.plus(Isolation.execPrefix(
+                    List.of(user.orElseThrow().setpriv().toString(), "--no-new-privs", "--"), limits));
+        }
+        inner = inner.plus(Isolation.execPrefix(mountNamespace.prefix(container, Map.of(), mounts), limits));
         boolean wrapped = !inner.execPrefix().isEmpty();
         // Exec prefixes have more privileges than the task, so variables such as LD_PRELOAD must not reach them.
         boolean handedOver = user.isPresent() || wrapped;

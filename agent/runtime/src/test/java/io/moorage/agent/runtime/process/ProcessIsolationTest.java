@@ -162,7 +162,9 @@ class ProcessIsolationTest {
         "../out, outside the sandbox",
         "first/in, another volume",
         "/etc, belongs to the system",
-        "/no/such, does not exist"
+        "/etc/no-such, belongs to the system",
+        "/tmp/no/such, would make '/tmp' read-only",
+        "/etc/passwd/in, is a file"
     })
     void shouldRejectInvalidMountPoint(String target, String message) {
         assertThat(agent.failure(with(

@@ -1,0 +1,234 @@
+package io.moorage.agent.runtime.process;
+
+import io.moorage.agent.keeper.Descriptor;
+import io.moorage.api.isolation.Mount;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+
+/**
+ * The file tree of a process task: a copy of the host's mounts, with the task's on top. It is built in a staging
+ * directory by a thread with its own mount namespace, so sources always resolve as on the host.
+ *
+ * <p>A mount needs a mount point. If the host has none, the nearest existing directory is replaced by a mirror: a
+ * read-only tmpfs with the mount point, and with a bind mount of each of the directory's entries.
+ *
+ * <p>A tenant's other tasks may replace directories with links at any time. Each path is therefore opened, checked to
+ * contain no link, and used only through its descriptor.
+ */
+final class MountTree {
+    static final int MIRROR_ENTRIES_MAX = 4096;
+
+    private static final int S_IFDIR = 0x4000;
+    private static final Path HOST = Path.of("/");
+
+    private final Path staging;
+    private final Path root;
+
+    /** @param staging an existing directory, without links */
+    MountTree(Path staging) {
+        this.staging = staging;
+        this.root = staging.resolve("root");
+    }
+
+    /**
+     * Builds the tree. No path may contain a link.
+     *
+     * @param files the content of read-only files, by path. Mounts may cover them
+     */
+    void build(Map<Path, byte[]> files, List<Mount> mounts) throws IOException {
+        MountCalls.tmpfs(staging, "mode=700");
+        MountCalls.bind(HOST, Files.createDirectory(root), true);
+        var all = new ArrayList<Mount>();
+        for (var file : files.entrySet()) {
+            var source = Files.write(staging.resolve(Integer.toString(all.size())), file.getValue());
+            Files.setPosixFilePermissions(source, PosixFilePermissions.fromString("rw-r--r--"));
+            all.add(new Mount(source.toString(), file.getKey().toString(), true));
+        }
+        all.addAll(mounts);
+        createMountPoints(all);
+        for (var mount : all) {
+            try {
+                bind(mount);
+            } catch (IOException e) {
+                throw new IOException(
+                        "cannot mount '%s' at '%s' (%s)"
+                                .formatted(mount.hostPath(), mount.containerPath(), e.getMessage()),
+                        e);
+            }
+        }
+    }
+
+    /** Opens a path of the tree. */
+    Descriptor open(Path path) throws IOException {
+        return openExactly(staged(path));
+    }
+
+    /** Makes the tree the root of the namespace. The calling thread keeps its own root. */
+    void activate() throws IOException {
+        MountCalls.move(root, HOST);
+    }
+
+    /** Returns the path if it exists on the host, and otherwise its nearest ancestor that does. */
+    static Path existingPart(Path path) {
+        return Files.exists(path, LinkOption.NOFOLLOW_LINKS)
+                ? path
+                : existingPart(Objects.requireNonNull(path.getParent()));
+    }
+
+    private void createMountPoints(List<Mount> mounts) throws IOException {
+        var missing = new ArrayList<Mount>();
+        for (int i = 0; i < mounts.size(); i++) {
+            var target = target(mounts.get(i));
+            if (!Files.exists(target)
+                    && mounts.stream().limit(i).map(MountTree::target).noneMatch(target::startsWith)) {
+                missing.add(mounts.get(i));
+            }
+        }
+        // A mirror copies the mounts below it, so the outer ones come first.
+        var directories = missing.stream()
+                .map(mount -> existingPart(target(mount)))
+                .distinct()
+                .sorted(Comparator.comparingInt(Path::getNameCount))
+                .toList();
+        for (var directory : directories) {
+            var inside = missing.stream()
+                    .filter(mount -> existingPart(target(mount)).equals(directory))
+                    .toList();
+            try {
+                mirror(directory, inside);
+            } catch (IOException e) {
+                throw new IOException(
+                        "cannot add the mount point '%s' to '%s' (%s). Create it on the host, or use another path"
+                                .formatted(inside.getFirst().containerPath(), directory, e.getMessage()),
+                        e);
+            }
+        }
+    }
+
+    private void mirror(Path directory, List<Mount> mounts) throws IOException {
+        try (var original = open(directory)) {
+            var unix = Files.readAttributes(original.path(), "unix:mode,uid,gid");
+            // Only root may write to the mirror until it is read-only.
+            MountCalls.tmpfs(original.path(), "mode=0");
+            try (var mirror = open(directory)) {
+                if (!isNewTmpfs(mirror.path())) {
+                    throw new IOException("the directory was replaced");
+                }
+                for (var name : names(original.path())) {
+                    copyEntry(original.path().resolve(name), mirror.path().resolve(name), staged(directory));
+                }
+                for (var mount : mounts) {
+                    createMountPoint(mirror.path(), directory.relativize(target(mount)), mount);
+                }
+                for (var attribute : List.of("uid", "gid", "mode")) {
+                    Files.setAttribute(mirror.path(), "unix:" + attribute, Objects.requireNonNull(unix.get(attribute)));
+                }
+                MountCalls.protectMount(mirror.path());
+            }
+        }
+    }
+
+    /** Only root can create a directory like this one. */
+    private static boolean isNewTmpfs(Path directory) throws IOException {
+        return Files.readAttributes(directory, "unix:mode,uid").equals(Map.of("mode", S_IFDIR, "uid", 0))
+                && names(directory).isEmpty();
+    }
+
+    private static List<Path> names(Path directory) throws IOException {
+        try (var entries = Files.list(directory)) {
+            var names =
+                    entries.limit(MIRROR_ENTRIES_MAX + 1).map(Path::getFileName).toList();
+            if (names.size() > MIRROR_ENTRIES_MAX) {
+                throw new IOException("it has more than %d entries".formatted(MIRROR_ENTRIES_MAX));
+            }
+            return names;
+        }
+    }
+
+    private static void copyEntry(Path entry, Path copy, Path stagedDirectory) throws IOException {
+        try {
+            if (Files.isSymbolicLink(entry)) {
+                Files.createSymbolicLink(copy, Files.readSymbolicLink(entry));
+                return;
+            }
+            try (var source = openExactly(entry, stagedDirectory.resolve(entry.getFileName()))) {
+                create(copy, Files.isDirectory(source.path()));
+                MountCalls.bind(source.path(), copy, true);
+            }
+        } catch (IOException e) {
+            // The host may delete an entry meanwhile.
+            if (Files.exists(entry, LinkOption.NOFOLLOW_LINKS)) {
+                throw e;
+            }
+        }
+    }
+
+    private static void createMountPoint(Path mirror, Path relative, Mount mount) throws IOException {
+        var path = mirror;
+        for (int i = 0; i < relative.getNameCount(); i++) {
+            path = path.resolve(relative.getName(i));
+            // An entry that the host has created meanwhile is not ours to write to.
+            if (!Files.exists(path, LinkOption.NOFOLLOW_LINKS)) {
+                create(path, i < relative.getNameCount() - 1 || Files.isDirectory(Path.of(mount.hostPath())));
+            } else if (!Files.isDirectory(path, LinkOption.NOFOLLOW_LINKS)
+                    || !Files.getAttribute(path, "unix:dev").equals(Files.getAttribute(mirror, "unix:dev"))) {
+                return;
+            }
+        }
+    }
+
+    private static void create(Path path, boolean directory) throws IOException {
+        Files.setPosixFilePermissions(
+                directory ? Files.createDirectory(path) : Files.createFile(path),
+                PosixFilePermissions.fromString("rwxr-xr-x"));
+    }
+
+    private void bind(Mount mount) throws IOException {
+        try (var source = openExactly(Path.of(mount.hostPath()))) {
+            try (var target = open(target(mount))) {
+                // The read-only flag would not apply to nested mounts, so a read-only mount omits them.
+                MountCalls.bind(source.path(), target.path(), !mount.readOnly());
+            }
+            if (mount.readOnly()) {
+                try (var mounted = open(target(mount))) {
+                    if (!Files.isSameFile(source.path(), mounted.path())) {
+                        throw new IOException("the mount point was replaced");
+                    }
+                    MountCalls.protectMount(mounted.path());
+                }
+            }
+        }
+    }
+
+    private static Descriptor openExactly(Path path) throws IOException {
+        return openExactly(path, path);
+    }
+
+    private static Descriptor openExactly(Path path, Path expected) throws IOException {
+        if (!Files.exists(path)) {
+            throw new IOException("the path does not exist");
+        }
+        var descriptor = Descriptor.locate(path);
+        if (!Files.readSymbolicLink(descriptor.path()).equals(expected)) {
+            descriptor.close();
+            throw new IOException("the path contains a link");
+        }
+        return descriptor;
+    }
+
+    private Path staged(Path path) {
+        return root.resolve(HOST.relativize(path));
+    }
+
+    private static Path target(Mount mount) {
+        return Path.of(mount.containerPath());
+    }
+}
