@@ -7,7 +7,6 @@ import io.moorage.engine.change.Claimant;
 import io.moorage.engine.change.MadeOffer;
 import io.moorage.engine.state.Holdings;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -82,12 +81,7 @@ public final class PlanReview {
         if (answered == null) {
             answered = new QuotaLedger(index);
             for (var offer : offers) {
-                int number = index.claimants().find(offer.frameworkId(), offer.role());
-                if (number >= 0) {
-                    var vector = index.dimensions().vector(Holdings.counted(offer.resources()));
-                    Arrays.setAll(vector, dimension -> -vector[dimension]);
-                    answered.take(answered.of(index.claimants().leaf(number)), vector, 0);
-                }
+                answered.release(index, offer);
             }
             answered.recount(index);
         }

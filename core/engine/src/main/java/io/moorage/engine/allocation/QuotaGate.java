@@ -2,21 +2,37 @@ package io.moorage.engine.allocation;
 
 import io.moorage.api.Resources;
 import io.moorage.engine.change.Claimant;
+import io.moorage.engine.change.MadeOffer;
 import io.moorage.engine.state.ClusterState;
 import java.util.stream.IntStream;
 
 /** Applies the allocator's quota rules to offers that are made outside a cycle. These may use withheld resources. */
 public final class QuotaGate {
     private final AllocationIndex index;
+    private final ClusterState state;
     private final QuotaLedger ledger;
 
     /** Settles the index. The gate is valid until the next change. */
     public QuotaGate(AllocationIndex index, ClusterState state) {
         this.index = index;
+        this.state = state;
         index.settle(state);
         ledger = new QuotaLedger(index);
         if (ledger.promises()) {
-            ledger.addFree(index.dimensions().vector(index.agents().freeButWithheld(state)));
+            addWithheld();
+        }
+    }
+
+    private void addWithheld() {
+        ledger.addFree(index.dimensions().vector(index.agents().freeButWithheld(state)));
+    }
+
+    /** Counts an offer as rescinded, which can leave its role short of its guarantee. */
+    public void release(MadeOffer offer) {
+        ledger.release(index, offer);
+        if (!ledger.promises() && ledger.anyOwed()) {
+            ledger.recount(index);
+            addWithheld();
         }
     }
 

@@ -1,5 +1,7 @@
 package io.moorage.engine.allocation;
 
+import io.moorage.engine.change.MadeOffer;
+import io.moorage.engine.state.Holdings;
 import java.util.Arrays;
 
 /**
@@ -58,7 +60,7 @@ class QuotaLedger {
                 addOwed(quotas.above(number), dimension, rows[row + OWED]);
             }
         }
-        promises = !Arrays.equals(owedInAll, new long[width]);
+        promises = anyOwed();
         free = promises ? index.agents().freeInAll() : new long[width];
     }
 
@@ -67,7 +69,21 @@ class QuotaLedger {
         if (!promises) {
             var before = index.agents().freeInAll();
             Arrays.setAll(free, dimension -> free[dimension] + before[dimension]);
-            promises = !Arrays.equals(owedInAll, new long[width]);
+            promises = anyOwed();
+        }
+    }
+
+    boolean anyOwed() {
+        return !Arrays.equals(owedInAll, new long[width]);
+    }
+
+    /** Returns an offer's resources to the free ones. {@link #recount} must follow. */
+    void release(AllocationIndex index, MadeOffer offer) {
+        int claimant = index.claimants().find(offer.frameworkId(), offer.role());
+        if (claimant >= 0) {
+            var vector = index.dimensions().vector(Holdings.counted(offer.resources()));
+            Arrays.setAll(vector, dimension -> -vector[dimension]);
+            take(of(index.claimants().leaf(claimant)), vector, 0);
         }
     }
 

@@ -32,6 +32,9 @@ final class Cluster {
     final List<Running> running = new ArrayList<>();
     final QuotaBounds quota;
 
+    /** Unlike {@link #quota}, it counts no work that waits for stopping tasks. A guarantee stays owed until its work can start. */
+    final QuotaBounds quotaNow;
+
     private final long[] mostFree;
     private final DemandTable demands;
     private final Releases releases;
@@ -85,6 +88,7 @@ final class Cluster {
                 view.state(),
                 axes,
                 offered.stream().map(offer -> axes.plain(offer.resources())).reduce(free, Vectors::plus));
+        quotaNow = new QuotaBounds(quota);
         offered.forEach(
                 offer -> charge(new Claimant(offer.frameworkId(), offer.role()), axes.plain(offer.resources())));
     }
@@ -158,6 +162,12 @@ final class Cluster {
 
     /** Counts work that is about to start in its role's share and quota. */
     void charge(Claimant claimant, long[] amounts) {
+        quotaNow.take(claimant.role(), amounts);
+        promise(claimant, amounts);
+    }
+
+    /** Counts work that starts when stopping tasks have gone. */
+    void promise(Claimant claimant, long[] amounts) {
         quota.take(claimant.role(), amounts);
         if (shares == null) {
             gained.merge(claimant, amounts, Vectors::plus);

@@ -139,6 +139,7 @@ final class DirectOffers {
                             .plus(offer.resources().exclusive().nonRevocable())
                             .intersect(row.agent().unused()));
             rescinded.add(offer.id());
+            gate().release(offer);
             Rescinds.offer(view, draft, offer, OfferEnd.Cause.HELD);
         }
         var free = left(row.agent());
@@ -186,14 +187,19 @@ final class DirectOffers {
                 || view.live().offers().of(frameworkId).size() + counts.getOrDefault(frameworkId, 0) + more <= max;
     }
 
-    private boolean withinQuota(Claimant claimant, List<Row> rows) {
+    private QuotaGate gate() {
         if (gate == null) {
             gate = gates.get();
         }
-        return gate.take(
-                claimant,
-                Resources.sum(
-                        rows.stream().map(row -> row.resources().scalars()).toList()));
+        return gate;
+    }
+
+    private boolean withinQuota(Claimant claimant, List<Row> rows) {
+        return gate().take(
+                        claimant,
+                        Resources.sum(rows.stream()
+                                .map(row -> row.resources().scalars())
+                                .toList()));
     }
 
     /** Adds the offers to the outcome, with one event for each framework. */

@@ -130,7 +130,7 @@ final class HandOver {
             stopped.addAll(found.get().victims());
             var placement = found.get().placement();
             placement.parts().forEach((space, part) -> space.assign(part.plain()));
-            cluster.charge(work.claimant, placement.plain());
+            cluster.promise(work.claimant, placement.plain());
             work.served(placement);
             placements.add(placement);
         }

@@ -74,9 +74,14 @@ final class Planner {
                 .toList();
         // Room that was made for a demand is its own. Guarantees come next, then existing holds, then the roles
         // furthest behind.
-        claimed.stream()
+        var promised = claimed.stream()
                 .filter(one -> Objects.requireNonNull(one.claim).stopsTasks())
-                .forEach(this::keepPromise);
+                .toList();
+        var room = new PromisedRoom(cluster, memory.withholding, promised);
+        for (var waiting : promised) {
+            room.release(waiting);
+            keepPromise(waiting);
+        }
         roles.forEach(role ->
                 serveWhile(role, next -> cluster.quota.owes(role, cluster.axes.total()) && !turns.isHolding(role)));
         claimed.forEach(holder -> serveWhile(holder.demand.role(), next -> !done.contains(holder)));
@@ -286,7 +291,8 @@ final class Planner {
     }
 
     private Placement withinQuota(Work work, int units, List<Function<AgentSpace, long[]>> rooms) {
-        var bound = cluster.quota.bound(work.role(), List.of());
+        var bound = Vectors.min(
+                cluster.quota.bound(work.role(), List.of()), cluster.quotaNow.bound(work.role(), List.of()));
         var devices = Cluster.devicesWithout(List.of());
         // One unit may need no quota, because it fits the role's reservations.
         var placement = Placement.of(

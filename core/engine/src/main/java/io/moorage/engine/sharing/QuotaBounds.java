@@ -56,6 +56,15 @@ final class QuotaBounds {
         }
     }
 
+    QuotaBounds(QuotaBounds original) {
+        axes = original.axes;
+        guarantees = original.guarantees;
+        free = original.free.clone();
+        heldByGuaranteed = original.heldByGuaranteed;
+        original.room.forEach((role, left) -> room.put(role, left.clone()));
+        owed.putAll(original.owed);
+    }
+
     /** Returns what the role may take once the tasks have ended. */
     long[] bound(Role role, List<Running> ended) {
         var bound = axes.zero();

@@ -17,6 +17,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -324,6 +325,29 @@ class HandOverTest {
 
         assertThat(batch.cpus()).isEqualTo(4);
         assertThat(ray.stopped()).isEqualTo(4);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"2, 0", "1, 2"})
+    void shouldGiveEachOfTwoReceiversTheRoomThatWasMadeForIt(double size, double guarantee) {
+        pool = new Pool(2, TAKING_BACK);
+        pool.priority("ray", 0, true);
+        pool.team("ray")
+                .that(Team.Cooperation.IGNORES)
+                .submit("workers", 0.5, 30)
+                .elasticAbove(0);
+        pool.run(2);
+        var small = pool.team("small");
+        small.submit("workers", 0.5, 30).elasticAbove(0);
+        pool.guarantee("large", guarantee);
+        var large = pool.team("large");
+        large.submit("workers", size, 30).elasticAbove(0);
+
+        pool.run(45);
+
+        assertThat(small.cpus()).isEqualTo(3);
+        assertThat(large.cpus()).isEqualTo(2);
+        assertThat(small.stopped() + large.stopped()).isZero();
     }
 
     @Test
