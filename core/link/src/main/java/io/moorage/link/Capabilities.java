@@ -21,6 +21,9 @@ public final class Capabilities {
     /** An agent signals the main process of a task. */
     public static final String SIGNAL = "signal";
 
+    /** An agent receives the addresses of services. */
+    public static final String ADDRESSES = "addresses";
+
     public static final SortedSet<String> MASTER = sorted(Set.of(
             ADVERTISED,
             RECLAIM,
@@ -45,6 +48,7 @@ public final class Capabilities {
             ADVERTISED,
             RECLAIM,
             Devices.CAPABILITY,
+            ADDRESSES,
             "config-files",
             GroupMemberKind.CAPABILITY,
             "exec",

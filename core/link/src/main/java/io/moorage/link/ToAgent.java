@@ -194,6 +194,29 @@ public sealed interface ToAgent extends LinkMessage {
     @Requires("metrics")
     record ReadMetrics(long requestId) implements ToAgent {}
 
+    /**
+     * Changes of the services' addresses. Each link begins with all services that the leader knows.
+     *
+     * @param first whether this message begins a link's list, so that the services from earlier links are unconfirmed
+     * @param awaited if present, the agent now has all that the leader knows, which lacks only the services of these frameworks
+     */
+    @TypeName("Addresses")
+    @Requires(Capabilities.ADDRESSES)
+    record Addresses(
+            boolean first,
+            List<PublishedService> changed,
+            List<AddressEdit> edited,
+            List<String> removed,
+            Optional<List<FrameworkId>> awaited)
+            implements ToAgent {
+        public Addresses {
+            changed = List.copyOf(changed);
+            edited = List.copyOf(edited);
+            removed = List.copyOf(removed);
+            awaited = awaited.map(List::copyOf);
+        }
+    }
+
     /** The response to {@link ToMaster.ReadInput}. The data is empty at the end of the input. */
     @TypeName("InputData")
     @Requires("task-files")

@@ -234,6 +234,7 @@ final class FakeAgent implements AutoCloseable {
             case ToAgent.SecretValues values -> {}
             case ToAgent.InputData data -> {}
             case ToAgent.ReadMetrics read -> {}
+            case ToAgent.Addresses addresses -> {}
             case ToAgent.SignalTask signal -> {}
             case ToAgent.OpenExec exec -> {}
             case ToAgent.BrowseFiles browse ->

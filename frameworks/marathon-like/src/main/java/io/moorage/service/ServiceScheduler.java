@@ -11,6 +11,7 @@ import io.moorage.api.scheduler.SchedulerEvent;
 import io.moorage.api.scheduler.Start;
 import io.moorage.framework.BundledScheduler;
 import io.moorage.service.autoscale.Autoscaler;
+import io.moorage.service.discovery.AddressPublisher;
 import io.moorage.service.discovery.Discovery;
 import io.moorage.service.engine.AddressPolicy;
 import io.moorage.service.engine.HistoryTrimmer;
@@ -43,6 +44,7 @@ final class ServiceScheduler extends BundledScheduler {
     private final ServiceEngine engine;
     private final ServiceKind api;
     private final Discovery discovery;
+    private final AddressPublisher addresses;
     private final Autoscaler autoscaler;
     private final PodKind pods;
     private final EventBus events;
@@ -64,6 +66,7 @@ final class ServiceScheduler extends BundledScheduler {
         engine.retainVolumesFor(volumeRetention);
         leaderUrl = Optional.ofNullable(start.config().get("leader_url"));
         discovery = new Discovery(engine, proxies);
+        addresses = new AddressPublisher(engine.state());
         autoscaler = new Autoscaler(engine, decisions);
         engine.state().listen(autoscaler);
         var routes = new Api(engine, start.config());
@@ -77,11 +80,17 @@ final class ServiceScheduler extends BundledScheduler {
 
     @Override
     protected void on(Turn turn, SchedulerEvent event) {
+        if (event instanceof SchedulerEvent.Subscribed) {
+            addresses.subscribed();
+        }
         if (events.take(turn, event)) {
             return;
         }
         if (event instanceof SchedulerEvent.TimerFired timer && timer.name().equals(Autoscaler.TIMER)) {
             autoscaler.timerFired(turn);
+        } else if (event instanceof SchedulerEvent.TimerFired timer
+                && timer.name().equals(AddressPublisher.TIMER)) {
+            addresses.timerFired();
         } else {
             engine.on(turn, event);
         }
@@ -188,6 +197,7 @@ final class ServiceScheduler extends BundledScheduler {
         discovery.settle(turn);
         autoscaler.settle(turn);
         engine.settle(turn);
+        addresses.settle(turn);
         events.flush(turn);
     }
 

@@ -5,6 +5,7 @@ import io.moorage.api.Devices;
 import io.moorage.api.FrameworkCapability;
 import io.moorage.api.FrameworkId;
 import io.moorage.api.demand.SharingLabels;
+import io.moorage.api.discovery.ServiceAddresses;
 import io.moorage.api.scheduler.ClusterAgent;
 import io.moorage.api.scheduler.Delivery;
 import io.moorage.api.scheduler.Request;
@@ -60,6 +61,7 @@ public final class ServiceSchedulerFactory implements SchedulerFactory, Configur
                 .withKinds("service", PodKind.NAME)
                 .withLabel(Devices.LABEL, "true")
                 .withLabel(ClusterAgent.LABEL, "true")
+                .withLabel(ServiceAddresses.LABEL, "true")
                 .withLabel(SharingLabels.HOLD_SECONDS, Long.toString(ServiceEngine.HOLD.toSeconds()))
                 .withTenancy();
     }

@@ -27,6 +27,7 @@ import io.moorage.api.TaskStatus;
 import io.moorage.api.Unavailability;
 import io.moorage.api.Value;
 import io.moorage.api.demand.Demand;
+import io.moorage.api.discovery.ServiceAddresses;
 import io.moorage.api.scheduler.AgentFate;
 import io.moorage.api.scheduler.Batch;
 import io.moorage.api.scheduler.Delivery;
@@ -81,6 +82,7 @@ public final class SchedulerHost {
     private final Random random;
     private final TestRequests requests;
     private final CommittedState store = new CommittedState();
+    private final FakeAddresses addresses = new FakeAddresses();
     private final FakeSharing sharing = new FakeSharing(this);
     private final FakeIo io = new FakeIo();
     private final Deque<IoEvent> ioEvents = new ArrayDeque<>();
@@ -570,6 +572,7 @@ public final class SchedulerHost {
 
     private SerializedScheduler create() {
         sharing.subscribed();
+        addresses.subscribed();
         roles.subscribed(factory.describe().framework());
         var incarnation = new Incarnation(new Epoch(new ClusterId("test"), 1), ++number);
         var start = new Start(
@@ -633,6 +636,7 @@ public final class SchedulerHost {
             case SchedulerCall.CancelTimer timer -> clock.cancelTimer(timer.name());
             case SchedulerCall.Respond respond -> responses.put(respond.requestId(), respond.response());
             case SchedulerCall.DeclareStored stored -> {}
+            case SchedulerCall.PublishAddresses published -> addresses.apply(roles.info(), published);
             case SchedulerCall.ReportDemand demand -> sharing.apply(demand);
             case SchedulerCall.ReportElastic elastic -> sharing.apply(elastic.workload());
             case SchedulerCall.Io wrapped -> perform(wrapped.call());
@@ -763,6 +767,15 @@ public final class SchedulerHost {
      */
     public FakeSharing sharing() {
         return sharing;
+    }
+
+    /**
+     * Returns the published services by name, as agents have them.
+     *
+     * @since 0.3
+     */
+    public SortedMap<String, ServiceAddresses> addresses() {
+        return addresses.services();
     }
 
     /** Returns and clears the responses that were sent in a later turn than their request. */

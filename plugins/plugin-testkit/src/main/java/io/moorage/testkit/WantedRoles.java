@@ -8,6 +8,7 @@ import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 
 /** The roles of a scheduler, and in which of them it wants offers. */
@@ -18,6 +19,8 @@ final class WantedRoles {
     private int next;
 
     /** As a new incarnation of it begins: it wants all. */
+    private Optional<FrameworkInfo> info = Optional.empty();
+
     private boolean wantsAgents;
 
     boolean wantsAgents() {
@@ -30,7 +33,12 @@ final class WantedRoles {
     }
 
     /** A role that it left and enters again wants offers. */
+    FrameworkInfo info() {
+        return info.orElseThrow();
+    }
+
     void updated(FrameworkInfo framework) {
+        info = Optional.of(framework);
         roles = framework.roles();
         wantsAgents = ClusterAgent.requestedBy(framework);
         terms = framework.offerTerms();

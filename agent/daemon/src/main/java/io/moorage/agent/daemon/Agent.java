@@ -33,8 +33,10 @@ import io.moorage.api.HealthResult;
 import io.moorage.api.containerizer.ContainerConfig;
 import io.moorage.api.containerizer.ContainerEvent;
 import io.moorage.api.containerizer.Containerizer;
+import io.moorage.api.discovery.ServiceAddresses;
 import io.moorage.codec.RecordCodec;
 import io.moorage.endpoints.SteadyClock;
+import io.moorage.link.AddressReceiver;
 import io.moorage.link.Capabilities;
 import io.moorage.link.ToAgent;
 import io.moorage.link.ToMaster;
@@ -49,6 +51,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayDeque;
+import java.util.Collection;
 import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
@@ -57,6 +60,7 @@ import java.util.SortedMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import org.slf4j.Logger;
@@ -92,6 +96,7 @@ public final class Agent implements AutoCloseable {
     private final Duration recovery;
     private final MasterRequests requests = new MasterRequests();
     private final InputRequests inputs;
+    private final AddressReceiver addresses = new AddressReceiver();
 
     /**
      * Starts an agent; returns when it listens and its journal is replayed, not when a master has registered it.
@@ -281,6 +286,15 @@ public final class Agent implements AutoCloseable {
         return loop.ended();
     }
 
+    /** Sets the consumers of the services' first complete list and of later changes. They must not block. */
+    public void sendAddressesTo(
+            Consumer<Collection<ServiceAddresses>> first,
+            BiConsumer<Collection<ServiceAddresses>, Collection<String>> later) {
+        synchronized (addresses) {
+            addresses.connect(first, later);
+        }
+    }
+
     /** Returns the values of a starting container's secrets, or throws with the reason to wait. Blocks. */
     public List<Blob> resolveSecrets(ContainerConfig container) throws IOException, InterruptedException {
         return new SecretRequests(requests).resolve(container);
@@ -433,6 +447,12 @@ public final class Agent implements AutoCloseable {
         public boolean said(long linkId, Epoch epoch, ToAgent message) {
             if (message instanceof ToAgent.SecretValues values) {
                 requests.received(values.requestId(), values);
+                return true;
+            }
+            if (message instanceof ToAgent.Addresses changes) {
+                synchronized (addresses) {
+                    addresses.receive(changes);
+                }
                 return true;
             }
             if (message instanceof ToAgent.InputData data) {

@@ -1,8 +1,11 @@
 package io.moorage.api.discovery;
 
 import io.moorage.api.Experimental;
+import io.moorage.api.FrameworkInfo;
 import io.moorage.api.Role;
+import java.util.Comparator;
 import java.util.List;
+import java.util.regex.Pattern;
 
 /**
  * A service and the addresses of its healthy instances.
@@ -13,10 +16,63 @@ import java.util.List;
  */
 @Experimental(since = "0.3")
 public record ServiceAddresses(String name, Role role, List<Role> visibleTo, List<Port> ports) {
+    /** The label that a framework sets to {@code true} to publish services. A new leader waits for such frameworks. */
+    public static final String LABEL = "moorage.addresses";
 
+    /** The length of a name, a port's name and a host. */
+    public static final int NAME_LENGTH_MAX = 255;
+
+    public static final int ROLE_LENGTH_MAX = 4_096;
+    public static final int VISIBLE_TO_MAX = 32;
+    public static final int PORTS_MAX = 100;
+    public static final int STABLE_PORTS_MAX = 16;
+
+    /** The addresses of all ports together. */
+    public static final int ADDRESSES_MAX = 50_000;
+
+    /** The {@link #sizeBytes} of all services in a cluster. The master ignores further ones. */
+    public static final int CLUSTER_BYTES_MAX = 32 * 1024 * 1024;
+
+    private static final Pattern NAME = Pattern.compile("(/[a-z0-9][a-z0-9._-]*)+");
+
+    /** Rejects all text that could change the meaning of a configuration file into which it is inserted. */
     public ServiceAddresses {
         visibleTo = List.copyOf(visibleTo);
         ports = List.copyOf(ports);
+        if (name.length() > NAME_LENGTH_MAX || !NAME.matcher(name).matches()) {
+            throw new IllegalArgumentException(("A service's name must be a path such as '/shop/db', of at most %d "
+                            + "lowercase letters, digits, dots, dashes and underscores.")
+                    .formatted(NAME_LENGTH_MAX));
+        }
+        checkCount("roles in visibleTo", visibleTo.size(), VISIBLE_TO_MAX);
+        checkCount("ports", ports.size(), PORTS_MAX);
+        checkCount(
+                "addresses",
+                ports.stream().mapToInt(port -> port.addresses().size()).sum(),
+                ADDRESSES_MAX);
+        checkCount("characters in its role", role.value().length(), ROLE_LENGTH_MAX);
+        visibleTo.forEach(
+                other -> checkCount("characters in a role", other.value().length(), ROLE_LENGTH_MAX));
+    }
+
+    /** Returns whether a framework has the {@link #LABEL}. */
+    public static boolean publishedBy(FrameworkInfo framework) {
+        return "true".equals(framework.profile().labels().get(LABEL));
+    }
+
+    /** Returns an upper estimate of the encoded size. Takes time in proportion to the addresses. */
+    public int sizeBytes() {
+        int bytes = 64 + name.length() + 3 * role.value().length();
+        for (var other : visibleTo) {
+            bytes += 16 + 3 * other.value().length();
+        }
+        for (var port : ports) {
+            bytes += 48 + port.name().length() + 4 * port.stablePorts().size();
+            for (var address : port.addresses()) {
+                bytes += 20 + address.host().length();
+            }
+        }
+        return bytes;
     }
 
     /** Returns whether tasks of a role may see the service. Those with the service's top-level role always may. */
@@ -36,9 +92,59 @@ public record ServiceAddresses(String name, Role role, List<Role> visibleTo, Lis
         public Port {
             stablePorts = List.copyOf(stablePorts);
             addresses = List.copyOf(addresses);
+            if (!isValidName(name)) {
+                throw new IllegalArgumentException(
+                        "A port's name must have at most %d letters, digits, dots, dashes and underscores."
+                                .formatted(NAME_LENGTH_MAX));
+            }
+            checkCount("stable ports on one port", stablePorts.size(), STABLE_PORTS_MAX);
+            stablePorts.forEach(ServiceAddresses::checkPort);
+        }
+
+        public static boolean isValidName(String name) {
+            return isPlain(name, "._-");
         }
     }
 
-    /** Where one instance listens. */
-    public record Address(String host, int port) {}
+    /** Where one instance listens. The host is a hostname or an IP address without brackets. */
+    public record Address(String host, int port) {
+        /** With addresses in this order, the master sends agents only those that changed. */
+        public static final Comparator<Address> ORDER =
+                Comparator.comparing(Address::host).thenComparingInt(Address::port);
+
+        public Address {
+            if (!isValidHost(host)) {
+                throw new IllegalArgumentException(
+                        "A host must be a hostname or an IP address of at most %d characters."
+                                .formatted(NAME_LENGTH_MAX));
+            }
+            checkPort(port);
+        }
+
+        public static boolean isValidHost(String host) {
+            return !host.isEmpty() && !host.startsWith("-") && isPlain(host, "._-:");
+        }
+    }
+
+    private static boolean isPlain(String text, String punctuation) {
+        for (int i = 0; i < text.length(); i++) {
+            char c = text.charAt(i);
+            if (c > 'z' || (!Character.isLetterOrDigit(c) && punctuation.indexOf(c) < 0)) {
+                return false;
+            }
+        }
+        return text.length() <= NAME_LENGTH_MAX;
+    }
+
+    private static void checkPort(int port) {
+        if (port < 1 || port > 65_535) {
+            throw new IllegalArgumentException("A port must be between 1 and 65535; got %d.".formatted(port));
+        }
+    }
+
+    private static void checkCount(String what, int count, int max) {
+        if (count > max) {
+            throw new IllegalArgumentException("A service has %d %s (limit %d).".formatted(count, what, max));
+        }
+    }
 }

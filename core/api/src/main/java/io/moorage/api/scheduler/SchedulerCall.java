@@ -16,6 +16,7 @@ import io.moorage.api.TaskId;
 import io.moorage.api.TaskInfo;
 import io.moorage.api.demand.Demand;
 import io.moorage.api.demand.ElasticTasks;
+import io.moorage.api.discovery.ServiceAddresses;
 import io.moorage.api.format.Compatible;
 import io.moorage.api.format.TypeName;
 import java.time.Duration;
@@ -225,6 +226,27 @@ public sealed interface SchedulerCall {
     record ReportElastic(ElasticTasks workload) implements SchedulerCall {
         public ReportElastic {
             Objects.requireNonNull(workload);
+        }
+    }
+
+    /**
+     * Publishes the addresses of services, which tasks use in templates and by name. The framework needs the label {@link
+     * ServiceAddresses#LABEL}, and publishes all its services after each subscription. Until then, agents keep the earlier
+     * addresses. The master ignores a service outside the framework's roles, and a name while another framework holds it.
+     *
+     * @param changed new and changed services
+     * @param removed the names of services that no longer exist
+     * @param complete whether the framework has now published all its services since it subscribed, in one call or several. The
+     *     master removes the others
+     * @since 0.3
+     */
+    @TypeName("PublishAddresses")
+    @Compatible("Only sent by plugins that are built for this call.")
+    record PublishAddresses(List<ServiceAddresses> changed, List<String> removed, boolean complete)
+            implements SchedulerCall {
+        public PublishAddresses {
+            changed = List.copyOf(changed);
+            removed = List.copyOf(removed);
         }
     }
 

@@ -20,6 +20,7 @@ import io.moorage.engine.command.View;
 import io.moorage.engine.command.dispatch.GatedParts;
 import io.moorage.engine.command.dispatch.Handlers;
 import io.moorage.engine.command.explain.ExplainHandler;
+import io.moorage.engine.discovery.AddressFeed;
 import io.moorage.engine.effect.Effect;
 import io.moorage.engine.explain.Explainer;
 import io.moorage.engine.explain.RecentDecisions;
@@ -55,6 +56,7 @@ final class Engine {
     private final EmptiedAgents emptied = new EmptiedAgents();
     private final AgentsToVacate vacate;
     private final AgentSetEvents agentSet = new AgentSetEvents();
+    private final AddressFeed addresses;
     private ClusterState state;
     private long turns;
 
@@ -67,12 +69,14 @@ final class Engine {
         notes = new DecisionNotes(recent);
         starved = new StarvedRoles(config.preemptAfter());
         sharing = new Sharing(current -> new QuotaGate(allocation, current), starved::isNominated);
+        addresses = new AddressFeed(decided);
         handlers = new Handlers(
                 new OfferCycle(allocators, outside, allocation, sharing::waiting),
                 new PlanMadeHandler(outside, allocation),
                 new PreemptHandler(starved, sharing::reportsDemand),
                 new ExplainHandler(new Explainer(now -> planner(allocators, now), allocation, recent, starved::note)),
-                sharing);
+                sharing,
+                addresses);
         deadlines = new Deadlines(config, decided);
         vacate = new AgentsToVacate(decided);
         state = ClusterAppliers.begin(decided);
@@ -146,6 +150,7 @@ final class Engine {
         parts.accept(agentSet.settle(parts.view()));
         if (!state.decided().held()) {
             parts.accept(sharing.settle(parts::view, now));
+            addresses.settle(effects, now);
         }
         notes.note(state, command, changes, effects, now);
         starved.follow(state.decided(), now);
@@ -161,6 +166,7 @@ final class Engine {
         emptied.follow(change, state);
         vacate.follow(change, state);
         agentSet.follow(before, change);
+        addresses.follow(change);
     }
 
     /** The cycle that has become due since the last one, if any. */
@@ -202,12 +208,15 @@ final class Engine {
         starved.shift(step);
         sharing.clockStepped(step, now);
         outside.shift(step);
+        addresses.clockStepped(step);
         return handle(new Command.PassTime(List.of(new Deadline.ClockStep(step))), now);
     }
 
     Optional<Turn> passTime(Instant now) {
         var due = state.decided().held() ? deadlines.dueDuringHold(now) : deadlines.due(now);
-        return due.isEmpty() ? Optional.empty() : Optional.of(handle(new Command.PassTime(due), now));
+        return due.isEmpty() && nextAddresses().filter(at -> !at.isAfter(now)).isEmpty()
+                ? Optional.empty()
+                : Optional.of(handle(new Command.PassTime(due), now));
     }
 
     /** Ends tasks for roles that have been starved for long enough, if it is time to look. */
@@ -238,8 +247,15 @@ final class Engine {
         return state.decided().held() ? Optional.empty() : starved.nextLook();
     }
 
+    /** A restored plugin has outdated addresses, so agents keep theirs during the hold. */
+    private Optional<Instant> nextAddresses() {
+        return state.decided().held() ? Optional.empty() : addresses.nextRound();
+    }
+
     Optional<Instant> nextDeadline() {
-        return Deadlines.earlier(deadlines.next(), Deadlines.earlier(nextPreemption(), nextSharing()));
+        return Deadlines.earlier(
+                Deadlines.earlier(deadlines.next(), nextAddresses()),
+                Deadlines.earlier(nextPreemption(), nextSharing()));
     }
 
     /** When the plan that is on its way is given up; at its time {@link #makeOffers} does so. */

@@ -179,6 +179,7 @@ public final class FakeAgent {
             case ToAgent.SecretValues values -> {}
             case ToAgent.InputData data -> {}
             case ToAgent.ReadMetrics read -> {}
+            case ToAgent.Addresses addresses -> {}
             case ToAgent.SignalTask signal -> {}
             case ToAgent.OpenExec exec -> {}
             case ToAgent.BrowseFiles browse -> {}

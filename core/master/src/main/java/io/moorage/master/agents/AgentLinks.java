@@ -33,6 +33,7 @@ public final class AgentLinks {
     private volatile Optional<SecretResolver> secrets = Optional.empty();
     private final Map<Long, AgentSession> sessions = new ConcurrentHashMap<>();
     private final Map<AgentId, AgentSession> byAgent = new ConcurrentHashMap<>();
+    private final SharedEncoding shared = new SharedEncoding();
     private final AtomicLong numbers = new AtomicLong();
     private volatile List<String> masters = List.of();
     private volatile Optional<Epoch> epoch = Optional.empty();
@@ -162,6 +163,10 @@ public final class AgentLinks {
             LOG.info("Agent '{}' disconnected: {}", agentId.value(), reason);
         });
         files.closed(session.number());
+    }
+
+    SharedEncoding shared() {
+        return shared;
     }
 
     Vertx vertx() {

@@ -62,7 +62,7 @@ final class AgentSession implements FrameSender.Port<ToAgent> {
     private final AtomicBoolean writing = new AtomicBoolean();
     private final AtomicInteger outboundMessages = new AtomicInteger();
     private final AtomicBoolean closedToLoop = new AtomicBoolean();
-    private final FrameSender<ToAgent> sender = new FrameSender<>(this, RecordCodec::cborSize);
+    private final FrameSender<ToAgent> sender = new FrameSender<>(this, this::size);
     private long pings;
     private Set<String> capabilities = Set.of();
     private final AgentPulse pulse;
@@ -221,7 +221,15 @@ final class AgentSession implements FrameSender.Port<ToAgent> {
     @Override
     public Optional<byte[]> encode(ToAgent message) {
         var frame = new Frame(LinkProtocol.VERSION, order.peek(), order.received(), Optional.of(epoch), message);
-        return FRAMES.encodeWithin(frame, LinkProtocol.FRAME_BYTES_MAX);
+        return message instanceof ToAgent.Addresses
+                ? Optional.of(links.shared().encode(frame))
+                : FRAMES.encodeWithin(frame, LinkProtocol.FRAME_BYTES_MAX);
+    }
+
+    private long size(Object message) {
+        return message instanceof ToAgent.Addresses addresses
+                ? links.shared().bytesOf(addresses).length
+                : RecordCodec.cborSize(message);
     }
 
     /** Closing the link would not help: the agent would reconnect and be sent the same message. */

@@ -8,6 +8,7 @@ import io.moorage.agent.daemon.plugins.AgentPlugins;
 import io.moorage.agent.daemon.reclaim.ReclaimHost;
 import io.moorage.agent.runtime.CappedContainerizer;
 import io.moorage.agent.runtime.HostUsers;
+import io.moorage.agent.runtime.discovery.AddressBook;
 import io.moorage.agent.runtime.extension.AgentExtensions;
 import io.moorage.agent.runtime.extension.PluginIsolation;
 import io.moorage.agent.runtime.fetch.Fetcher;
@@ -83,6 +84,7 @@ public final class AgentPart {
         var fetcher = new Fetcher(flags.stalls().fetch());
         var extensions = new AgentExtensions(data, settings.ip());
         var plugins = new PluginIsolation(extensions, users);
+        var addresses = new AddressBook();
         var secrets = new TaskSecrets(data, users);
         var host = new HostRuntimes(
                 flags.runtime() == RuntimeChoice.docker
@@ -109,6 +111,7 @@ public final class AgentPart {
                             flags.reclaim() ? Optional.of(reclaim) : Optional.empty()));
             secrets.connect(agent::resolveSecrets);
             fetcher.inputs().connect(agent::readInput);
+            agent.sendAddressesTo(addresses::replace, addresses::change);
             return agent;
         } catch (IOException broken) {
             throw FailedException.refused(

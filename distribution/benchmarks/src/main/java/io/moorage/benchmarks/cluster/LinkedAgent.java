@@ -168,6 +168,7 @@ public final class LinkedAgent implements AutoCloseable, WebSocket.Listener {
             case ToAgent.SecretValues values -> {}
             case ToAgent.InputData data -> {}
             case ToAgent.ReadMetrics read -> {}
+            case ToAgent.Addresses addresses -> {}
             case ToAgent.SignalTask signal -> {}
             case ToAgent.OpenExec exec -> {}
             case ToAgent.BrowseFiles browse -> {}

@@ -161,6 +161,10 @@ public final class ServiceState {
     }
 
     /** In order of launch. */
+    public int instanceCount(AppId id) {
+        return instances.count(id);
+    }
+
     public List<Instance> instances(AppId id) {
         return instances.of(id);
     }

@@ -127,6 +127,7 @@ final class EventText {
                 "MessageExecutor " + message.executorId().value();
             case SchedulerCall.CancelTimer timer -> "CancelTimer " + timer.name();
             case SchedulerCall.DeclareStored stored -> "DeclareStored";
+            case SchedulerCall.PublishAddresses addresses -> "PublishAddresses";
             case SchedulerCall.ReportDemand demand -> "ReportDemand";
             case SchedulerCall.ReportElastic elastic ->
                 "ReportElastic " + elastic.workload().id();

@@ -3,10 +3,12 @@ package io.moorage.agent.runtime.discovery;
 import io.moorage.api.Role;
 import io.moorage.api.discovery.ServiceAddresses;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -38,26 +40,28 @@ public final class AddressBook {
 
     /** Replaces all services. */
     public synchronized void replace(Collection<ServiceAddresses> all) {
-        update(all, new HashMap<>());
+        update(all, services.orElse(Map.of()).keySet());
     }
 
     /** Applies a change. Ignored before the first complete list. */
     public synchronized void change(Collection<ServiceAddresses> changed, Collection<String> removed) {
-        services.ifPresent(current -> {
-            var kept = new HashMap<>(current);
-            removed.forEach(kept::remove);
-            update(changed, kept);
-        });
+        if (services.isPresent()) {
+            update(changed, removed);
+        }
     }
 
-    private void update(Collection<ServiceAddresses> changed, Map<String, ServiceAddresses> next) {
-        changed.forEach(service -> next.put(service.name(), service));
+    private void update(Collection<ServiceAddresses> changed, Collection<String> removed) {
         boolean first = services.isEmpty();
         var before = services.orElse(Map.of());
-        var names = new HashSet<>(before.keySet());
-        names.addAll(next.keySet());
-        names.removeIf(name -> next.containsKey(name) && next.get(name).equals(before.get(name)));
-        services = Optional.of(Map.copyOf(next));
+        var next = new HashMap<>(before);
+        var names = new HashSet<>(removed);
+        removed.forEach(next::remove);
+        for (var service : changed) {
+            next.put(service.name(), service);
+            names.add(service.name());
+        }
+        names.removeIf(name -> Objects.equals(before.get(name), next.get(name)));
+        services = Optional.of(Collections.unmodifiableMap(next));
         if (first || !names.isEmpty()) {
             listeners.forEach(listener -> listener.accept(Set.copyOf(names)));
         }

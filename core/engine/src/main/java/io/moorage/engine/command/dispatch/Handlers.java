@@ -91,6 +91,7 @@ import io.moorage.engine.command.time.PassTimeHandler;
 import io.moorage.engine.command.tokens.IssueTokenHandler;
 import io.moorage.engine.command.tokens.RevokeTokenHandler;
 import io.moorage.engine.command.volumes.ConvertResourcesHandler;
+import io.moorage.engine.discovery.AddressFeed;
 import io.moorage.engine.effect.Effect.Confirm;
 import io.moorage.engine.effect.Effect.Refuse;
 import io.moorage.engine.effect.Ticket;
@@ -146,9 +147,10 @@ public final class Handlers {
             Handler<PlanMade> planMade,
             Handler<Preempt> preempt,
             Handler<Explain> explain,
-            Sharing sharing) {
+            Sharing sharing,
+            AddressFeed addresses) {
         this.sharing = sharing;
-        schedulerCall = new SchedulerCallHandler(sharing);
+        schedulerCall = new SchedulerCallHandler(sharing, addresses);
         this.offerCycle = offerCycle;
         this.planMade = planMade;
         this.preempt = preempt;

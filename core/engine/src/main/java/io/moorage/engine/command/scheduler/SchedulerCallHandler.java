@@ -34,6 +34,7 @@ import io.moorage.engine.command.tasks.ExecutorHandler;
 import io.moorage.engine.command.tasks.KillHandler;
 import io.moorage.engine.command.tasks.OperationStatuses;
 import io.moorage.engine.command.tasks.ReconcileHandler;
+import io.moorage.engine.discovery.AddressFeed;
 import io.moorage.engine.effect.Effect;
 import io.moorage.engine.sharing.Sharing;
 import io.moorage.link.ToAgent;
@@ -54,8 +55,10 @@ public final class SchedulerCallHandler {
     private final SuppressionHandler suppression = new SuppressionHandler();
     private final UpdateFrameworkHandler updateFramework = new UpdateFrameworkHandler();
     private final Sharing sharing;
+    private final AddressFeed addresses;
 
-    public SchedulerCallHandler(Sharing sharing) {
+    public SchedulerCallHandler(Sharing sharing, AddressFeed addresses) {
+        this.addresses = addresses;
         this.sharing = sharing;
     }
 
@@ -112,6 +115,8 @@ public final class SchedulerCallHandler {
                 sharing.report(frameworkId, c.workload(), now);
                 yield Result.Outcome.NOTHING;
             }
+            case SchedulerCall.PublishAddresses c ->
+                ofPlugin(caller, id -> draft().add(addresses.publish(view, frameworkId, c)));
             case Put c -> Result.Outcome.NOTHING; // PluginPuts has all of a batch
             case Delete c -> Result.Outcome.NOTHING;
             case SetTimer c ->

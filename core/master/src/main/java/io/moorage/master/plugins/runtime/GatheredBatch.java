@@ -84,6 +84,7 @@ public final class GatheredBatch {
                 case SchedulerCall.CancelTimer cancelTimer -> 0;
                 case SchedulerCall.Io io -> 0;
                 case SchedulerCall.ReportDemand demand -> 0;
+                case SchedulerCall.PublishAddresses addresses -> 0;
                 case SchedulerCall.ReportElastic elastic -> 0;
                 case SchedulerCall.DeclareStored stored ->
                     3L * stored.access().toString().length() + CALL_BYTES;

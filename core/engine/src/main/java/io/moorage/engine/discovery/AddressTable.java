@@ -1,0 +1,130 @@
+package io.moorage.engine.discovery;
+
+import io.moorage.api.FrameworkId;
+import io.moorage.api.FrameworkInfo;
+import io.moorage.api.discovery.ServiceAddresses;
+import io.moorage.api.scheduler.SchedulerCall.PublishAddresses;
+import io.moorage.link.PublishedService;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+
+/** The services that each framework has published. The first framework to publish a name holds it until it removes it. */
+final class AddressTable {
+    /** The size of a framework's ID, and of the entries that refer to a service. */
+    static final int ENTRY_BYTES = 96;
+
+    /** In the order of the frameworks' first publications. */
+    private final Map<FrameworkId, Map<String, ServiceAddresses>> published = new LinkedHashMap<>();
+
+    private final Map<FrameworkId, Set<String>> unconfirmed = new HashMap<>();
+    private final Map<String, PublishedService> held = new HashMap<>();
+    private final Set<String> changed = new TreeSet<>();
+    private long bytes;
+
+    /** Applies a call, and returns the reason for the last service that it ignored. */
+    Optional<String> publish(FrameworkId id, FrameworkInfo info, PublishAddresses call) {
+        call.removed().forEach(name -> remove(id, name));
+        var roles = Set.copyOf(info.roles());
+        var problem = Optional.<String>empty();
+        for (var service : call.changed()) {
+            var reason = roles.contains(service.role())
+                    ? put(id, service)
+                    : reject(
+                            id,
+                            service,
+                            "the framework does not have the role '%s'"
+                                    .formatted(service.role().value()));
+            if (reason.isPresent()) {
+                problem = Optional.of("Cannot publish service '%s' of framework '%s': %s."
+                        .formatted(service.name(), info.name(), reason.get()));
+            }
+        }
+        if (call.complete()) {
+            Optional.ofNullable(unconfirmed.remove(id)).ifPresent(names -> names.forEach(name -> remove(id, name)));
+        }
+        return problem;
+    }
+
+    /** Keeps a framework's services until its next complete list. */
+    void subscribed(FrameworkId id) {
+        unconfirmed.put(id, new HashSet<>(published.getOrDefault(id, Map.of()).keySet()));
+    }
+
+    void removeAll(FrameworkId id) {
+        List.copyOf(published.getOrDefault(id, Map.of()).keySet()).forEach(name -> remove(id, name));
+        published.remove(id);
+        unconfirmed.remove(id);
+    }
+
+    Optional<PublishedService> find(String name) {
+        return Optional.ofNullable(held.get(name));
+    }
+
+    boolean hasChanges() {
+        return !changed.isEmpty();
+    }
+
+    /** Returns the names that changed since the last call. */
+    List<String> takeChanged() {
+        var names = List.copyOf(changed);
+        changed.clear();
+        return names;
+    }
+
+    private Optional<String> put(FrameworkId id, ServiceAddresses service) {
+        var own = published.computeIfAbsent(id, first -> new HashMap<>());
+        var name = service.name();
+        long grown = bytes + size(service) - (own.containsKey(name) ? size(own.get(name)) : 0);
+        if (grown > ServiceAddresses.CLUSTER_BYTES_MAX) {
+            return reject(
+                    id,
+                    service,
+                    "the cluster's addresses would exceed %d bytes".formatted(ServiceAddresses.CLUSTER_BYTES_MAX));
+        }
+        bytes = grown;
+        own.put(name, service);
+        Optional.ofNullable(unconfirmed.get(id)).ifPresent(names -> names.remove(name));
+        var holder = find(name).map(PublishedService::publisher).orElse(id);
+        if (!holder.equals(id)) {
+            return Optional.of("framework '%s' holds the name".formatted(holder.value()));
+        }
+        var entry = new PublishedService(id, service);
+        if (!entry.equals(held.put(name, entry))) {
+            changed.add(name);
+        }
+        return Optional.empty();
+    }
+
+    /** The earlier addresses must go too, because nothing would ever correct them. */
+    private Optional<String> reject(FrameworkId id, ServiceAddresses service, String reason) {
+        remove(id, service.name());
+        return Optional.of(reason);
+    }
+
+    private void remove(FrameworkId id, String name) {
+        var own = published.get(id);
+        var service = own == null ? null : own.remove(name);
+        if (service == null) {
+            return;
+        }
+        bytes -= size(service);
+        if (held.remove(name, new PublishedService(id, service))) {
+            changed.add(name);
+            published.forEach((other, services) -> {
+                if (services.containsKey(name)) {
+                    held.putIfAbsent(name, new PublishedService(other, services.get(name)));
+                }
+            });
+        }
+    }
+
+    private static int size(ServiceAddresses service) {
+        return ENTRY_BYTES + service.sizeBytes();
+    }
+}

@@ -1,0 +1,74 @@
+package io.moorage.service.discovery;
+
+import io.moorage.api.discovery.ServiceAddresses;
+import io.moorage.api.discovery.ServiceAddresses.Address;
+import io.moorage.service.engine.ServiceState;
+import io.moorage.service.engine.stored.App;
+import io.moorage.service.engine.stored.Instance;
+import io.moorage.service.model.AppLimits;
+import io.moorage.service.model.Networking;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+
+/** Describes an app or pod as the service that is published for it. */
+final class AppAddresses {
+    private static final Pattern VIP_LABEL = Pattern.compile("(?i)VIP_?\\d*");
+    private static final Pattern VIP = Pattern.compile(".*:(\\d{1,5})");
+
+    private AppAddresses() {}
+
+    static ServiceAddresses of(ServiceState state, App app) {
+        var definition = app.definition();
+        var all = definition.networking().ports();
+        var tcp = IntStream.range(0, all.size())
+                .filter(index -> all.get(index).protocol().contains("tcp"))
+                .boxed()
+                .toList();
+        var owners = stablePorts(all, tcp);
+        var instances = InstanceAddress.of(state, app, Instance::works);
+        var ports = new ArrayList<ServiceAddresses.Port>();
+        for (int index : tcp) {
+            var port = all.get(index);
+            ports.add(new ServiceAddresses.Port(
+                    port.name().filter(ServiceAddresses.Port::isValidName).orElse(""),
+                    owners.entrySet().stream()
+                            .filter(owner -> owner.getValue() == index)
+                            .map(Map.Entry::getKey)
+                            .sorted()
+                            .limit(ServiceAddresses.STABLE_PORTS_MAX)
+                            .toList(),
+                    instances.stream()
+                            .flatMap(instance -> instance.serving(port, index).stream())
+                            .filter(endpoint -> Address.isValidHost(endpoint.host()) && isPort(endpoint.number()))
+                            .map(endpoint -> new Address(endpoint.host(), endpoint.number()))
+                            .sorted(Address.ORDER)
+                            .distinct()
+                            .limit(ServiceAddresses.ADDRESSES_MAX / tcp.size())
+                            .toList()));
+        }
+        return new ServiceAddresses(app.id().value(), definition.roles().role(), List.of(), ports);
+    }
+
+    /** Returns the index of the port that each number leads to. A label wins over a container port, and that over a service port. */
+    private static Map<Integer, Integer> stablePorts(List<Networking.Port> ports, List<Integer> indices) {
+        var owners = new HashMap<Integer, Integer>();
+        indices.forEach(index -> ports.get(index).labels().entrySet().stream()
+                .filter(label -> VIP_LABEL.matcher(label.getKey()).matches())
+                .map(label -> VIP.matcher(label.getValue()))
+                .filter(Matcher::matches)
+                .forEach(vip -> owners.putIfAbsent(Integer.valueOf(vip.group(1)), index)));
+        indices.forEach(index -> owners.putIfAbsent(ports.get(index).containerPort(), index));
+        indices.forEach(index -> owners.putIfAbsent(ports.get(index).servicePort(), index));
+        owners.keySet().removeIf(number -> !isPort(number));
+        return owners;
+    }
+
+    private static boolean isPort(int number) {
+        return number > 0 && number <= AppLimits.PORT_MAX;
+    }
+}
