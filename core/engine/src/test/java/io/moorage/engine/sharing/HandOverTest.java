@@ -337,10 +337,10 @@ class HandOverTest {
                 .submit("workers", 0.5, 30)
                 .elasticAbove(0);
         pool.run(2);
-        var small = pool.team("small");
+        var small = pool.team("first");
         small.submit("workers", 0.5, 30).elasticAbove(0);
-        pool.guarantee("large", guarantee);
-        var large = pool.team("large");
+        pool.guarantee("second", guarantee);
+        var large = pool.team("second");
         large.submit("workers", size, 30).elasticAbove(0);
 
         pool.run(45);
