@@ -20,7 +20,9 @@ import io.moorage.api.RuntimeStatus;
 import io.moorage.api.TaskInfo;
 import io.moorage.api.containerizer.ContainerConfig;
 import io.moorage.api.containerizer.ContainerEvent;
+import io.moorage.api.discovery.ServiceAddresses;
 import io.moorage.codec.RecordCodec;
+import io.moorage.link.AddressReceiver;
 import io.moorage.link.ExponentialBackoff;
 import io.moorage.link.Frame;
 import io.moorage.link.LinkMessage;
@@ -47,6 +49,7 @@ public final class SimAgent implements SimLink.End {
     private AgentInfo info;
     private final SimHost host;
     private final SimSecrets secrets;
+    private AddressReceiver addresses = new AddressReceiver();
     private final SimTaskFiles files;
     private final Map<ContainerId, SimExecutor> executors = new LinkedHashMap<>();
     private final CompletionInvariant completion;
@@ -86,6 +89,11 @@ public final class SimAgent implements SimLink.End {
 
     public SimHost host() {
         return host;
+    }
+
+    /** Returns the published services, or empty while this run of the agent has no complete list. */
+    public Optional<List<ServiceAddresses>> services() {
+        return addresses.services();
     }
 
     public boolean up() {
@@ -194,6 +202,7 @@ public final class SimAgent implements SimLink.End {
         wakeAt = Optional.empty();
         host.abandon();
         secrets.stop();
+        addresses = new AddressReceiver();
         files.stop();
         executors.values().forEach(SimExecutor::disconnect);
         for (var link : links.values()) {
@@ -231,6 +240,9 @@ public final class SimAgent implements SimLink.End {
             if (message instanceof ToAgent toAgent) {
                 Epoch epoch = frame.epoch().orElseThrow(() -> world.broken("A master's frame has no epoch."));
                 pause = toAgent instanceof ToAgent.Registered ? ExponentialBackoff.RECONNECT.first() : pause;
+                if (toAgent instanceof ToAgent.Addresses changes) {
+                    addresses.receive(changes);
+                }
                 secrets.received(link, toAgent);
                 files.received(link, toAgent);
                 handle(new AgentInput.FromMaster(link.id(), epoch, toAgent));

@@ -51,7 +51,11 @@ final class AppAddresses {
                             .limit(ServiceAddresses.ADDRESSES_MAX / tcp.size())
                             .toList()));
         }
-        return new ServiceAddresses(app.id().value(), definition.roles().role(), List.of(), ports);
+        return new ServiceAddresses(
+                app.id().value(),
+                definition.roles().role(),
+                definition.options().visibleTo(),
+                ports);
     }
 
     /** Returns the index of the port that each number leads to. A label wins over a container port, and that over a service port. */

@@ -1,6 +1,7 @@
 package io.moorage.service.discovery;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.moorage.api.discovery.ServiceAddresses;
 import io.moorage.service.engine.ServiceState;
 import io.moorage.service.engine.stored.App;
 import io.moorage.service.engine.stored.Instance;
@@ -20,12 +21,27 @@ final class CatalogJson {
     /** Also lists the other apps whose DNS names may equal one of this app's. */
     static ObjectNode writeAlone(ServiceState state, App app, Collection<App> visible) {
         var json = write(state, app);
+        writePublished(json.putObject("published"), AppAddresses.of(state, app));
         var stem = stem(app.id());
         visible.stream()
                 .map(App::id)
                 .filter(other -> !other.equals(app.id()) && stem(other).equals(stem))
                 .forEach(other -> json.withArrayProperty("similarIds").add(other.value()));
         return json;
+    }
+
+    private static void writePublished(ObjectNode json, ServiceAddresses service) {
+        var roles = json.putArray("visibleTo");
+        service.visibleTo().forEach(role -> roles.add(role.value()));
+        var ports = json.putArray("ports");
+        for (var port : service.ports()) {
+            var written = ports.addObject().put("name", port.name());
+            port.stablePorts().forEach(written.putArray("stablePorts")::add);
+            var addresses = written.putArray("addresses");
+            port.addresses()
+                    .forEach(
+                            one -> addresses.addObject().put("host", one.host()).put("port", one.port()));
+        }
     }
 
     private static String stem(AppId id) {

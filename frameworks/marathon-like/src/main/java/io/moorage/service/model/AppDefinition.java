@@ -87,7 +87,7 @@ public record AppDefinition(
                 id, spec, instances, changed, healthChecks, backoff, lifecycle, labels, roles, dependencies, options);
     }
 
-    /** Whether running instances of {@code other} must be replaced; a changed count alone replaces none. */
+    /** Whether running instances of {@code other} must be replaced; a changed count or visibility replaces none. */
     public boolean differsBeyondCount(AppDefinition other) {
         return !withoutScale().equals(other.withoutScale());
     }
@@ -104,7 +104,7 @@ public record AppDefinition(
                 labels,
                 roles,
                 dependencies,
-                options);
+                options.withoutVisibility());
     }
 
     public Optional<Autoscale> autoscale() {

@@ -2,6 +2,7 @@ package io.moorage.service.model;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.moorage.api.ContainerInfo;
+import io.moorage.api.Role;
 import io.moorage.workload.json.Cursor;
 import io.moorage.workload.spec.TaskSpec;
 import io.moorage.workload.volume.VolumeSpec;
@@ -20,8 +21,10 @@ public record AppOptions(
         ProcessOptions process,
         List<ExternalVolume> externalVolumes,
         List<VolumeSpec> persistentVolumes,
-        boolean everyAgent) {
+        boolean everyAgent,
+        List<Role> visibleTo) {
     public AppOptions {
+        visibleTo = List.copyOf(visibleTo);
         externalVolumes = List.copyOf(externalVolumes);
         persistentVolumes = List.copyOf(persistentVolumes);
     }
@@ -35,19 +38,26 @@ public record AppOptions(
                 ProcessOptions.read(app, spec),
                 ExternalVolume.readAll(app, spec),
                 PersistentVolumeJson.readAll(app),
-                app.bool(EveryAgent.FIELD, false));
+                app.bool(EveryAgent.FIELD, false),
+                VisibleTo.read(app));
     }
 
     void write(ObjectNode json) {
         check.ifPresent(given -> CheckJson.write(json.putObject("check"), given));
         process.write(json);
+        VisibleTo.write(json, visibleTo);
         PersistentVolumeJson.write(json, persistentVolumes);
         externalVolumes.forEach(
                 volume -> volume.write(json.withArray("/container/volumes").addObject()));
     }
 
     AppOptions withPod(PodDefinition definition) {
-        return new AppOptions(Optional.of(definition), check, process, externalVolumes, persistentVolumes, everyAgent);
+        return new AppOptions(
+                Optional.of(definition), check, process, externalVolumes, persistentVolumes, everyAgent, visibleTo);
+    }
+
+    AppOptions withoutVisibility() {
+        return new AppOptions(pod, check, process, externalVolumes, persistentVolumes, everyAgent, List.of());
     }
 
     /** Adds the settings that agents receive as Docker parameters. */

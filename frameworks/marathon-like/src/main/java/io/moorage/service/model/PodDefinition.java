@@ -10,7 +10,7 @@ import java.util.List;
 /**
  * The part of a definition that only pods have. The engine deploys a pod like an app whose instances are task groups.
  *
- * @param json the normalized pod without its instance count, role and user, which can change; never modified
+ * @param json the normalized pod without its instance count, role, user and visibility, which can change; never modified
  */
 public record PodDefinition(ObjectNode json, List<Container> containers, Sizes executor) {
     public PodDefinition {
@@ -47,6 +47,7 @@ public record PodDefinition(ObjectNode json, List<Container> containers, Sizes e
         if (!pod.everyAgent()) {
             written.putObject("scaling").put("kind", "fixed").put("instances", pod.instances());
         }
+        VisibleTo.write(written, pod.options().visibleTo());
         pod.roles().given().ifPresent(role -> written.put("role", role.value()));
         pod.spec().user().ifPresent(user -> written.put("user", user));
         return written;

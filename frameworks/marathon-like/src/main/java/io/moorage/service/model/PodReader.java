@@ -71,7 +71,8 @@ public final class PodReader {
     }
 
     private ObjectNode storedJson(AppDefinition whole) {
-        var json = ((ObjectNode) pod.node()).deepCopy().remove(List.of("id", "scaling", "role", "user"));
+        var json =
+                ((ObjectNode) pod.node()).deepCopy().remove(List.of("id", "scaling", "role", "user", VisibleTo.FIELD));
         var app = AppWriter.write(whole);
         json.withObjectProperty("scheduling").set("upgrade", app.get("upgradeStrategy"));
         json.withObjectProperty("scheduling").set("unreachableStrategy", app.get("unreachableStrategy"));
@@ -94,7 +95,7 @@ public final class PodReader {
                 .flatMap(spec -> spec.image().stream())
                 .findFirst()
                 .ifPresent(image -> app.json().withObject("/container/docker").put("image", image));
-        app.copy(pod, "", "id", "role", "user", "labels", "networks", EveryAgent.FIELD);
+        app.copy(pod, "", "id", "role", "user", "labels", "networks", EveryAgent.FIELD, VisibleTo.FIELD);
         app.copy(pod.object("scaling").orElseThrow(), "", "instances");
         translateScheduling(pod.object("scheduling").orElseThrow(), app);
         volumes.values().stream().filter(volume -> volume.has("persistent")).forEach(volume -> {

@@ -43,7 +43,7 @@ final class PodSchema {
                              "acceptedResourceRoles": null},
                "upgrade": null, "killSelection": "YOUNGEST_FIRST", "unreachableStrategy": null},
              "executorResources!": {"cpus": 0.1, "mem": 32, "disk": 10},
-             "linuxInfo": null, "legacySharedCgroups": null, "everyAgent": null}
+             "linuxInfo": null, "legacySharedCgroups": null, "everyAgent": null, "visibleTo": null}
             """.formatted(CHECK))).node();
 
     private PodSchema() {}

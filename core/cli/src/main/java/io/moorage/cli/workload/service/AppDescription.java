@@ -88,6 +88,7 @@ record AppDescription(Verb verb, Services services, App app) {
         field("DNS name", names.name().orElse("none"));
         names.shortenedSrvName().ifPresent(name -> field("SRV name", name));
         names.warnings().forEach(verb::warn);
+        PublishedAddresses.print(service, this::field);
         for (var port : service.path("ports")) {
             var addresses = new ArrayList<String>();
             if (port.path("servicePort").asInt() != 0) {

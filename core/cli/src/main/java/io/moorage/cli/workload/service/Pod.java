@@ -29,6 +29,15 @@ public final class Pod extends WorkloadReport implements Deployable {
     }
 
     @Override
+    public void describe(Verb verb) {
+        super.describe(verb);
+        services()
+                .discovery(id())
+                .ifPresent(found ->
+                        PublishedAddresses.print(found, (name, value) -> verb.say("%s: %s".formatted(name, value))));
+    }
+
+    @Override
     public Answer restart(boolean force) {
         return client().master().post(path("restart") + "?force=" + force, Optional.empty());
     }

@@ -1,0 +1,37 @@
+package io.moorage.cli.workload.service;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.moorage.cli.client.Json;
+import java.util.function.BiConsumer;
+import java.util.stream.Collectors;
+
+/** The lines of {@code moor describe} about the addresses that other tasks get for an app or pod. */
+final class PublishedAddresses {
+    private static final int SHOWN_MAX = 4;
+
+    private PublishedAddresses() {}
+
+    /** Prints labelled lines for a response of {@code /v2/discovery/apps/ID}. */
+    static void print(JsonNode discovery, BiConsumer<String, String> field) {
+        var published = discovery.path("published");
+        for (var port : published.path("ports")) {
+            var stable = String.join(", ", Json.texts(port.path("stablePorts")));
+            var name = "%s %s".formatted(port.path("name").asText(), stable).strip();
+            field.accept("addresses", (name.isEmpty() ? "" : name + " -> ") + addresses(port.path("addresses")));
+        }
+        if (!published.path("visibleTo").isEmpty()) {
+            field.accept("visible to", String.join(", ", Json.texts(published.path("visibleTo"))));
+        }
+    }
+
+    private static String addresses(JsonNode all) {
+        if (all.isEmpty()) {
+            return "no healthy instance";
+        }
+        var shown = all.valueStream()
+                .limit(SHOWN_MAX)
+                .map(one -> one.path("host").asText() + ":" + one.path("port").asInt())
+                .collect(Collectors.joining(", "));
+        return all.size() > SHOWN_MAX ? "%s and %d more".formatted(shown, all.size() - SHOWN_MAX) : shown;
+    }
+}
