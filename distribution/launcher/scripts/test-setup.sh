@@ -17,6 +17,7 @@ TABLE
   [ -n "$full$pattern" ] || return 0
   [ "${suite:-scenarios}" != scenarios ] || cat <<'TABLE'
 isolation  | isolation_tools_there | bubblewrap containernetworking-plugins iproute2 iptables busybox-static curl | - | bubblewrap with CNI plugins (for the agent plugins)
+postgres   | postgres_there   | postgresql         | -             | PostgreSQL (for the test of stateful services)
 prometheus | find_prometheus  | -                  | -             | prometheus with promtool (for the monitoring examples)
 TABLE
   [ "${suite:-vm}" != vm ] || cat <<'TABLE'
@@ -88,6 +89,7 @@ registry_there() { command -v docker-registry >/dev/null; }
 host_tools_there() { [ -x /usr/bin/python3 ] && hash dockerd docker ip iptables nsenter dig curl 2>/dev/null; }
 
 redis_there() { hash redis-server redis-cli dig python3 curl 2>/dev/null; }
+postgres_there() { compgen -G '/usr/lib/postgresql/*/bin/initdb' >/dev/null; }
 shellcheck_there() { command -v shellcheck >/dev/null; }
 
 started_docker=
@@ -155,6 +157,9 @@ meet_need() {
         if [ "$check" = docker_answers ]; then stop_docker_service=yes; fi
         if [ "$check" = redis_there ] && [ -z "$had_redis" ]; then
           { systemctl disable --now redis-server || service redis-server stop; } >/dev/null 2>&1 || true
+        fi
+        if [ "$check" = postgres_there ]; then
+          { systemctl disable --now postgresql || service postgresql stop; } >/dev/null 2>&1 || true
         fi
         # Debian's registry service listens on every address. The tests start their own on loopback.
         if [ "$check" = registry_there ]; then

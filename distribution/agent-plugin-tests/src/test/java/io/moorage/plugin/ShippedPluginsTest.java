@@ -135,6 +135,19 @@ class ShippedPluginsTest {
     }
 
     @Test
+    void shouldKeepAccountsAndNewMountPointsInTheSandbox() throws Exception {
+        cluster.install("sandbox");
+        var fields = """
+                'user': '1900000007:1900000007', 'container': {'type': 'MESOS', 'volumes': [
+                  {'hostPath': 'own', 'containerPath': '/moorage-test/own', 'mode': 'RW'}]}
+                """;
+        var script = "whoami; echo written >/moorage-test/own/file; cat own/file";
+
+        assertThat(cluster.task("mounted", fields, script)).containsExactly("role1900000007", "written");
+        assertThat(cluster.exec("mounted", script)).containsExactly("role1900000007", "written");
+    }
+
+    @Test
     void shouldKeepLaterMountsOfTheHostOutOfTheSandbox() throws Exception {
         // The mount is shared, as under systemd, and in a directory that the sandbox does not replace.
         cluster.run(List.of("sh", "-ec", "mount -t tmpfs none /mnt; mount --make-shared /mnt; mkdir /mnt/later"));

@@ -65,6 +65,13 @@ public final class HostUsers {
         return find(name);
     }
 
+    /** Returns whether a task without an image runs as a role's user. */
+    public boolean switchesToRoleUser(TaskInfo task) {
+        return switching
+                && task.container().filter(ContainerInfo::hasImage).isEmpty()
+                && task.command().user().flatMap(RoleUser::id).isPresent();
+    }
+
     /** Returns the user that fetches a task's files. A role's user has the same ID on the host and in a container. */
     public Optional<HostUser> fetching(TaskInfo task) throws IOException {
         var inContainer = task.container().filter(ContainerInfo::hasImage).stream()

@@ -13,10 +13,12 @@ import java.util.TreeMap;
  * A container that is about to start.
  *
  * @param limits the limits derived from the container's resources and tightened by earlier extensions
- * @param uid the user that a process task switches to after the exec prefixes; empty if it keeps the agent's user, and
- *     in Docker
+ * @param uid the user that a process task switches to after the exec prefixes; empty if it keeps the agent's user.
+ *     Since 0.3 also the user of a Docker task, from its parameter {@code user} or its image; empty if the image lacks
+ *     that name
  * @param assignments the IDs of the container's resource units, by resource name
  * @param mounts the task's host volumes and the mounts that earlier extensions added
+ * @param gid the primary group of that user; since 0.3
  * @since 0.2
  */
 @Experimental(since = "0.2")
@@ -25,10 +27,21 @@ public record Launch(
         Limits limits,
         OptionalInt uid,
         Map<String, List<String>> assignments,
-        List<Mount> mounts) {
+        List<Mount> mounts,
+        OptionalInt gid) {
     public Launch {
         assignments = Collections.unmodifiableSortedMap(new TreeMap<>(assignments));
         mounts = List.copyOf(mounts);
+    }
+
+    /** Creates a launch whose user has the group with the same number. */
+    public Launch(
+            ContainerConfig config,
+            Limits limits,
+            OptionalInt uid,
+            Map<String, List<String>> assignments,
+            List<Mount> mounts) {
+        this(config, limits, uid, assignments, mounts, uid);
     }
 
     /** Returns a launch as the agent's user, without units or mounts. */

@@ -15,6 +15,7 @@ import io.moorage.api.isolation.AgentExtension;
 import io.moorage.api.isolation.ExtensionContext;
 import io.moorage.api.isolation.Isolator;
 import io.moorage.api.isolation.Launch;
+import io.moorage.api.isolation.Limits;
 import io.moorage.api.isolation.Preparation;
 import io.moorage.api.settings.Settings;
 import java.io.IOException;
@@ -26,6 +27,7 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.TreeMap;
 import org.junit.jupiter.api.AfterEach;
@@ -92,7 +94,10 @@ public abstract class ExtensionContract<E extends AgentExtension> {
         return extension;
     }
 
-    /** Returns the launch of a new container with one CPU, 128 MiB and an empty sandbox. */
+    /**
+     * Returns the launch of a new container with one CPU, 128 MiB and an empty sandbox. A Docker task has the user
+     * that runs the test, so that an extension can give it files.
+     */
     protected final Launch launch(TaskRuntime runtime) {
         var id = "contract-container-" + launches++;
         var image =
@@ -103,13 +108,53 @@ public abstract class ExtensionContract<E extends AgentExtension> {
                 .command(CommandInfo.shell("sleep 60", Map.of()))
                 .container(runtime == TaskRuntime.DOCKER ? Optional.of(image) : Optional.empty())
                 .build();
-        return Launch.of(new ContainerConfig(
+        var config = new ContainerConfig(
                 new ContainerId(id),
                 new FrameworkId("framework"),
                 customize(task),
                 subdirectory("sandboxes/" + id).toString(),
                 new TreeMap<>(),
-                "%032x".formatted(launches)));
+                "%032x".formatted(launches));
+        return runtime == TaskRuntime.DOCKER
+                ? new Launch(config, Limits.of(config.task()), ownId("uid"), Map.of(), List.of(), ownId("gid"))
+                : Launch.of(config);
+    }
+
+    private OptionalInt ownId(String kind) {
+        return OptionalInt.of(attribute(directory, kind));
+    }
+
+    private static int attribute(Path path, String name) {
+        try {
+            return (int) Files.getAttribute(path, "unix:" + name);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /**
+     * Checks that the writable mounts of a launch, such as a scratch directory, are the task's alone: its user owns
+     * them, and their parent directory keeps out other tasks, also of that user.
+     *
+     * @since 0.3
+     */
+    protected final void assertPrivateMounts(Launch launch, Preparation preparation) {
+        var sources = accepted(preparation).mounts().stream()
+                .filter(mount -> !mount.readOnly())
+                .map(mount -> Path.of(mount.hostPath()))
+                .toList();
+        assertThat(sources).as("The launch must have a writable mount").isNotEmpty();
+        for (var source : sources) {
+            assertThat(attribute(source, "uid"))
+                    .as("launch.uid() must own '%s'", source)
+                    .isEqualTo(launch.uid().orElse(attribute(directory, "uid")));
+            assertThat(attribute(source, "mode") & 0002)
+                    .as("Not everyone may write to '%s'; give it to launch.uid() instead", source)
+                    .isZero();
+            assertThat(attribute(source.resolveSibling("."), "mode") & 0077)
+                    .as("The directory that contains '%s' must have mode 700", source)
+                    .isZero();
+        }
     }
 
     /** Returns the result of an accepted launch, or fails with the extension's reason. */

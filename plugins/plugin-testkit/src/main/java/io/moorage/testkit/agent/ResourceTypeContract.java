@@ -146,7 +146,7 @@ public abstract class ResourceTypeContract extends ExtensionContract<ResourceTyp
     private static Launch requesting(Launch plain, ResourceType type, Value request, List<String> units) {
         var task = plain.config().task();
         var config = plain.config().withTask(task.with(task.resources().with(type.name(), request)));
-        return new Launch(config, plain.limits(), plain.uid(), Map.of(type.name(), units), List.of());
+        return new Launch(config, plain.limits(), plain.uid(), Map.of(type.name(), units), List.of(), plain.gid());
     }
 
     private Map<String, String> devices(ResourceType type) {

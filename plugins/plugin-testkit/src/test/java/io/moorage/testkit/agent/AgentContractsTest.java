@@ -8,10 +8,13 @@ import io.moorage.api.containerizer.ContainerConfig;
 import io.moorage.api.isolation.Isolator;
 import io.moorage.api.isolation.Launch;
 import io.moorage.api.isolation.Limits;
+import io.moorage.api.isolation.Mount;
 import io.moorage.api.isolation.Preparation;
 import io.moorage.api.resource.HostFacts;
 import io.moorage.api.resource.ResourceType;
 import io.moorage.api.resource.ResourceUnit;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.List;
@@ -101,6 +104,22 @@ class AgentContractsTest {
         };
         contract.useDirectory(directory);
         return contract;
+    }
+
+    @Test
+    void shouldTellAPrivateMountFromAnOpenOne() throws IOException {
+        var contract = isolator(Correct::new);
+        var launch = contract.launch(TaskRuntime.DOCKER);
+        var scratch = Files.createDirectories(directory.resolve("parent/scratch"));
+        var mounted = launch.unchanged().withMount(new Mount(scratch.toString(), "/scratch", false));
+
+        Files.setAttribute(scratch, "unix:mode", 0777);
+        assertThatThrownBy(() -> contract.assertPrivateMounts(launch, mounted)).hasMessageContaining("Not everyone");
+        Files.setAttribute(scratch, "unix:mode", 0700);
+        Files.setAttribute(scratch.getParent(), "unix:mode", 0711);
+        assertThatThrownBy(() -> contract.assertPrivateMounts(launch, mounted)).hasMessageContaining("mode 700");
+        Files.setAttribute(scratch.getParent(), "unix:mode", 0700);
+        contract.assertPrivateMounts(launch, mounted);
     }
 
     @Test

@@ -1,56 +1,137 @@
 package io.moorage.agent.runtime.docker;
 
-import com.github.dockerjava.api.exception.NotFoundException;
+import com.github.dockerjava.api.command.CreateContainerCmd;
+import com.github.dockerjava.api.command.InspectImageResponse;
+import com.github.dockerjava.api.model.HostConfig;
+import com.github.dockerjava.api.model.Mount;
+import io.moorage.agent.runtime.account.AccountFiles;
+import io.moorage.agent.runtime.account.RoleAccount;
+import io.moorage.agent.runtime.account.UserIds;
+import io.moorage.api.ContainerId;
+import io.moorage.api.DockerOptions;
+import io.moorage.api.containerizer.ContainerConfig;
+import io.moorage.api.tenancy.RoleUser;
 import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import org.apache.commons.compress.archivers.tar.TarArchiveInputStream;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
-/** Resolves the user of a created container, which comes from its image or the Docker parameter {@code user}. */
+/** The user of a container, which comes from its image or the Docker parameter {@code user}. Blocks; thread-safe. */
 final class ContainerUser {
-    private static final int PASSWD_BYTES_MAX = 4 << 20;
+    private static final Logger LOG = LoggerFactory.getLogger(ContainerUser.class);
 
-    private ContainerUser() {}
+    private final DockerEngine engine;
+    private final ImageAccounts accounts;
+    private final Path directory;
 
-    /** Returns the uid, or no value for an unknown name, which the engine reports when it starts the container. */
+    ContainerUser(DockerEngine engine, DockerConfig config) {
+        this.engine = engine;
+        this.accounts = new ImageAccounts(engine, config.owner());
+        this.directory = config.stateDirectory().resolve("accounts");
+    }
+
+    /** Returns the uid of a created container, or no value for an unknown name, which the engine reports at the start. */
     static Optional<Integer> uid(DockerEngine engine, String container) throws EngineUnavailableException {
         var config = engine.call(docker -> docker.inspectContainerCmd(container).exec())
                 .getConfig();
         var user = Objects.requireNonNullElse(config.getUser(), "").split(":", 2)[0];
-        var numeric = user.isEmpty() ? Optional.of(0) : number(user);
-        if (numeric.isPresent()) {
-            return numeric;
-        }
-        return passwd(engine, container)
-                .lines()
-                .map(line -> line.split(":", -1))
-                .filter(fields -> fields.length > 2 && fields[0].equals(user))
-                .findFirst()
-                .flatMap(fields -> number(fields[2]));
+        var files = user.matches("[0-9]*")
+                ? AccountFiles.NONE
+                : new AccountFiles(ImageAccounts.read(engine, container, AccountFiles.PASSWD), "");
+        return files.resolve(user).map(UserIds::uid);
     }
 
-    private static String passwd(DockerEngine engine, String container) throws EngineUnavailableException {
-        return engine.call(docker -> {
-            try (var tar = new TarArchiveInputStream(
-                    docker.copyArchiveFromContainerCmd(container, "/etc/passwd").exec())) {
-                return tar.getNextEntry() == null
-                        ? ""
-                        : new String(tar.readNBytes(PASSWD_BYTES_MAX), StandardCharsets.UTF_8);
-            } catch (NotFoundException e) {
-                return "";
-            } catch (IOException e) {
-                throw new UncheckedIOException(e);
+    /** Returns the task's parameter {@code user}, or an empty string. */
+    static String requested(ContainerConfig container) {
+        return DockerOptions.value(container.task().container().orElseThrow().parameters(), "user")
+                .orElse("");
+    }
+
+    /** Returns the user that a container will have. Its image must be present. */
+    Optional<UserIds> resolve(ContainerConfig container) throws EngineUnavailableException {
+        var image = inspect(container);
+        var user = Optional.of(requested(container))
+                .filter(text -> !text.isEmpty())
+                .or(() -> Optional.ofNullable(image.getConfig()).map(config -> config.getUser()))
+                .orElse("");
+        return (user.isEmpty() || AccountFiles.isNumeric(user)
+                        ? AccountFiles.NONE
+                        : accounts.of(Objects.requireNonNull(image.getId())))
+                .resolve(user);
+    }
+
+    /** Gives a role's user an account, unless the image has one or the task mounts its own account files. */
+    void addAccount(ContainerConfig container, CreateContainerCmd create)
+            throws IOException, EngineUnavailableException {
+        var user = Objects.requireNonNullElse(create.getUser(), "");
+        var host = Objects.requireNonNull(create.getHostConfig());
+        if (RoleUser.id(user).isEmpty() || targets(host).anyMatch(AccountFiles.PASSWD::startsWith)) {
+            return;
+        }
+        var image = inspect(container);
+        var account = RoleAccount.of(user, accounts.of(Objects.requireNonNull(image.getId())));
+        if (account.isEmpty()) {
+            return;
+        }
+        var mounts = new ArrayList<>(Objects.requireNonNull(host.getMounts()));
+        for (var file : account.get().files(ContainerMounts.SANDBOX).entrySet()) {
+            if (targets(host).noneMatch(file.getKey()::startsWith)) {
+                var copy = copy(container.containerId(), file.getKey());
+                Files.createDirectories(directory);
+                Files.setPosixFilePermissions(
+                        Files.write(copy, file.getValue()), PosixFilePermissions.fromString("rw-r--r--"));
+                mounts.add(ContainerMounts.bind(copy, file.getKey().toString(), true));
+            }
+        }
+        host.withMounts(mounts);
+        var variables = new ArrayList<>(List.of(Objects.requireNonNull(create.getEnv())));
+        var ofImage = Optional.ofNullable(image.getConfig()).map(config -> config.getEnv()).stream()
+                .flatMap(Stream::of)
+                .toList();
+        account.get().variables(ContainerMounts.SANDBOX).forEach((name, value) -> {
+            if (Stream.concat(variables.stream(), ofImage.stream()).noneMatch(entry -> entry.startsWith(name + "="))) {
+                variables.add(name + "=" + value);
             }
         });
+        create.withEnv(variables);
     }
 
-    private static Optional<Integer> number(String text) {
+    void deleteAccount(ContainerId id) {
         try {
-            return Optional.of(Integer.parseUnsignedInt(text));
-        } catch (NumberFormatException e) {
-            return Optional.empty();
+            Files.deleteIfExists(copy(id, AccountFiles.PASSWD));
+            Files.deleteIfExists(copy(id, AccountFiles.GROUP));
+        } catch (IOException e) {
+            LOG.warn("Cannot delete the account files of container '{}': {}", id.value(), e.toString());
         }
+    }
+
+    private Path copy(ContainerId id, Path file) {
+        return directory.resolve(id.value() + "." + file.getFileName());
+    }
+
+    private InspectImageResponse inspect(ContainerConfig container) throws EngineUnavailableException {
+        var image = container.task().container().orElseThrow().image();
+        return engine.call(docker -> docker.inspectImageCmd(image).exec());
+    }
+
+    private static Stream<Path> targets(HostConfig host) {
+        return Stream.of(
+                        Stream.ofNullable(host.getMounts())
+                                .flatMap(List::stream)
+                                .map(Mount::getTarget),
+                        Stream.ofNullable(host.getBinds())
+                                .flatMap(Stream::of)
+                                .map(bind -> bind.getVolume().getPath()),
+                        Stream.ofNullable(host.getTmpFs()).flatMap(tmpfs -> tmpfs.keySet().stream()))
+                .flatMap(paths -> paths)
+                .filter(Objects::nonNull)
+                .map(path -> Path.of(path).normalize());
     }
 }

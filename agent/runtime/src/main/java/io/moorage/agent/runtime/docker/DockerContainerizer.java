@@ -4,6 +4,8 @@ import com.github.dockerjava.api.model.Event;
 import io.moorage.agent.runtime.IsolatorChain;
 import io.moorage.agent.runtime.RevocableContainers;
 import io.moorage.agent.runtime.Turns;
+import io.moorage.agent.runtime.account.ImageUsers;
+import io.moorage.agent.runtime.account.UserIds;
 import io.moorage.agent.runtime.docker.DockerContainer.Stage;
 import io.moorage.agent.runtime.process.ExecMarker;
 import io.moorage.api.Blob;
@@ -25,6 +27,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -36,7 +39,7 @@ import org.slf4j.LoggerFactory;
  * a container come in order; whatever asks the engine is done by {@link EngineWork}'s threads and comes back to the loop. Nothing is told of a
  * container but what the engine said of it: while no engine answers, nothing is.
  */
-public final class DockerContainerizer implements Containerizer {
+public final class DockerContainerizer implements Containerizer, ImageUsers {
     /** Each holds a connection and a thread for its output while it runs. */
     public static final int CONTAINERS_MAX = 1000;
 
@@ -390,6 +393,7 @@ public final class DockerContainerizer implements Containerizer {
 
     @Override
     public void remove(ContainerId containerId) {
+        work.forgetPull(containerId);
         turns.post(() -> {
             var container = containers.get(containerId);
             if (container == null) {
@@ -430,6 +434,12 @@ public final class DockerContainerizer implements Containerizer {
     @Override
     public void grow(ContainerConfig grown, Runnable done) {
         work.grow(grown, CustomNames.reference(config.owner(), grown), done);
+    }
+
+    @Override
+    public Optional<UserIds> userOf(ContainerConfig container, Consumer<String> progress)
+            throws IOException, InterruptedException {
+        return work.userOf(container, progress);
     }
 
     @Override

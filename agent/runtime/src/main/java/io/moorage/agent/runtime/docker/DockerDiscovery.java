@@ -1,6 +1,8 @@
 package io.moorage.agent.runtime.docker;
 
 import io.moorage.agent.runtime.Turns;
+import io.moorage.agent.runtime.account.ImageUsers;
+import io.moorage.agent.runtime.account.UserIds;
 import io.moorage.api.ContainerId;
 import io.moorage.api.ContainerInfo;
 import io.moorage.api.RuntimeStatus;
@@ -24,7 +26,7 @@ import org.slf4j.LoggerFactory;
  * the real runtime at the first response, and reports each change. A connected engine is not probed, so a slow one
  * stays available.
  */
-public final class DockerDiscovery implements Containerizer {
+public final class DockerDiscovery implements Containerizer, ImageUsers {
     private static final Logger LOG = LoggerFactory.getLogger(DockerDiscovery.class);
     private static final Duration PROBE_EVERY = Duration.ofSeconds(2);
 
@@ -191,6 +193,12 @@ public final class DockerDiscovery implements Containerizer {
     @Override
     public synchronized void grow(ContainerConfig grown, Runnable done) {
         runtime.ifPresentOrElse(docker -> docker.grow(grown, done), done);
+    }
+
+    @Override
+    public Optional<UserIds> userOf(ContainerConfig container, Consumer<String> progress)
+            throws IOException, InterruptedException {
+        return docker().userOf(container, progress);
     }
 
     @Override

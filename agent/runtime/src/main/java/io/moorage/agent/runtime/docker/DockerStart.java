@@ -44,6 +44,7 @@ final class DockerStart {
     private final DockerConfig config;
     private final GroupNetworks groups;
     private final IdlePriority idle;
+    private final ContainerUser user;
 
     DockerStart(
             DockerEngine engine,
@@ -51,7 +52,9 @@ final class DockerStart {
             DockerConfig config,
             GroupNetworks groups,
             Images images,
-            IdlePriority idle) {
+            IdlePriority idle,
+            ContainerUser user) {
+        this.user = user;
         this.idle = idle;
         this.images = images;
         this.groups = groups;
@@ -111,6 +114,7 @@ final class DockerStart {
         var create = engine.streams()
                 .createContainerCmd(container.task().container().orElseThrow().image());
         creation.describe(container, isolation, LogDrivers.of(engine.info()), create);
+        user.addAccount(container, create);
         idle.apply(container, Objects.requireNonNull(create.getHostConfig()));
         if (!SigtermScope.sessionOnly(container)) {
             ShellTermination.install(create);

@@ -5,18 +5,24 @@ import com.github.dockerjava.api.model.Container;
 import io.moorage.agent.runtime.IsolatorChain;
 import io.moorage.agent.runtime.RevocableContainers;
 import io.moorage.agent.runtime.StartGate;
+import io.moorage.agent.runtime.account.AccountFiles;
+import io.moorage.agent.runtime.account.ImageUsers;
+import io.moorage.agent.runtime.account.UserIds;
 import io.moorage.api.Blob;
 import io.moorage.api.ContainerId;
 import io.moorage.api.containerizer.ContainerConfig;
 import io.moorage.api.isolation.Limitation;
 import io.moorage.api.isolation.Limits;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
@@ -47,6 +53,10 @@ final class EngineWork implements AutoCloseable {
     private final DockerConfig config;
     private final DockerStart starting;
     private final Images images;
+    private final ContainerUser user;
+    /** The containers whose forced pull is done before their launch. */
+    private final Set<ContainerId> pulled = ConcurrentHashMap.newKeySet();
+
     private final IdlePriority idle;
     private final GroupNetworks groups;
     private final Function<ContainerId, Optional<Blob>> pullConfigs;
@@ -73,7 +83,8 @@ final class EngineWork implements AutoCloseable {
         this.isolators = isolators;
         this.config = config;
         images = new Images(engine, config.pullStallTimeout(), new RegistryCredentials(System.getenv()));
-        starting = new DockerStart(engine, isolators, config, groups, images, idle);
+        user = new ContainerUser(engine, config);
+        starting = new DockerStart(engine, isolators, config, groups, images, idle, user);
         starters = threads("docker-start-", config.startsMax());
         idleStarters = threads("docker-start-idle-", config.startsMax());
     }
@@ -91,12 +102,56 @@ final class EngineWork implements AutoCloseable {
     Launch start(
             ContainerConfig container, String name, Consumer<String> progress, Consumer<DockerStart.Outcome> outcome) {
         var launch = new Launch(container, name, progress, outcome);
-        if (container.task().container().orElseThrow().forcePullImage()) {
+        if (container.task().container().orElseThrow().forcePullImage() && !pulled.remove(container.containerId())) {
             launch.pull(true);
         } else {
             submit(starters(container), launch::begin);
         }
         return launch;
+    }
+
+    /** Implements {@link ImageUsers#userOf} on the caller's thread. */
+    Optional<UserIds> userOf(ContainerConfig container, Consumer<String> progress)
+            throws IOException, InterruptedException {
+        if (AccountFiles.isNumeric(ContainerUser.requested(container))) {
+            return AccountFiles.NONE.resolve(ContainerUser.requested(container));
+        }
+        var id = container.containerId();
+        var info = container.task().container().orElseThrow();
+        long until = System.nanoTime() + config.engineDeadline().toNanos();
+        for (boolean first = true; ; first = false) {
+            try {
+                var error = images.pull(
+                        info.image(),
+                        Path.of(container.sandbox()),
+                        pullConfigs.apply(id),
+                        info.forcePullImage(),
+                        progress);
+                if (error.isPresent()) {
+                    throw new IOException(error.get());
+                }
+                if (info.forcePullImage()) {
+                    pulled.add(id);
+                }
+                return user.resolve(container);
+            } catch (DockerException e) {
+                throw new IOException("Docker engine error: " + e.getMessage(), e);
+            } catch (EngineUnavailableException e) {
+                if (System.nanoTime() - until > 0) {
+                    throw new IOException(
+                            "the Docker engine is not responding (%s). Start Docker".formatted(e.getMessage()), e);
+                }
+                if (first) {
+                    progress.accept("Waiting for the Docker engine to respond.");
+                }
+                TimeUnit.NANOSECONDS.sleep(RETRY.toNanos());
+            }
+        }
+    }
+
+    /** Forgets a container that may never have been launched. */
+    void forgetPull(ContainerId id) {
+        pulled.remove(id);
     }
 
     /** One launch, first on a starter's thread, then perhaps on a puller's, then on a starter's again. */
@@ -314,6 +369,7 @@ final class EngineWork implements AutoCloseable {
         submit(orders, () -> {
             isolators.cleanup(id);
             idle.forget(id);
+            user.deleteAccount(id);
             log.forget();
             groups.leave(id);
             starting.destroy(name);

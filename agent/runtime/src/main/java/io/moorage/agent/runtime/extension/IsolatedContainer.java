@@ -3,6 +3,7 @@ package io.moorage.agent.runtime.extension;
 import io.moorage.agent.runtime.HostUsers;
 import io.moorage.agent.runtime.HostVolumes;
 import io.moorage.agent.runtime.Sandbox;
+import io.moorage.agent.runtime.account.UserIds;
 import io.moorage.api.ContainerId;
 import io.moorage.api.ExitStatus;
 import io.moorage.api.StatusReason;
@@ -21,7 +22,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.OptionalInt;
 import java.util.TreeMap;
 import java.util.function.Function;
 import org.slf4j.Logger;
@@ -109,7 +109,7 @@ final class IsolatedContainer {
         }
     }
 
-    void prepare(ActiveExtensions active, UnitAssigner assigner, HostUsers users)
+    void prepare(ActiveExtensions active, UnitAssigner assigner, HostUsers users, Optional<UserIds> imageUser)
             throws ExtensionException, IOException {
         if (active.failure().isPresent()) {
             throw new ExtensionException(active.failure().get());
@@ -122,9 +122,11 @@ final class IsolatedContainer {
         }
         var user = users.of(config.task());
         Sandbox.create(Path.of(config.sandbox()), user);
-        var uid = user.map(one -> OptionalInt.of(one.uid())).orElse(OptionalInt.empty());
+        var ids = user.map(one -> new UserIds(one.uid(), one.gid())).or(() -> imageUser);
+        var uid = ids.stream().mapToInt(UserIds::uid).findFirst();
+        var gid = ids.stream().mapToInt(UserIds::gid).findFirst();
         var preparation = new LaunchPreparation(
-                new Launch(config, Limits.of(config.task()), uid, units, HostVolumes.of(config)), active);
+                new Launch(config, Limits.of(config.task()), uid, units, HostVolumes.of(config), gid), active);
         isolation = Optional.of(preparation.prepare());
         checkpoint = preparation.checkpoint();
         if (!checkpoint.equals(Checkpoint.EMPTY)) {

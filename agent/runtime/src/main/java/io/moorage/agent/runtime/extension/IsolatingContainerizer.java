@@ -2,6 +2,8 @@ package io.moorage.agent.runtime.extension;
 
 import io.moorage.agent.runtime.ForwardingContainerizer;
 import io.moorage.agent.runtime.Turns;
+import io.moorage.agent.runtime.account.ImageUsers;
+import io.moorage.agent.runtime.account.UserIds;
 import io.moorage.api.ContainerId;
 import io.moorage.api.ExitStatus;
 import io.moorage.api.containerizer.ContainerConfig;
@@ -19,6 +21,8 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Future;
+import java.util.concurrent.FutureTask;
 import java.util.function.BiConsumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -68,17 +72,30 @@ final class IsolatingContainerizer extends ForwardingContainerizer {
     public synchronized void launch(ContainerConfig config) {
         if (!containers.containsKey(config.containerId())) {
             preparing.put(config.containerId(), 0);
-            track(config)
-                    .add((container, active) ->
-                            start(container, active).ifPresent(event -> report(container.terminated(active, event))));
+            var steps = track(config);
+            var user = new FutureTask<>(() -> imageUser(config));
+            // A pull can take minutes, and must not keep plugins from being replaced.
+            if (runtime instanceof ImageUsers && !extensions.useIfEmpty(none -> {})) {
+                steps.addWithoutExtensions(() -> unlessKilled(config.containerId(), user::run));
+            }
+            steps.add((container, active) ->
+                    start(container, active, user).ifPresent(event -> report(container.terminated(active, event))));
         }
     }
 
+    private Optional<UserIds> imageUser(ContainerConfig config) throws IOException, InterruptedException {
+        return runtime instanceof ImageUsers images
+                ? images.userOf(config, message -> report(new ContainerEvent.Progress(config.containerId(), message)))
+                : Optional.empty();
+    }
+
     /** Returns the terminal event of a container that does not reach the runtime. */
-    private Optional<ContainerEvent> start(IsolatedContainer container, ActiveExtensions active) {
+    private Optional<ContainerEvent> start(
+            IsolatedContainer container, ActiveExtensions active, FutureTask<Optional<UserIds>> user) {
         var id = container.config().containerId();
         try {
-            prepareUnlessKilled(container, active);
+            unlessKilled(
+                    id, () -> plugins.prepare(container, active, active.isEmpty() ? Optional.empty() : await(user)));
             return launchUnlessKilled(container.enforcedConfig());
         } catch (ExtensionException | IOException | RuntimeException e) {
             var cause = String.valueOf(e.getMessage());
@@ -89,9 +106,21 @@ final class IsolatingContainerizer extends ForwardingContainerizer {
         }
     }
 
-    private void prepareUnlessKilled(IsolatedContainer container, ActiveExtensions active)
-            throws ExtensionException, IOException {
-        var id = container.config().containerId();
+    private static Optional<UserIds> await(FutureTask<Optional<UserIds>> user) throws IOException {
+        user.run(); // It has run already, unless the first plugin was installed just now.
+        if (user.state() == Future.State.FAILED) {
+            throw new IOException(
+                    user.exceptionNow().getMessage(), user.exceptionNow().getCause());
+        }
+        return user.resultNow();
+    }
+
+    private interface Work {
+        void run() throws ExtensionException, IOException;
+    }
+
+    /** Runs work that a kill skips or interrupts. */
+    private void unlessKilled(ContainerId id, Work work) throws ExtensionException, IOException {
         synchronized (this) {
             if (killed(id)) {
                 return;
@@ -99,7 +128,7 @@ final class IsolatingContainerizer extends ForwardingContainerizer {
             preparers.put(id, Thread.currentThread());
         }
         try {
-            plugins.prepare(container, active);
+            work.run();
         } catch (ExtensionException | IOException e) {
             if (!killed(id)) {
                 throw e;
@@ -226,6 +255,19 @@ final class IsolatingContainerizer extends ForwardingContainerizer {
                                 () -> extensions.use(active -> run(step, active)), Thread::startVirtualThread)
                         .whenComplete((nothing, error) -> done.complete(true));
             }
+        }
+
+        /** Adds a step that waits for the runtime. It gets a platform thread, as Docker's calls need. */
+        synchronized void addWithoutExtensions(Work step) {
+            last = last.thenRunAsync(
+                    () -> {
+                        try {
+                            step.run();
+                        } catch (ExtensionException | IOException | RuntimeException e) {
+                            LOG.error("Internal error before the isolation of a container. This is a bug.", e);
+                        }
+                    },
+                    Thread.ofPlatform().daemon().name("image-user")::start);
         }
 
         private void run(BiConsumer<IsolatedContainer, ActiveExtensions> step, ActiveExtensions active) {

@@ -81,7 +81,8 @@ final class LaunchPreparation {
                 combined.limits(),
                 initial.uid(),
                 initial.assignments(),
-                concat(initial.mounts(), combined.mounts()));
+                concat(initial.mounts(), combined.mounts()),
+                initial.gid());
         switch (extension.call(method, () -> call.apply(launch))) {
             case Preparation.Refused refused ->
                 throw new ExtensionException("%s rejected the task: %s".formatted(extension, refused.sentence()));

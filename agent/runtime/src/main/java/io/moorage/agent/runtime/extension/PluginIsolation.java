@@ -2,6 +2,7 @@ package io.moorage.agent.runtime.extension;
 
 import io.moorage.agent.runtime.HostUsers;
 import io.moorage.agent.runtime.RevocableContainers;
+import io.moorage.agent.runtime.account.UserIds;
 import io.moorage.agent.runtime.health.CommandProbes;
 import io.moorage.agent.runtime.health.ContainerCommands;
 import io.moorage.agent.runtime.health.SandboxCommands;
@@ -74,18 +75,20 @@ public final class PluginIsolation {
         var onHost = new SandboxCommands(users);
         return (config, command, timeout) -> {
             var container = containers.get(config.containerId());
-            if (container != null
+            boolean plain = container != null
                     && !container.differsFromHost()
                     && !RevocableContainers.includes(config)
-                    && !container.variables().anyIn(command.environment())) {
+                    && !container.variables().anyIn(command.environment());
+            if (plain && !users.switchesToRoleUser(config.task())) {
                 return onHost.run(config, command, timeout);
             }
             var runtime = runtimes.stream()
                     .filter(one -> one.accepts(config))
                     .findFirst()
                     .orElseThrow();
-            return new ContainerCommands(runtime, container == null ? 0 : container.pid())
-                    .run(config, command, timeout);
+            var inside = new ContainerCommands(runtime, container == null ? 0 : container.pid());
+            // Only the account is missing on the host, so a task that cannot be entered is still checked.
+            return plain ? inside.runOr(onHost, config, command, timeout) : inside.run(config, command, timeout);
         };
     }
 
@@ -109,8 +112,9 @@ public final class PluginIsolation {
         containers.remove(id);
     }
 
-    void prepare(IsolatedContainer container, ActiveExtensions active) throws ExtensionException, IOException {
-        container.prepare(active, assigner, users);
+    void prepare(IsolatedContainer container, ActiveExtensions active, Optional<UserIds> imageUser)
+            throws ExtensionException, IOException {
+        container.prepare(active, assigner, users, imageUser);
     }
 
     /** Isolators delete the state of unknown containers, so they recover only after the last runtime. */

@@ -13,6 +13,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Function;
 
 /** Runs the commands of checks inside a container, with its mounts, network and restrictions. Output is dropped. */
 public record ContainerCommands(Containerizer runtime, long pid) implements CommandProbes {
@@ -20,6 +21,23 @@ public record ContainerCommands(Containerizer runtime, long pid) implements Comm
 
     @Override
     public ProbeResult run(ContainerConfig container, CommandInfo command, Duration timeout) {
+        return run(
+                container,
+                command,
+                timeout,
+                cause -> ProbeResult.noExit("Command cannot be started: %s".formatted(cause)));
+    }
+
+    /** Uses other probes if the command cannot be started in the container. */
+    public ProbeResult runOr(CommandProbes others, ContainerConfig container, CommandInfo command, Duration timeout) {
+        return run(container, command, timeout, cause -> others.run(container, command, timeout));
+    }
+
+    private ProbeResult run(
+            ContainerConfig container,
+            CommandInfo command,
+            Duration timeout,
+            Function<String, ProbeResult> notStarted) {
         ExecProcess process;
         try {
             process = runtime.exec(
@@ -27,7 +45,7 @@ public record ContainerCommands(Containerizer runtime, long pid) implements Comm
                     pid,
                     new ExecRequest(SandboxCommands.argv(command), command.environment(), Optional.empty()));
         } catch (IOException | IllegalArgumentException e) {
-            return ProbeResult.noExit("Command cannot be started: %s".formatted(e.getMessage()));
+            return notStarted.apply(String.valueOf(e.getMessage()));
         }
         process.closeInput();
         var exit = CompletableFuture.supplyAsync(

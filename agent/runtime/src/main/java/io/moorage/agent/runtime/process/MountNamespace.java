@@ -18,20 +18,12 @@ import java.util.concurrent.CopyOnWriteArrayList;
  * Gives process tasks their own mount namespaces. The host's mounts do not change. The agent builds a namespace and
  * holds it open, and an exec prefix enters it. Thread-safe.
  */
-final class MountNamespace {
+final class MountNamespace implements AutoCloseable {
     /** The search path of commands that run before the task's environment is set. */
     static final String PATH = "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin";
 
-    /** The agent may not create mount namespaces. */
-    static final class UnavailableException extends IOException {
-        private static final long serialVersionUID = 1;
-
-        UnavailableException(String message, IOException cause) {
-            super(message, cause);
-        }
-    }
-
     private final Path staging;
+    private final MountRepair repair;
 
     /** Open until the container terminates: a slow wrapper must not find a number reused for another task. */
     private final Map<ContainerId, List<Descriptor>> held = new ConcurrentHashMap<>();
@@ -39,6 +31,7 @@ final class MountNamespace {
     /** @param staging a directory in the agent's data, which stays empty on the host */
     MountNamespace(Path staging) {
         this.staging = staging;
+        this.repair = new MountRepair(staging);
     }
 
     /** Builds a container's {@linkplain MountTree#build tree}, and returns the prefix that enters it. Blocks. */
@@ -47,7 +40,8 @@ final class MountNamespace {
             return List.of();
         }
         var tree = new MountTree(Files.createDirectories(staging).toRealPath());
-        var sandbox = Path.of(container.sandbox()).toRealPath();
+        var sandbox = MountPoints.realSandbox(container);
+        release(container.containerId());
         var descriptors = held.computeIfAbsent(container.containerId(), id -> new CopyOnWriteArrayList<>());
         onOwnThread(() -> {
             leaveHost(mounts);
@@ -66,6 +60,13 @@ final class MountNamespace {
                 "--");
     }
 
+    /** Keeps the mounts of a container in place from now on. One that an earlier agent started may have some too. */
+    void started(ContainerId id, long pid, boolean adopted) {
+        if (adopted || held.containsKey(id)) {
+            repair.watch(id, pid);
+        }
+    }
+
     void release(ContainerId id) {
         var descriptors = held.remove(id);
         if (descriptors != null) {
@@ -73,11 +74,17 @@ final class MountNamespace {
         }
     }
 
-    private static void leaveHost(List<Mount> mounts) throws UnavailableException {
+    /** Leaves the descriptors open, for tasks that are still starting. */
+    @Override
+    public void close() {
+        repair.close();
+    }
+
+    private static void leaveHost(List<Mount> mounts) throws IOException {
         try {
             MountCalls.leaveHost();
         } catch (IOException e) {
-            throw new UnavailableException(
+            throw new IOException(
                     "mounting '%s' needs a mount namespace (%s). Run the agent as root, or use a writable volume at a relative path"
                             .formatted(
                                     mounts.isEmpty()

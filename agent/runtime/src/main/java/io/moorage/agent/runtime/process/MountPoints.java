@@ -115,8 +115,12 @@ record MountPoints(ContainerConfig container, Optional<HostUser> user, Path agen
         }
     }
 
-    /** A member's sandbox is inside its group's, where the user could replace it with a link. */
     private Path sandbox() throws IOException {
+        return realSandbox(container);
+    }
+
+    /** A member's sandbox is inside its group's, where the user could replace it with a link, so that part is kept. */
+    static Path realSandbox(ContainerConfig container) throws IOException {
         var outer =
                 Path.of(container.parent().map(ContainerConfig.Parent::sandbox).orElse(container.sandbox()));
         return outer.toRealPath().resolve(outer.relativize(Path.of(container.sandbox())));

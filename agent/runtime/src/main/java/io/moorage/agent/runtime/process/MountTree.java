@@ -9,9 +9,11 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.regex.Pattern;
 
 /**
  * The file tree of a process task: a copy of the host's mounts, with the task's on top. It is built in a staging
@@ -27,6 +29,9 @@ final class MountTree {
     static final int MIRROR_ENTRIES_MAX = 4096;
 
     private static final int S_IFDIR = 0x4000;
+    /** Paths whose directories no tenant can write. */
+    private static final Pattern SYSTEM_FILE = Pattern.compile("/(etc|run(?!/(user|lock|shm)/))/.*");
+
     private static final Path HOST = Path.of("/");
 
     private final Path staging;
@@ -45,7 +50,6 @@ final class MountTree {
      */
     void build(Map<Path, byte[]> files, List<Mount> mounts) throws IOException {
         MountCalls.tmpfs(staging, "mode=700");
-        MountCalls.bind(HOST, Files.createDirectory(root), true);
         var all = new ArrayList<Mount>();
         for (var file : files.entrySet()) {
             var source = Files.write(staging.resolve(Integer.toString(all.size())), file.getValue());
@@ -53,6 +57,8 @@ final class MountTree {
             all.add(new Mount(source.toString(), file.getKey().toString(), true));
         }
         all.addAll(mounts);
+        keepSpares(all);
+        MountCalls.bind(HOST, Files.createDirectory(root), true);
         createMountPoints(all);
         for (var mount : all) {
             try {
@@ -81,6 +87,26 @@ final class MountTree {
         return Files.exists(path, LinkOption.NOFOLLOW_LINKS)
                 ? path
                 : existingPart(Objects.requireNonNull(path.getParent()));
+    }
+
+    /** Prepares {@link MountRepair} for the last mount over each system file. */
+    private void keepSpares(List<Mount> mounts) throws IOException {
+        var targets = new HashSet<Path>();
+        for (var mount : mounts.reversed()) {
+            var target = target(mount);
+            if (SYSTEM_FILE.matcher(mount.containerPath()).matches()
+                    && Files.isRegularFile(target)
+                    && targets.add(target)) {
+                var spare = Files.createFile(MountRepair.spare(staging, targets.size() - 1));
+                try (var source = openExactly(Path.of(mount.hostPath()))) {
+                    MountCalls.bind(source.path(), spare, false);
+                }
+                if (mount.readOnly()) {
+                    MountCalls.protectMount(spare);
+                }
+                Files.createSymbolicLink(MountRepair.targetLink(staging, targets.size() - 1), target);
+            }
+        }
     }
 
     private void createMountPoints(List<Mount> mounts) throws IOException {

@@ -129,6 +129,7 @@ public final class ProcessContainerizer implements Containerizer {
                     neverStarted(container);
                 } else if (task.running()) {
                     started(container, task);
+                    mountNamespace.started(container.id(), container.pid(), true);
                 } else {
                     end(container, task);
                 }
@@ -221,6 +222,7 @@ public final class ProcessContainerizer implements Containerizer {
             }
             case ContainerStart.Outcome.Started started -> {
                 isolators.isolate(container.id(), started.task().identity().pid());
+                mountNamespace.started(container.id(), started.task().identity().pid(), false);
                 turns.post(() -> startedOrEnded(container, started.task()));
             }
             case ContainerStart.Outcome.Failed failed -> turns.post(() -> startFailed(container, failed.sentence()));
@@ -438,6 +440,7 @@ public final class ProcessContainerizer implements Containerizer {
         turns.close();
         starters.shutdownNow();
         stops.close();
+        mountNamespace.close();
         orders.close();
         ending.close();
         link.close();

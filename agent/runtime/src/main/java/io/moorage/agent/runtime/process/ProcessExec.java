@@ -40,7 +40,11 @@ final class ProcessExec implements ExecProcess {
         marker = ExecMarker.create(container);
         child = new AttachedChild(request.terminal().isPresent());
         try {
-            var command = HandedOver.of(ENTER_SANDBOX, request.argv(), environment(container, task, request));
+            var environment = environment(container, task, request);
+            // Servers overwrite their initial environment with a process title.
+            ProcessAccount.of(container, user)
+                    .ifPresent(account -> account.variables().forEach(environment::putIfAbsent));
+            var command = HandedOver.of(ENTER_SANDBOX, request.argv(), environment);
             var argv = prefix(
                     task,
                     RevocableContainers.includes(container),

@@ -9,6 +9,7 @@ import io.moorage.agent.runtime.IsolatorChain;
 import io.moorage.agent.runtime.isolation.ShellEntry;
 import io.moorage.api.containerizer.ContainerConfig;
 import io.moorage.api.isolation.Limits;
+import io.moorage.api.isolation.Mount;
 import io.moorage.api.isolation.Preparation;
 import io.moorage.api.isolation.Preparation.Isolation;
 import java.io.IOException;
@@ -18,12 +19,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Prepares a process task and builds its command line. The parts run in this order: the built-in isolators' prefixes,
  * mounts, the plugins' exec prefixes, the switch of user, command prefixes, and the command. Blocks; thread-safe.
  */
 final class StartRequests {
+    private static final Logger LOG = LoggerFactory.getLogger(StartRequests.class);
     private static final Path NOWHERE = Path.of("/dev/null");
 
     /** An isolator's rejection, with a complete message. */
@@ -72,7 +76,7 @@ final class StartRequests {
             inner = inner.plus(Isolation.execPrefix(
                     List.of(user.orElseThrow().setpriv().toString(), "--no-new-privs", "--"), limits));
         }
-        inner = inner.plus(Isolation.execPrefix(mountNamespace.prefix(container, Map.of(), mounts), limits));
+        inner = inner.plus(mount(container, user, mounts, limits));
         boolean wrapped = !inner.execPrefix().isEmpty();
         // Exec prefixes have more privileges than the task, so variables such as LD_PRELOAD must not reach them.
         boolean handedOver = user.isPresent() || wrapped;
@@ -83,6 +87,32 @@ final class StartRequests {
         var outer =
                 accepted(builtIn.prepare(handedOver ? rest.withEnvironment(new TreeMap<>()) : rest, inner.limits()));
         return request(rest, delayed.restoreAfter(inner.plus(outer)), user, wrapped);
+    }
+
+    /** A task that needs nothing but its account still starts on an agent that cannot mount. */
+    private Isolation mount(ContainerConfig container, Optional<HostUser> user, List<Mount> mounts, Limits limits)
+            throws IOException {
+        var account = ProcessAccount.of(container, user);
+        if (account.isEmpty()) {
+            return Isolation.execPrefix(mountNamespace.prefix(container, Map.of(), mounts), limits);
+        }
+        var variables = Isolation.environment(account.get().variables(), limits);
+        var agentDirectory = config.keeperDirectory().resolveSibling("");
+        try {
+            var all = new ArrayList<>(account.get().mounts(agentDirectory));
+            all.addAll(mounts);
+            return variables.withExecPrefix(
+                    mountNamespace.prefix(container, account.get().files(agentDirectory), all));
+        } catch (IOException e) {
+            if (!mounts.isEmpty()) {
+                throw e;
+            }
+            LOG.warn(
+                    "Container '{}' starts without an account for its user: {}.",
+                    container.containerId().value(),
+                    e.getMessage());
+            return variables;
+        }
     }
 
     private static Isolation accepted(Preparation preparation) throws RejectedException {

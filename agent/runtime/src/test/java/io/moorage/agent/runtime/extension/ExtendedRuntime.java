@@ -81,17 +81,18 @@ public final class ExtendedRuntime implements AutoCloseable {
     }
 
     public ContainerId launch(TaskInfoBuilder builder) {
-        var id = new ContainerId(UUID.randomUUID().toString());
+        return launch(builder, "");
+    }
+
+    /** Launches a container whose ID, and so the name of its sandbox, has a prefix. */
+    public ContainerId launch(TaskInfoBuilder builder, String prefix) {
+        var unique = UUID.randomUUID().toString();
+        var id = new ContainerId(prefix + unique);
         var task = builder.build();
         var environment = new TreeMap<>(task.command().environment());
         environment.putIfAbsent("PATH", "/usr/bin:/bin");
         launched.add(new ContainerConfig(
-                id,
-                new FrameworkId("f"),
-                task,
-                sandbox(id).toString(),
-                environment,
-                id.value().replace("-", "")));
+                id, new FrameworkId("f"), task, sandbox(id).toString(), environment, unique.replace("-", "")));
         runtime.launch(launched.getLast());
         return id;
     }

@@ -1,0 +1,143 @@
+package io.moorage.agent.runtime.docker;
+
+import static io.moorage.agent.runtime.extension.ExtendedRuntime.shell;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.github.dockerjava.api.command.BuildImageResultCallback;
+import io.moorage.agent.runtime.extension.ExtendedRuntime;
+import io.moorage.api.ContainerInfo;
+import io.moorage.api.TaskInfoBuilder;
+import io.moorage.api.isolation.Preparation;
+import io.moorage.testing.Await;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** The users of containers with a real engine: what isolators learn, and the accounts of roles' users. */
+@Tag("docker")
+@Tag("full")
+@Tag("scenarios")
+class ContainerUserTest {
+    private static final String OWNER = "test-" + UUID.randomUUID();
+    private static final String ROLE = "user=1900000007:1900000007";
+    private static final String NAME = "role1900000007";
+
+    @TempDir
+    static Path directory;
+
+    private static DockerEngine engine;
+    private static ExtendedRuntime agent;
+    private static String withAccounts;
+
+    @BeforeAll
+    static void start() throws Exception {
+        TestEngine.require();
+        engine = new DockerEngine(Optional.empty(), Duration.ofSeconds(60));
+        TestEngine.image(engine);
+        var context = Files.createDirectory(directory.resolve("image"));
+        Files.writeString(context.resolve("Dockerfile"), """
+                FROM %s
+                RUN echo web:x:70:80::/:/bin/sh >/users && ln -s ../users /etc/passwd && echo staff:x:50: >/etc/group
+                ENV LOGNAME=image OWNER=%s
+                USER web
+                """.formatted(TestEngine.IMAGE, OWNER));
+        withAccounts = engine.streams()
+                .buildImageCmd(context.toFile())
+                .exec(new BuildImageResultCallback())
+                .awaitImageId();
+        var config = DockerConfig.of(OWNER, directory.resolve("docker"), "127.0.0.1");
+        agent = new ExtendedRuntime(
+                        directory, Duration.ofSeconds(60), plugins -> new DockerContainerizer(config, List.of(plugins)))
+                .recover(List.of());
+    }
+
+    @AfterEach
+    void removePlugin() {
+        agent.extensions.remove("test");
+    }
+
+    @AfterAll
+    static void stop() {
+        if (agent != null) {
+            agent.close();
+            TestEngine.sweep(engine, OWNER);
+            engine.streams().removeImageCmd(withAccounts).withForce(true).exec();
+            engine.close();
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"workdir=/, 70 80", "user=web:staff, 70 50", "user=70, 70 80", "user=71, 71 0", "user=5:6, 5 6"})
+    void shouldTellIsolatorsTheUserThatTheContainerGets(String parameter, String ids) throws Exception {
+        agent.put(
+                "test",
+                launch -> launch.unchanged()
+                        .withVariable(
+                                "IDS",
+                                launch.uid().orElseThrow() + " " + launch.gid().orElseThrow()));
+
+        assertThat(agent.output(task(withAccounts, "echo $IDS; echo $(id -u) $(id -g)", parameter)))
+                .containsExactly(ids, ids);
+    }
+
+    @Test
+    void shouldTellIsolatorsOfRootAndOfAnUnknownName() throws Exception {
+        agent.put("test", launch -> new Preparation.Refused(launch.uid() + "."));
+
+        assertThat(agent.failure(task(TestEngine.IMAGE, ":"))).contains("OptionalInt[0]");
+        assertThat(agent.failure(task(withAccounts, ":", "user=other"))).contains("OptionalInt.empty");
+    }
+
+    @Test
+    void shouldAddTheAccountToThoseOfTheImage() throws Exception {
+        var script = "whoami; id -gn; id -u web; grep -c staff /etc/group; echo $USER $LOGNAME $HOME";
+
+        assertThat(agent.output(task(withAccounts, script, ROLE, "env=HOME=/own")))
+                .containsExactly(NAME, NAME, "70", "1", NAME + " image /own");
+    }
+
+    @Test
+    void shouldAddTheAccountToAReadOnlyImageWithoutAccountsAndDeleteItAfterwards() throws Exception {
+        var script = "whoami; id -gn; echo $HOME; touch ~%s/file".formatted(NAME);
+
+        assertThat(agent.output(task(TestEngine.IMAGE, script, ROLE, "read-only=true")))
+                .containsExactly(NAME, NAME, "/mnt/mesos/sandbox");
+
+        var id = agent.launched.getLast().containerId();
+        var copy = directory.resolve("docker/accounts/" + id.value() + ".passwd");
+        assertThat(copy).exists();
+        agent.runtime.remove(id);
+        Await.until("the account is deleted", () -> !Files.exists(copy));
+    }
+
+    @Test
+    void shouldKeepTheAccountFileThatATaskMounts() throws Exception {
+        var own = Files.writeString(directory.resolve("passwd"), "own:x:1900000007:1900000007::/:\n");
+
+        assertThat(agent.output(task(TestEngine.IMAGE, "whoami", ROLE, "volume=" + own + ":/etc/passwd:ro")))
+                .containsExactly("own");
+    }
+
+    private static TaskInfoBuilder task(String image, String command, String... parameters) {
+        return shell(command)
+                .container(Optional.of(new ContainerInfo(
+                        image,
+                        ContainerInfo.Network.NONE,
+                        List.of(),
+                        List.of(),
+                        DockerParametersTest.parse(parameters),
+                        false,
+                        false)));
+    }
+}
