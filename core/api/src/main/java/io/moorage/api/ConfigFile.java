@@ -1,39 +1,67 @@
 package io.moorage.api;
 
+import io.moorage.api.format.Requires;
+import io.moorage.api.format.TypeName;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * A file that the agent writes for a task before it starts.
+ * A file that the agent writes for a task before it starts, and rewrites when the addresses in it change.
  *
- * @param template whether the text is a {@link FileTemplate}
+ * @param template whether the text is a template
  * @param secrets the secrets that the template inserts, by alias
+ * @param services the services whose addresses the template inserts, so that the master need not parse it
+ * @param onChange what happens to the task after a rewrite
  * @since 0.3
  */
 @Experimental(since = "0.3")
-public record ConfigFile(String text, boolean template, SortedMap<String, SecretReference> secrets) {
+public record ConfigFile(
+        String text,
+        boolean template,
+        SortedMap<String, SecretReference> secrets,
+        @Requires(UPDATES_CAPABILITY) List<String> services,
+        @Requires(UPDATES_CAPABILITY) Optional<OnChange> onChange) {
+    public static final String UPDATES_CAPABILITY = "file-updates";
     public static final int FILES_MAX = 32;
 
     /** The characters of all files of one task together. */
     public static final int LENGTH_MAX = 128 * 1024;
 
+    /** The reaction to a rewritten file. */
+    public sealed interface OnChange {}
+
+    /** The agent signals the task's main process. */
+    @TypeName("Signal")
+    public record Signal(int number) implements OnChange {}
+
+    /** The agent lists the file in {@link ContainerStatus#staleFiles}, so that the framework can replace the task. */
+    @TypeName("Restart")
+    public record Restart() implements OnChange {}
+
     public ConfigFile {
         secrets = Collections.unmodifiableSortedMap(new TreeMap<>(secrets));
+        services = services == null ? List.of() : List.copyOf(services);
+        onChange = onChange == null ? Optional.empty() : onChange;
     }
 
     /** Returns a file whose content is exactly this text. */
     public static ConfigFile literal(String text) {
-        return new ConfigFile(text, false, new TreeMap<>());
-    }
-
-    /** Throws {@link IllegalArgumentException} if the template is invalid. */
-    public FileTemplate parse() {
-        return template ? FileTemplate.parse(text) : new FileTemplate(List.of(new FileTemplate.Text(text)));
+        return new ConfigFile(text, false, new TreeMap<>(), List.of(), Optional.empty());
     }
 
     public boolean executable() {
         return text.startsWith("#!");
+    }
+
+    /** Returns whether the content can change while the task runs. */
+    public boolean updatable() {
+        return !services.isEmpty();
+    }
+
+    public boolean restarts() {
+        return onChange.filter(Restart.class::isInstance).isPresent();
     }
 }

@@ -14,6 +14,8 @@ import java.util.stream.Stream;
  */
 @Experimental(since = "0.3")
 public final class ConfigFileRules {
+    private static final int SERVICES_MAX = 64;
+    private static final int SIGNAL_MAX = 64;
     private static final Pattern RESERVED = Pattern.compile("(stdout|stderr|\\.moorage[^/]*)(/.*)?");
 
     private ConfigFileRules() {}
@@ -74,12 +76,16 @@ public final class ConfigFileRules {
                         .formatted(files.size(), length, ConfigFile.FILES_MAX, ConfigFile.LENGTH_MAX));
     }
 
-    /** Checks all files of a task, or of its custom executor. */
+    /**
+     * Checks all files of a task, or of its custom executor. It runs for every launch, so it does not parse templates;
+     * an invalid one fails the launch on the agent.
+     */
     public static Optional<String> problem(TaskInfo task) {
         var files = task.configFiles();
         if (files.isEmpty()) {
             return Optional.empty();
         }
+        boolean custom = task.executor().filter(ExecutorInfo::custom).isPresent();
         var container = task.executor()
                 .filter(ExecutorInfo::custom)
                 .map(ExecutorInfo::container)
@@ -98,24 +104,29 @@ public final class ConfigFileRules {
         return sizeProblem(files.values())
                 .or(() -> files.entrySet().stream()
                         .flatMap(file -> pathProblem(file.getKey(), hasImage, files.keySet(), volumes)
-                                .or(() -> contentProblem(file.getValue())
+                                .or(() -> settingsProblem(file.getValue(), custom)
                                         .map(cause -> "File '%.60s': %s".formatted(file.getKey(), cause)))
                                 .stream())
                         .findFirst());
     }
 
-    private static Optional<String> contentProblem(ConfigFile file) {
+    /** Checks everything of one file but its path and text. */
+    public static Optional<String> settingsProblem(ConfigFile file, boolean customExecutor) {
         if (file.secrets().values().stream().anyMatch(secret -> secret.inline().isPresent())) {
             return Optional.of("A template cannot use an inline secret.");
         }
-        try {
-            return file.parse().secrets().stream()
-                    .filter(secret -> !file.secrets().containsKey(secret.alias()))
-                    .findFirst()
-                    .map(secret -> "Line %d of the template uses the undefined secret '%.60s'."
-                            .formatted(secret.line(), secret.alias()));
-        } catch (IllegalArgumentException invalid) {
-            return Optional.ofNullable(invalid.getMessage());
+        if (file.services().size() > SERVICES_MAX) {
+            return Optional.of("The template uses more than %d services.".formatted(SERVICES_MAX));
         }
+        if (file.onChange().isEmpty()) {
+            return Optional.empty();
+        }
+        if (file.onChange().get() instanceof ConfigFile.Signal(var number) && (number < 1 || number > SIGNAL_MAX)) {
+            return Optional.of("There is no signal %d.".formatted(number));
+        }
+        if (!file.updatable()) {
+            return Optional.of("The file never changes, because it has no {{range}}. Remove 'onChange'.");
+        }
+        return customExecutor ? Optional.of("A task with a custom executor cannot use 'onChange'.") : Optional.empty();
     }
 }

@@ -1,6 +1,7 @@
 package io.moorage.api;
 
 import io.moorage.api.format.Compatible;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -9,14 +10,24 @@ import java.util.Optional;
  * @param ip the container's address, or the agent's address if the container has none
  * @param pid the ID of the container's first process, or 0 if there is none or the runtime does not report it
  * @param parent the container of the built-in executor, for a member of a task group
+ * @param staleFiles the files with {@link ConfigFile.Restart} that have changed since the container started; since 0.3
  */
 public record ContainerStatus(
         ContainerId containerId,
         String ip,
         long pid,
-        @Compatible("Only reported to frameworks.") Optional<ContainerId> parent) {
+        @Compatible("Only reported to frameworks.") Optional<ContainerId> parent,
+
+        @Compatible("Only tasks that need 'file-updates' have any.")
+        List<String> staleFiles) {
     public ContainerStatus {
         parent = parent == null ? Optional.empty() : parent;
+        staleFiles = staleFiles == null ? List.of() : List.copyOf(staleFiles);
+    }
+
+    /** Creates the status of a container without stale files. */
+    public ContainerStatus(ContainerId containerId, String ip, long pid, Optional<ContainerId> parent) {
+        this(containerId, ip, pid, parent, List.of());
     }
 
     /** Creates the status of a container without a parent. */

@@ -2,10 +2,13 @@ package io.moorage.api;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.moorage.api.template.FileTemplate;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -61,12 +64,16 @@ class ConfigFileRulesTest {
         assertThat(problem("a", ConfigFile.literal("x".repeat(ConfigFile.LENGTH_MAX + 1)))
                         .orElseThrow())
                 .contains("limits");
-        assertThat(problem("a", new ConfigFile("{{", true, new TreeMap<>())).orElseThrow())
-                .contains("not closed");
-        assertThat(problem("a", new ConfigFile("{{secret s}}", true, new TreeMap<>()))
+        assertThat(problem("a", new ConfigFile("{{secret s}}", true, inline, List.of(), Optional.empty()))
                         .orElseThrow())
-                .contains("undefined secret 's'");
-        assertThat(problem("a", new ConfigFile("{{secret s}}", true, inline)).orElseThrow())
                 .contains("inline");
+        assertThat(problem("a", FileTemplate.file("{{range /a}}{{end}}", Optional.of(new ConfigFile.Signal(0))))
+                        .orElseThrow())
+                .contains("no signal 0");
+        var many = IntStream.range(0, 65)
+                .mapToObj("{{range /a%d}}{{end}}"::formatted)
+                .collect(Collectors.joining());
+        assertThat(problem("a", FileTemplate.file(many, Optional.empty())).orElseThrow())
+                .contains("more than 64 services");
     }
 }

@@ -1,5 +1,6 @@
 package io.moorage.link;
 
+import io.moorage.api.ConfigFile;
 import io.moorage.api.Devices;
 import io.moorage.api.GroupMemberKind;
 import java.util.Collection;
@@ -29,6 +30,7 @@ public final class Capabilities {
             RECLAIM,
             Devices.CAPABILITY,
             "config-files",
+            ConfigFile.UPDATES_CAPABILITY,
             "exec",
             "agent-unregister",
             "drain-moves",
@@ -50,6 +52,7 @@ public final class Capabilities {
             Devices.CAPABILITY,
             ADDRESSES,
             "config-files",
+            ConfigFile.UPDATES_CAPABILITY,
             GroupMemberKind.CAPABILITY,
             "exec",
             "executors",

@@ -214,6 +214,68 @@ class SecretsEndToEndTest {
         }
     }
 
+    @Test
+    void shouldUpdateTheFilesOfAProcess() throws Exception {
+        followAddresses("etc/mounted", "\"user\":\"nobody\"");
+    }
+
+    @Test
+    @Tag("docker")
+    void shouldUpdateTheFilesOfAContainer() throws Exception {
+        var image = "moorage-test/files:" + master.port();
+        assumeTrue(
+                shell("mkdir bin && cp /bin/busybox bin && bin/busybox --install bin && tar c bin | docker import - "
+                        + image),
+                "Needs Docker and busybox-static.");
+        try {
+            followAddresses("/etc/mounted", """
+                    "user":"1234","container":{"type":"DOCKER","docker":{"image":"%s"}}""".formatted(image));
+        } finally {
+            shell("docker ps -aq -f ancestor=%1$s | xargs -r docker rm -f; docker rmi %1$s".formatted(image));
+        }
+    }
+
+    /** One app is signalled and another is restarted. Each then writes what its files contain. */
+    private void followAddresses(String mounted, String runtime) throws Exception {
+        set("red");
+        var prove = "echo $(cat etc/plain) $(cat %s) | tr a-z A-Z >proof".formatted(mounted);
+        var app = """
+                {"id":"%s","cmd":"cd $MESOS_SANDBOX; %s; while :; do sleep 600 & wait; done",%s,%s,"files":{
+                 "etc/plain":{"text":"{{MARATHON_APP_ID}}={{range /db}}x{{else}}-{{end}}{{range /hidden}}y{{end}}","onChange":"%5$s"},
+                 "%6$s":{"text":"{{range /db}}x{{else}}none yet{{end}}={{secret s}}","onChange":"%5$s"}}}""";
+        var target = "{\"id\":\"%s\",\"role\":\"%s\",\"cmd\":\"sleep 600\",\"cpus\":0.1,\"mem\":32,\"instances\":%d}";
+        run(target.formatted("hidden", "blue", 1));
+        run(app.formatted("web", "trap '%1$s' HUP; %1$s".formatted(prove), SHARED, runtime, "SIGHUP", mounted));
+        run(app.formatted("client", prove, SHARED, runtime, "restart", mounted));
+        awaitProof("/web=- none yet=");
+        awaitProof("/client=- none yet=");
+        var web = client.get("/v2/apps/web").json().at("/app/tasks/0/id");
+
+        run(target.formatted("db", "red/data", 1));
+        awaitProof("/web=x x=");
+
+        agent.destroyForcibly().waitFor();
+        startAgent();
+        run(target.formatted("db", "red/data", 2));
+        awaitProof("/web=xx xx=");
+        awaitProof("/client=xx xx=");
+
+        assertThat(client.get("/v2/apps/web").json().at("/app/tasks/0/id")).isEqualTo(web);
+        assertNoLeak();
+    }
+
+    private void awaitProof(String start) {
+        var expected = (start + VALUE + "\n").toUpperCase(Locale.ROOT);
+        await("a task has read " + start, () -> {
+            for (var file : files()) {
+                if (file.endsWith("proof") && Files.readString(file).equals(expected)) {
+                    return true;
+                }
+            }
+            return false;
+        });
+    }
+
     private void launchWithInlineSecrets() throws Exception {
         var subscribed = http.send(
                 schedulerCall(

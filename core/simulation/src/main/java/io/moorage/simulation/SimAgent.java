@@ -36,6 +36,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
@@ -132,6 +133,13 @@ public final class SimAgent implements SimLink.End {
     void report(List<AgentPluginStatus> plugins) {
         info = info.withPlugins(plugins);
         handle(new AgentInput.PluginsChanged(plugins));
+    }
+
+    /** Reports that the runtime has rewritten all updatable files of a container. */
+    public void rewriteFiles(ContainerConfig container) {
+        var files = new TreeMap<>(container.task().configFiles());
+        files.values().removeIf(file -> !file.updatable());
+        handle(new AgentInput.FilesChanged(container.containerId(), List.copyOf(files.keySet())));
     }
 
     /** Does what SIGUSR1 does. */

@@ -300,6 +300,11 @@ public final class Agent implements AutoCloseable {
         return new SecretRequests(requests).resolve(container);
     }
 
+    /** Reports that files of a running container were rewritten. Returns false if the event queue is full. */
+    public boolean filesChanged(ContainerId container, List<String> paths) {
+        return loop.offer(new AgentInput.FilesChanged(container, paths));
+    }
+
     /** Returns a part of an input of a starting container, or empty if the input is lost. Blocks. */
     public Optional<Blob> readInput(ContainerConfig container, int input, long offset) throws InterruptedException {
         return inputs.read(container, input, offset);

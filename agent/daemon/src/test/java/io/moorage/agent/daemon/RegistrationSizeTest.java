@@ -11,6 +11,7 @@ import io.moorage.api.AgentId;
 import io.moorage.api.AgentInfo;
 import io.moorage.api.ClusterId;
 import io.moorage.api.CommandInfo;
+import io.moorage.api.ConfigFile;
 import io.moorage.api.Epoch;
 import io.moorage.api.FrameworkId;
 import io.moorage.api.Resources;
@@ -94,6 +95,20 @@ class RegistrationSizeTest {
                 .filteredOn(entry -> entry.task().command().value().isEmpty())
                 .hasSize(5)
                 .allMatch(entry -> entry.task().taskId().value().startsWith("large"));
+    }
+
+    @Test
+    void shouldRegisterAThousandTasksWithTheLargestConfigurationFiles() {
+        restart(RecordCodec::cborSize);
+        var files = new TreeMap<>(Map.of("f", ConfigFile.literal("x".repeat(ConfigFile.LENGTH_MAX))));
+
+        var outputs = launch(IntStream.range(0, 1_000)
+                .mapToObj(i ->
+                        task("t" + i, "true").toBuilder().configFiles(files).build())
+                .toList());
+
+        assertThat(rejections(outputs)).isEmpty();
+        assertThat(register().tasks()).hasSize(1_000);
     }
 
     @Test

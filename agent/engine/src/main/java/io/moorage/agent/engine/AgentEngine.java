@@ -36,6 +36,7 @@ public final class AgentEngine {
     private final Leaving leaving;
     private final Frameworks frameworks;
     private final CheckResults checks;
+    private final FileChanges files;
     private AgentImage image;
     private Optional<String> bootId = Optional.empty();
 
@@ -59,6 +60,7 @@ public final class AgentEngine {
         leaving = new Leaving(kills);
         frameworks = new Frameworks(streams, ended, executors);
         checks = new CheckResults(streams, session, executors);
+        files = new FileChanges(timers, streams, session);
     }
 
     /**
@@ -87,6 +89,7 @@ public final class AgentEngine {
             }
             case AgentInput.HealthChanged changed -> checks.health(turn, changed);
             case AgentInput.Checked checked -> checks.checked(turn, checked);
+            case AgentInput.FilesChanged changed -> files.changed(turn, changed);
             case AgentInput.DiskExceeded exceeded -> diskExceeded(turn, exceeded);
             case AgentInput.Evict evict -> evictions.evict(turn, evict.eviction());
             case AgentInput.Estimated estimated -> {
@@ -279,6 +282,7 @@ public final class AgentEngine {
                 case Timers.Sigkill due -> executors.sigkill(turn, due.container());
                 case Timers.Warning due -> turn.order(new AgentOutput.Signal(due.container(), SignalNames.SIGUSR2));
                 case Timers.Subscription due -> executorCalls.subscriptionTimedOut(turn, due.container());
+                case Timers.StaleFiles due -> files.reportStale(turn, due.container());
                 case Timers.Shrink due -> executorTasks.resize(turn, due.container());
             }
         }

@@ -8,9 +8,11 @@ import io.moorage.api.Epoch;
 import io.moorage.api.ExecutorKey;
 import io.moorage.api.FrameworkId;
 import io.moorage.api.Resources;
+import io.moorage.api.Role;
 import io.moorage.api.TaskId;
 import io.moorage.api.TaskKey;
 import io.moorage.api.containerizer.ContainerConfig;
+import io.moorage.link.LaunchTerms;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -194,5 +196,13 @@ public record AgentImage(
                                 .filter(executor -> executor.info().custom())
                                 .map(HeldExecutor::sized))
                 .toList();
+    }
+
+    /** Returns the role of a live container's task or executor. */
+    public Optional<Role> roleOf(ContainerId id) {
+        return Optional.ofNullable(containers.get(id))
+                .map(HeldTask::terms)
+                .or(() -> Optional.ofNullable(executors.get(id)).map(HeldExecutor::terms))
+                .flatMap(LaunchTerms::role);
     }
 }

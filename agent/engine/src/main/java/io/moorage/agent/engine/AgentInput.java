@@ -57,6 +57,13 @@ public sealed interface AgentInput {
     /** The check of a container found this, new or not. */
     record Checked(ContainerId containerId, CheckStatus status) implements AgentInput {}
 
+    /** Configuration files of a container have new content. */
+    record FilesChanged(ContainerId containerId, List<String> paths) implements AgentInput {
+        public FilesChanged {
+            paths = List.copyOf(paths);
+        }
+    }
+
     /** A container must be killed for its disk usage; the message becomes that of its terminal status. */
     record DiskExceeded(ContainerId containerId, String message) implements AgentInput {}
 

@@ -23,7 +23,7 @@ record CheckResults(Streams streams, Session session, ExecutorLifecycle lifecycl
                 .ifPresent(held -> streams.queue(turn, session, held, Statuses.checked(turn, held, checked.status())));
     }
 
-    private static Optional<HeldTask> running(Turn turn, ContainerId id) {
+    static Optional<HeldTask> running(Turn turn, ContainerId id) {
         return Optional.ofNullable(turn.image().containers().get(id))
                 .filter(held -> held.state() == TaskState.TASK_RUNNING
                         && held.killDeadline().isEmpty());

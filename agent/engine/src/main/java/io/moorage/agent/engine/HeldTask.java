@@ -3,6 +3,7 @@ package io.moorage.agent.engine;
 import io.moorage.api.Blob;
 import io.moorage.api.CheckStatus;
 import io.moorage.api.ContainerId;
+import io.moorage.api.ContainerStatus;
 import io.moorage.api.ExecutorInfo;
 import io.moorage.api.ExecutorKey;
 import io.moorage.api.FrameworkId;
@@ -37,6 +38,7 @@ import java.util.function.Consumer;
  * @param since when it was first seen to run
  * @param timeRanOut when it had run for as long as it may, and is being ended for it; absent before
  * @param check what was last told of its check; absent while nothing was
+ * @param staleFiles the files that it has reported as stale
  */
 public record HeldTask(
         FrameworkId frameworkId,
@@ -52,7 +54,8 @@ public record HeldTask(
         List<TaskStatus> pending,
         Optional<Instant> since,
         Optional<Instant> timeRanOut,
-        Optional<CheckStatus> check) {
+        Optional<CheckStatus> check,
+        List<String> staleFiles) {
     /** How many statuses wait at most; beyond it the newest replaces the one before, the first and the last word stay. */
     public static final int PENDING_MAX = 16;
 
@@ -68,6 +71,7 @@ public record HeldTask(
         since = since == null ? Optional.empty() : since;
         timeRanOut = timeRanOut == null ? Optional.empty() : timeRanOut;
         check = check == null ? Optional.empty() : check;
+        staleFiles = staleFiles == null ? List.of() : List.copyOf(staleFiles);
     }
 
     static HeldTask unknown(FrameworkId frameworkId, TaskId taskId) {
@@ -85,7 +89,8 @@ public record HeldTask(
                 List.of(),
                 Optional.empty(),
                 Optional.empty(),
-                Optional.empty());
+                Optional.empty(),
+                List.of());
     }
 
     static HeldTask launched(ContainerConfig config, LaunchTerms terms) {
@@ -200,8 +205,14 @@ public record HeldTask(
             draft.state = status.state();
             draft.healthy = status.healthy().or(() -> healthy);
             draft.check = status.check().or(() -> check);
+            draft.staleFiles =
+                    status.container().map(ContainerStatus::staleFiles).orElse(staleFiles);
             draft.pending = statuses;
         });
+    }
+
+    HeldTask withStaleFiles(List<String> paths) {
+        return change(draft -> draft.staleFiles = paths);
     }
 
     HeldTask withPending(List<TaskStatus> statuses) {
@@ -228,6 +239,7 @@ public record HeldTask(
         private Optional<Instant> since;
         private Optional<Instant> timeRanOut;
         private Optional<CheckStatus> check;
+        private List<String> staleFiles;
 
         Draft(HeldTask held) {
             task = held.task;
@@ -242,6 +254,7 @@ public record HeldTask(
             since = held.since;
             timeRanOut = held.timeRanOut;
             check = held.check;
+            staleFiles = held.staleFiles;
         }
 
         HeldTask build(HeldTask held) {
@@ -259,7 +272,8 @@ public record HeldTask(
                     pending,
                     since,
                     timeRanOut,
-                    check);
+                    check,
+                    staleFiles);
         }
     }
 }

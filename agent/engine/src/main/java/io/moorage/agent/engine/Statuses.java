@@ -74,6 +74,13 @@ final class Statuses {
         return with(status, held.healthy(), Optional.empty(), Optional.of(found));
     }
 
+    static TaskStatus stale(Turn turn, HeldTask held) {
+        var message =
+                "Needs a restart, because files have changed: %s.".formatted(String.join(", ", held.staleFiles()));
+        var status = status(turn, held, TaskState.TASK_RUNNING, StatusSource.EXECUTOR, Optional.empty(), message);
+        return with(status, held.healthy(), Optional.empty(), held.check().or(status::check));
+    }
+
     /** A kill that was asked for explains every end, as in Mesos. */
     static TaskStatus ended(Turn turn, HeldTask held, ExitStatus exit, String message) {
         var end = ending(held, exit, message);
@@ -253,7 +260,8 @@ final class Statuses {
                         config.containerId(),
                         held.ip().isEmpty() ? turn.ip() : held.ip(),
                         held.pid().orElse(0L),
-                        config.parent().map(ContainerConfig.Parent::containerId)));
+                        config.parent().map(ContainerConfig.Parent::containerId),
+                        held.staleFiles()));
     }
 
     private static TaskStatus with(

@@ -3,6 +3,7 @@ package io.moorage.agent.engine;
 import io.moorage.api.Blob;
 import io.moorage.api.CheckStatus;
 import io.moorage.api.CommandInfo;
+import io.moorage.api.ConfigFile;
 import io.moorage.api.FrameworkId;
 import io.moorage.api.TaskInfo;
 import io.moorage.api.TaskState;
@@ -86,8 +87,9 @@ final class TaskList {
                 + (reportsBody ? 3L * CheckStatus.Body.BYTES_MAX : 0);
     }
 
-    /** The master uses a task's files only to relay inputs from other agents while the task starts. */
-    private static TaskInfo listed(TaskInfo task, TaskState state) {
+    /** The master uses a task's files only to relay inputs from other agents while the task starts. It never uses the text of configuration files. */
+    private static TaskInfo listed(TaskInfo whole, TaskState state) {
+        var task = withoutFileTexts(whole);
         boolean starting = state == TaskState.TASK_STAGING || state == TaskState.TASK_STARTING;
         boolean unused = task.files()
                 .filter(files -> !starting
@@ -95,6 +97,16 @@ final class TaskList {
                                 .allMatch(input -> input.agentId().equals(task.agentId())))
                 .isPresent();
         return unused ? task.toBuilder().files(Optional.empty()).build() : task;
+    }
+
+    private static TaskInfo withoutFileTexts(TaskInfo task) {
+        if (task.configFiles().isEmpty()) {
+            return task;
+        }
+        var files = new TreeMap<>(task.configFiles());
+        files.replaceAll(
+                (path, file) -> new ConfigFile("", file.template(), file.secrets(), file.services(), file.onChange()));
+        return task.toBuilder().configFiles(files).build();
     }
 
     /**

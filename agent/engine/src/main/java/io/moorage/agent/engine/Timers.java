@@ -34,6 +34,9 @@ final class Timers {
     /** A custom executor's limits must be lowered to what its tasks need. */
     record Shrink(ContainerId container) implements Timer {}
 
+    /** A container's changed files must be reported as stale, after a quiet time or because that is overdue. */
+    record StaleFiles(ContainerId container, boolean overdue) implements Timer {}
+
     private record Due(Instant at, long sequence, Timer timer) {}
 
     private final Map<Timer, Due> byTimer = new HashMap<>();

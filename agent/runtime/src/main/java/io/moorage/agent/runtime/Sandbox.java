@@ -10,6 +10,9 @@ import java.util.Optional;
 
 /** The folder of one run of a task. */
 public final class Sandbox {
+    /** Where a container with an image sees its sandbox; Mesos' default. */
+    public static final String IN_IMAGE = "/mnt/mesos/sandbox";
+
     private Sandbox() {}
 
     /** The agent's own. */

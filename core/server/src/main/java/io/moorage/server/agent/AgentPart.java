@@ -13,6 +13,7 @@ import io.moorage.agent.runtime.extension.AgentExtensions;
 import io.moorage.agent.runtime.extension.PluginIsolation;
 import io.moorage.agent.runtime.fetch.Fetcher;
 import io.moorage.agent.runtime.fetch.FetchingContainerizer;
+import io.moorage.agent.runtime.files.FileUpdates;
 import io.moorage.agent.runtime.isolation.CgroupIsolator;
 import io.moorage.agent.runtime.isolation.PortsIsolator;
 import io.moorage.agent.runtime.process.ProcessConfig;
@@ -85,7 +86,8 @@ public final class AgentPart {
         var extensions = new AgentExtensions(data, settings.ip());
         var plugins = new PluginIsolation(extensions, users);
         var addresses = new AddressBook();
-        var secrets = new TaskSecrets(data, users);
+        var fileUpdates = new FileUpdates(addresses);
+        var secrets = new TaskSecrets(data, users, fileUpdates);
         var host = new HostRuntimes(
                 flags.runtime() == RuntimeChoice.docker
                         ? Optional.empty()
@@ -110,6 +112,7 @@ public final class AgentPart {
                                     data, flags.pluginSettings(), shipped, new RuntimeExtensions(extensions))),
                             flags.reclaim() ? Optional.of(reclaim) : Optional.empty()));
             secrets.connect(agent::resolveSecrets);
+            fileUpdates.connect(id -> agent.image().roleOf(id), agent::filesChanged);
             fetcher.inputs().connect(agent::readInput);
             agent.sendAddressesTo(addresses::replace, addresses::change);
             return agent;

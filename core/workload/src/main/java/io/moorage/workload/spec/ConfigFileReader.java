@@ -2,20 +2,20 @@ package io.moorage.workload.spec;
 
 import io.moorage.api.ConfigFile;
 import io.moorage.api.ConfigFileRules;
-import io.moorage.api.FileTemplate;
 import io.moorage.api.SecretReference;
 import io.moorage.api.SecretRules;
+import io.moorage.api.containerizer.Signals;
+import io.moorage.api.template.FileTemplate;
 import io.moorage.workload.json.Cursor;
+import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 
 /** The reader of {@code files}, which checks paths and templates against the rest of the specification. */
-record ConfigFileReader(Cursor workload, TaskSpec spec, Predicate<String> launchVariables) {
-    private static final Set<String> AGENT_VARIABLES =
-            Set.of("MESOS_SANDBOX", "MESOS_TASK_ID", "MESOS_AGENT_ID", "MESOS_FRAMEWORK_ID", "MOORAGE_HOST_IP");
+record ConfigFileReader(Cursor workload, TaskSpec spec, Predicate<String> launchVariables, boolean restarts) {
+    private static final int ON_CHANGE_LENGTH_MAX = 32;
 
     SortedMap<String, ConfigFile> read() {
         var entries = workload.entries("files", ConfigFile.FILES_MAX);
@@ -28,7 +28,11 @@ record ConfigFileReader(Cursor workload, TaskSpec spec, Predicate<String> launch
         entries.forEach((path, entry) -> {
             ConfigFileRules.pathProblem(path, spec.image().isPresent(), entries.keySet(), volumes)
                     .ifPresent(problem -> entry.invalid("%s", problem));
-            file(entry).ifPresent(file -> files.put(path, file));
+            file(entry).ifPresent(file -> {
+                ConfigFileRules.settingsProblem(file, spec.executor().isPresent())
+                        .ifPresent(problem -> entry.invalid("%s", problem));
+                files.put(path, file);
+            });
         });
         var secrets = spec.secrets();
         int uses = secrets.env().size()
@@ -45,18 +49,36 @@ record ConfigFileReader(Cursor workload, TaskSpec spec, Predicate<String> launch
 
     private Optional<ConfigFile> file(Cursor entry) {
         if (!entry.node().isObject()) {
-            return entry.asText(ConfigFile.LENGTH_MAX).flatMap(text -> template(entry, text));
+            return entry.asText(ConfigFile.LENGTH_MAX).flatMap(text -> template(entry, text, Optional.empty()));
         }
         if (!entry.node().hasNonNull("text")) {
             entry.invalid("Must be text, or an object with 'text'.");
         }
         boolean template = entry.bool("template", true);
         var text = entry.text("text", ConfigFile.LENGTH_MAX).orElse("");
+        var onChange = entry.text("onChange", ON_CHANGE_LENGTH_MAX).flatMap(name -> onChange(entry, name));
         entry.rejectUnknown();
-        return template ? template(entry, text) : Optional.of(ConfigFile.literal(text));
+        return template
+                ? template(entry, text, onChange)
+                : Optional.of(new ConfigFile(text, false, new TreeMap<>(), List.of(), onChange));
     }
 
-    private Optional<ConfigFile> template(Cursor entry, String text) {
+    private Optional<ConfigFile.OnChange> onChange(Cursor entry, String name) {
+        if (name.equals("restart")) {
+            if (!restarts) {
+                entry.invalidAt("onChange", "Only a service can be restarted. Use a signal such as SIGHUP.");
+            }
+            return Optional.of(new ConfigFile.Restart());
+        }
+        try {
+            return name.equals("nothing") ? Optional.empty() : Optional.of(new ConfigFile.Signal(Signals.parse(name)));
+        } catch (IllegalArgumentException unknown) {
+            entry.invalidAt("onChange", "Must be 'nothing', 'restart' or a signal such as SIGHUP.");
+            return Optional.empty();
+        }
+    }
+
+    private Optional<ConfigFile> template(Cursor entry, String text, Optional<ConfigFile.OnChange> onChange) {
         FileTemplate template;
         try {
             template = FileTemplate.parse(text);
@@ -64,10 +86,7 @@ record ConfigFileReader(Cursor workload, TaskSpec spec, Predicate<String> launch
             entry.invalid("%s", String.valueOf(invalid.getMessage()));
             return Optional.empty();
         }
-        template.variables().stream()
-                .flatMap(variable -> variableProblem(variable).stream())
-                .findFirst()
-                .ifPresent(problem -> entry.invalid("%s", problem));
+        TemplateVariables.problem(template, spec, launchVariables).ifPresent(problem -> entry.invalid("%s", problem));
         var secrets = new TreeMap<String, SecretReference>();
         for (var secret : template.secrets()) {
             var source = spec.secrets().sources().get(secret.alias());
@@ -79,22 +98,6 @@ record ConfigFileReader(Cursor workload, TaskSpec spec, Predicate<String> launch
             }
             secrets.put(secret.alias(), new SecretReference(source, Optional.empty()));
         }
-        return Optional.of(new ConfigFile(text, true, secrets));
-    }
-
-    private Optional<String> variableProblem(FileTemplate.Variable variable) {
-        var name = variable.name();
-        var start = "Line %d of the template uses '%s', ".formatted(variable.line(), Cursor.shorten(name));
-        var alias = spec.secrets().env().get(name);
-        if (alias != null) {
-            return Optional.of(start + "which holds a secret. Write {{secret %s}}.".formatted(Cursor.shorten(alias)));
-        }
-        return variable.fallback().isPresent()
-                        || spec.env().containsKey(name)
-                        || AGENT_VARIABLES.contains(name)
-                        || launchVariables.test(name)
-                ? Optional.empty()
-                : Optional.of(start
-                        + "which is not a variable of the task. Define it, or give a default as in {{NAME:-DEFAULT}}.");
+        return Optional.of(new ConfigFile(text, true, secrets, template.services(), onChange));
     }
 }

@@ -61,7 +61,7 @@ public abstract class SpecReader {
             workload.invalidAt(field, "Must not name a network twice.");
         }
         return launchVariables(workload)
-                .map(known -> spec.withFiles(new ConfigFileReader(workload, spec, known).read()))
+                .map(known -> spec.withFiles(new ConfigFileReader(workload, spec, known, replacesStaleTasks()).read()))
                 .orElse(spec);
     }
 
@@ -75,6 +75,15 @@ public abstract class SpecReader {
      */
     protected Optional<Predicate<String>> launchVariables(Cursor workload) {
         return Optional.empty();
+    }
+
+    /**
+     * Returns whether the framework replaces tasks that report stale files. If not, {@code "onChange": "restart"} is rejected.
+     *
+     * @since 0.3
+     */
+    protected boolean replacesStaleTasks() {
+        return false;
     }
 
     /** Reads CPUs, memory and disk. */

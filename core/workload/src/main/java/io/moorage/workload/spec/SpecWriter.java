@@ -1,8 +1,10 @@
 package io.moorage.workload.spec;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.moorage.api.ConfigFile;
 import io.moorage.api.Experimental;
 import io.moorage.api.Resources;
+import io.moorage.api.containerizer.Signals;
 import io.moorage.workload.json.Dialect;
 import java.util.TreeMap;
 
@@ -42,10 +44,16 @@ public final class SpecWriter {
     public static void files(ObjectNode json, TaskSpec spec) {
         spec.files().forEach((path, file) -> {
             var files = json.withObjectProperty("files");
-            if (file.template()) {
-                files.put(path, file.text());
-            } else {
+            if (!file.template()) {
                 files.putObject(path).put("text", file.text()).put("template", false);
+            } else if (file.onChange().isPresent()) {
+                var onChange = switch (file.onChange().get()) {
+                    case ConfigFile.Restart() -> "restart";
+                    case ConfigFile.Signal(var number) -> Signals.name(number).replaceFirst("^(?=[A-Z])", "SIG");
+                };
+                files.putObject(path).put("text", file.text()).put("onChange", onChange);
+            } else {
+                files.put(path, file.text());
             }
         });
     }

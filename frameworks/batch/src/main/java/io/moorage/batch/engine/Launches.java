@@ -6,6 +6,7 @@ import io.moorage.api.TaskId;
 import io.moorage.api.TaskInfo;
 import io.moorage.batch.model.JobDefinition;
 import io.moorage.batch.model.JobLimits;
+import io.moorage.batch.model.JobVariable;
 import io.moorage.workload.Turn;
 import io.moorage.workload.spec.TaskBuilder;
 import io.moorage.workload.spec.TaskCommand;
@@ -89,15 +90,19 @@ final class Launches {
     private static Map<String, String> variables(Job job, int ordinal, TaskId taskId) {
         var work = job.definition().work();
         var variables = new HashMap<>(work.parameters(ordinal));
-        variables.put("MOORAGE_JOB", job.id());
-        variables.put("MOORAGE_INDEX", Integer.toString(work.range().index(ordinal)));
-        variables.put("MOORAGE_COUNT", Integer.toString(job.tasks()));
-        variables.put("MOORAGE_TRY", Integer.toString(job.tries(ordinal) + 1));
-        variables.put("MOORAGE_TASK_ID", taskId.value());
-        job.definition().step().ifPresent(step -> {
-            variables.put("MOORAGE_WORKFLOW", step.workflow());
-            variables.put("MOORAGE_STEP", step.name());
-        });
+        var step = job.definition().step();
+        for (var variable : JobVariable.values()) {
+            Optional<?> value = switch (variable) {
+                case MOORAGE_JOB -> Optional.of(job.id());
+                case MOORAGE_INDEX -> Optional.of(work.range().index(ordinal));
+                case MOORAGE_COUNT -> Optional.of(job.tasks());
+                case MOORAGE_TRY -> Optional.of(job.tries(ordinal) + 1);
+                case MOORAGE_TASK_ID -> Optional.of(taskId.value());
+                case MOORAGE_WORKFLOW -> step.map(one -> one.workflow());
+                case MOORAGE_STEP -> step.map(one -> one.name());
+            };
+            value.ifPresent(set -> variables.put(variable.name(), set.toString()));
+        }
         return variables;
     }
 }

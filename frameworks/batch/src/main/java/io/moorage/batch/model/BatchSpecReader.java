@@ -44,7 +44,7 @@ final class BatchSpecReader extends SpecReader {
 
     @Override
     protected Optional<Predicate<String>> launchVariables(Cursor job) {
-        return Optional.of(name -> name.matches("MOORAGE_(JOB|INDEX|COUNT|TRY|TASK_ID|WORKFLOW|STEP)")
-                || job.node().path("matrix").has(name));
+        return Optional.of(
+                name -> JobVariable.exists(name) || job.node().path("matrix").has(name));
     }
 }

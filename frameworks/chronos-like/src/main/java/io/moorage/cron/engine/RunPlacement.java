@@ -4,6 +4,7 @@ import io.moorage.api.Offer;
 import io.moorage.api.TaskInfo;
 import io.moorage.cron.model.JobDefinition;
 import io.moorage.cron.model.JobDefinition.Demand;
+import io.moorage.cron.model.RunVariable;
 import io.moorage.cron.model.UrlCommand;
 import io.moorage.workload.Turn;
 import io.moorage.workload.offer.AgentOffer;
@@ -14,6 +15,7 @@ import io.moorage.workload.offer.Placement;
 import io.moorage.workload.offer.RoleClaim;
 import io.moorage.workload.spec.TaskBuilder;
 import io.moorage.workload.spec.TaskCandidate;
+import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -115,22 +117,22 @@ final class RunPlacement implements Placement<Run, Demand, TaskCandidate> {
     /** The variables that Chronos gave each task. */
     private static SortedMap<String, String> environment(JobDefinition job, Run run) {
         var environment = new TreeMap<String, String>();
-        environment.put("mesos_task_id", run.taskId().value());
-        environment.put("MESOS_TASK_ID", run.taskId().value());
-        environment.put("CHRONOS_JOB_NAME", job.name().value());
-        environment.put("CHRONOS_JOB_OWNER", job.labels().owner());
-        environment.put("CHRONOS_JOB_RUN_TIME", Long.toString(run.due().toEpochMilli()));
-        run.origin()
-                .rootTime()
-                .ifPresent(at -> environment.put("MOORAGE_ROOT_RUN_TIME", Long.toString(at.toEpochMilli())));
-        environment.put("CHRONOS_JOB_RUN_ATTEMPT", Integer.toString(run.attempt()));
-        environment.put(
-                "CHRONOS_RESOURCE_CPU", Double.toString(job.spec().sizes().cpus()));
-        environment.put(
-                "CHRONOS_RESOURCE_MEM", Double.toString(job.spec().sizes().mem()));
-        environment.put(
-                "CHRONOS_RESOURCE_DISK", Double.toString(job.spec().sizes().disk()));
-
+        var sizes = job.spec().sizes();
+        for (var variable : RunVariable.values()) {
+            Optional<?> value = switch (variable) {
+                case LOWER_CASE_TASK_ID, MESOS_TASK_ID ->
+                    Optional.of(run.taskId().value());
+                case CHRONOS_JOB_NAME -> Optional.of(job.name().value());
+                case CHRONOS_JOB_OWNER -> Optional.of(job.labels().owner());
+                case CHRONOS_JOB_RUN_TIME -> Optional.of(run.due().toEpochMilli());
+                case CHRONOS_JOB_RUN_ATTEMPT -> Optional.of(run.attempt());
+                case CHRONOS_RESOURCE_CPU -> Optional.of(sizes.cpus());
+                case CHRONOS_RESOURCE_MEM -> Optional.of(sizes.mem());
+                case CHRONOS_RESOURCE_DISK -> Optional.of(sizes.disk());
+                case MOORAGE_ROOT_RUN_TIME -> run.origin().rootTime().map(Instant::toEpochMilli);
+            };
+            value.ifPresent(set -> environment.put(variable.key(), set.toString()));
+        }
         return environment;
     }
 }

@@ -176,7 +176,6 @@ final class CronSpecReader extends SpecReader {
 
     @Override
     protected Optional<Predicate<String>> launchVariables(Cursor job) {
-        return Optional.of(
-                name -> name.matches("CHRONOS_JOB_(NAME|OWNER|RUN_TIME|RUN_ATTEMPT)|CHRONOS_RESOURCE_(CPU|MEM|DISK)"));
+        return Optional.of(RunVariable::alwaysSet);
     }
 }

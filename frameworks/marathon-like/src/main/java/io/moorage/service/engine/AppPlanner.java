@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.function.BinaryOperator;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 
 /** Derives an app's {@link Plan} from its definition and instances alone, so that it continues after any restart. */
 final class AppPlanner {
@@ -19,10 +20,20 @@ final class AppPlanner {
     /** While both canaries and old instances are missing, they take turns, so that neither can starve the other. */
     private static final int ALTERNATE_SECONDS = 5;
 
+    /** An instance with stale files runs this long before it is replaced, which limits the rate of restarts. */
+    static final int RESTART_AGE_SECONDS = 30;
+
+    /** Restarts replace at most one in this many instances at a time, even if the strategy allows more. */
+    private static final int RESTART_SHARE = 4;
+
     private final App app;
     private final List<Instance> live;
     private final List<Instance> counted;
+    private final Predicate<Instance> moving;
+
+    /** Whether an instance must be replaced by one of the same version, because it moves or restarts. */
     private final Predicate<Instance> leaving;
+
     private final Instant now;
     private final Instant observedSince;
     private final int wanted;
@@ -50,7 +61,8 @@ final class AppPlanner {
             Instant now) {
         this.observedSince = observedSince;
         this.app = app;
-        this.leaving = leaving;
+        moving = leaving;
+        this.leaving = leaving.or(this::restarts);
         this.hidden = hidden;
         this.now = now;
         wanted = app.definition().instances();
@@ -79,11 +91,11 @@ final class AppPlanner {
                 && stop.isEmpty()
                 && stopping == 0
                 && select(counted, this::available).size() >= wanted;
-        return plan(
-                Math.min(missing, room(updated && !moving() ? wanted : ceiling(wanted))),
-                Optional.empty(),
-                wanted,
-                complete);
+        int most = ceiling(wanted);
+        if (updated && counted.stream().noneMatch(moving)) {
+            most = replacing() ? Math.min(most, wanted + restartStep(wanted)) : wanted;
+        }
+        return plan(Math.min(missing, room(most)), Optional.empty(), wanted, complete);
     }
 
     /** Keeps the earlier version running, if there is one, while the app waits for its dependencies. */
@@ -93,7 +105,7 @@ final class AppPlanner {
                 .orElse(0);
         stop.addAll(Victims.onHold(app, select(counted, leaving.negate()), wanted));
         int missing = maintain(counted, count);
-        return plan(Math.min(missing, room(moving() ? ceiling(count) : count)), earlier, wanted, false);
+        return plan(Math.min(missing, room(replacing() ? ceiling(count) : count)), earlier, wanted, false);
     }
 
     /** Replaces nothing, and makes up for lost capacity with the earlier version. */
@@ -135,7 +147,7 @@ final class AppPlanner {
         var stays = upToDate.and(leaving.negate());
         var current = select(members, stays);
         stop.addAll(Victims.choose(current, current.size() - count, app.definition()));
-        int floor = members.stream().allMatch(upToDate) ? floorOfMove(count) : floor(count);
+        int floor = members.stream().allMatch(upToDate) ? floorOfSameVersion(members, count) : floor(count);
         replace(select(members, stays.negate()), current, floor);
         return count - current.size();
     }
@@ -143,7 +155,7 @@ final class AppPlanner {
     /** Stops only instances that have moved. Returns how many instances the set lacks. */
     private int maintain(List<Instance> members, int count) {
         var current = select(members, leaving.negate());
-        replace(select(members, leaving), current, floorOfMove(count));
+        replace(select(members, leaving), current, floorOfSameVersion(members, count));
         return count - current.size();
     }
 
@@ -161,9 +173,11 @@ final class AppPlanner {
     }
 
     private Plan plan(int launch, Optional<App> earlier, int goal, boolean complete) {
-        var next = counted.stream()
-                .filter(instance -> instance.works() && !available(instance))
-                .map(this::availableAt)
+        var next = Stream.concat(
+                        counted.stream()
+                                .filter(instance -> instance.works() && !available(instance))
+                                .map(this::availableAt),
+                        counted.stream().map(AppPlanner::restartAt).filter(now::isBefore))
                 .reduce(reviewAt, BinaryOperator.minBy(Comparator.naturalOrder()));
         int available = select(counted, instance -> app.matches(instance) && available(instance))
                 .size();
@@ -181,7 +195,19 @@ final class AppPlanner {
         return Collections.max(List.of(instance.stableAt(seconds), observedSince.plusSeconds(seconds)));
     }
 
-    private boolean moving() {
+    private boolean restarts(Instance instance) {
+        return !restartAt(instance).isAfter(now);
+    }
+
+    private static Instant restartAt(Instance instance) {
+        return instance.details().stale() && instance.running() ? instance.stableAt(RESTART_AGE_SECONDS) : Instant.MAX;
+    }
+
+    private static int restartStep(int count) {
+        return Math.ceilDiv(count, RESTART_SHARE);
+    }
+
+    private boolean replacing() {
         return counted.stream().anyMatch(leaving);
     }
 
@@ -195,7 +221,7 @@ final class AppPlanner {
     }
 
     private int canaryCeiling() {
-        return (moving() ? ceiling(wanted) : wanted) + canaries();
+        return (replacing() ? ceiling(wanted) : wanted) + canaries();
     }
 
     /** An instance that is bound to its agent must stop before its successor starts, so at least one may always be missing. */
@@ -205,8 +231,14 @@ final class AppPlanner {
         return app.definition().resident() || app.definition().everyAgent() ? Math.min(least, count - 1) : least;
     }
 
-    /** A move keeps the full capacity, unless the strategy allows no additional instance. */
-    private int floorOfMove(int count) {
+    /**
+     * A move keeps the full capacity, unless the strategy allows no additional instance. A restart may use the health
+     * capacity like a deployment, because its replacement may need the place of the old instance.
+     */
+    private int floorOfSameVersion(List<Instance> members, int count) {
+        if (members.stream().anyMatch(this::restarts)) {
+            return Math.max(floor(count), count - restartStep(count));
+        }
         return ceiling(count) > count ? count : floor(count);
     }
 

@@ -60,6 +60,13 @@ public record Explanation(
         if (outdated > 0) {
             sentences.add("%s still on an earlier version.".formatted(instancesAre(outdated)));
         }
+        long stale = instances.stream()
+                .filter(i -> !i.stopping() && i.details().stale())
+                .count();
+        if (stale > 0) {
+            sentences.add("%s waiting for a restart, because a configuration file has changed."
+                    .formatted(instancesAre(stale)));
+        }
         sentences.addAll(Diagnosis.failingChecks(app, instances));
 
         long stopping = instances.stream().filter(Instance::stopping).count();

@@ -33,6 +33,11 @@ final class InstanceFacts implements InstanceListener<Instance> {
                 ? instance.withContainer(status)
                 : instance.reached(condition(status.state()), status.timestamp(), status.healthy())
                         .withServing(instance.serving().checked(status.check()));
+        if (status.container()
+                .filter(container -> !container.staleFiles().isEmpty())
+                .isPresent()) {
+            reached = reached.withDetails(reached.details().asStale());
+        }
         if (reached.works() && !instance.works()) {
             reached = reached.withServing(reached.serving().working(turn.now()));
         }

@@ -5,9 +5,11 @@ import io.moorage.framework.model.Refusal;
 import io.moorage.framework.model.Refusal.Kind;
 import io.moorage.framework.model.Result;
 import io.moorage.service.engine.Commands.Change;
+import io.moorage.service.engine.launch.TemplateRules;
 import io.moorage.service.engine.rules.DefinitionRules;
 import io.moorage.service.engine.rules.IpProtocolRules;
 import io.moorage.service.engine.rules.ResidentRules;
+import io.moorage.service.engine.rules.RestartCycles;
 import io.moorage.service.engine.rules.SingleInstanceRules;
 import io.moorage.service.engine.stored.App;
 import io.moorage.service.engine.stored.Deployment;
@@ -233,6 +235,7 @@ final class JointChange {
         ParameterProblem.find(given.spec(), given.options().process().limits())
                 .ifPresent(problem -> refuse(Refusals.invalidObject(problem.path(), problem.message())));
         IpProtocolRules.check(given).ifPresent(this::refuse);
+        TemplateRules.check(given).ifPresent(this::refuse);
         var admission = Admission.of(turn.caller(), given.spec(), stored.map(AppDefinition::spec));
         admission.rejection().ifPresent(message -> refuse(Refusal.of(Kind.FORBIDDEN, message)));
         var admitted = given.withSpec(admission.spec());
@@ -299,6 +302,13 @@ final class JointChange {
         } else if (chars > DEFINITIONS_CHARS_MAX) {
             refuse(tooMuch("%d characters of app definitions".formatted(chars), DEFINITIONS_CHARS_MAX));
         }
+        var restarts = new RestartCycles(id -> changes.app(id).map(App::definition));
+        steps.stream()
+                .filter(step -> refusal.isEmpty() && step.action() != Action.ScaleApplication)
+                .forEach(step -> changes.app(step.appId())
+                        .map(App::definition)
+                        .flatMap(restarts::check)
+                        .ifPresent(this::refuse));
         return Result.unless(refusal, changes::staged);
     }
 

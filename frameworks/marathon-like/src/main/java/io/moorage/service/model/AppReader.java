@@ -68,7 +68,6 @@ public final class AppReader {
         var specReader = new AppSpecReader(roles);
         var spec = specReader.read(app);
         var networking = NetworkReader.read(app, specReader.mode());
-        TemplateVariables.checkPorts(app, spec, networking);
         var options = AppOptions.read(app, spec, networking);
         var checks = app.objects("healthChecks", AppLimits.HEALTH_CHECKS_MAX).stream()
                 .map(check -> HealthCheckReader.read(check, networking.ports().size()))

@@ -78,9 +78,14 @@ final class AppSpecReader extends SpecReader {
         return mode;
     }
 
-    /** Accepts every port, which {@link TemplateVariables} checks once the ports have been read. */
+    /** Accepts every name. They depend on the whole app or pod, so the engine checks them at submission. */
     @Override
     protected Optional<Predicate<String>> launchVariables(Cursor app) {
-        return Optional.of(TemplateVariables::mayBeSet);
+        return Optional.of(name -> true);
+    }
+
+    @Override
+    protected boolean replacesStaleTasks() {
+        return true;
     }
 }

@@ -74,6 +74,10 @@ final class PodContainerReader {
                 container.invalidAt(field, "An init container runs to completion, so it cannot have '%s'.", field);
             }
         }
+        if (kind == GroupMemberKind.INIT
+                && container.get("files").findValuesAsText("onChange").contains("restart")) {
+            container.invalidAt("files", "An init container runs to completion, so a change cannot restart it.");
+        }
         return kind;
     }
 

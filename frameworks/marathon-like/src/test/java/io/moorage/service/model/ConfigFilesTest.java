@@ -28,11 +28,14 @@ class ConfigFilesTest {
     void shouldKeepFilesInTheStoredDefinition() {
         var app = read(
                         APP,
-                        "{'a': '{{A}} {{PORT_HTTP_ALT}} {{PORT0}} {{X:-}} {{secret key}}', 'b': {'text': '{{', 'template': false}}")
+                        "{'a': '{{A}} {{PORT_HTTP_ALT}} {{PORT0}} {{X:-}} {{secret key}}', 'b': {'text': '{{', 'template': false},"
+                                + "'c': {'text': '{{range /a}}{{end}}', 'onChange': 'hup'}, 'd': {'text': '{{range /a}}{{end}}', 'onChange': 'restart'},"
+                                + "'e': {'text': '{{range /a}}{{end}}', 'onChange': '40'}}")
                 .toOptional()
                 .orElseThrow();
 
         assertThat(app.spec().files()).containsEntry("b", ConfigFile.literal("{{"));
+        assertThat(AppWriter.write(app).findValuesAsText("onChange")).containsExactly("SIGHUP", "restart", "40");
         assertThat(app.spec().secretNames()).containsExactly("db", "tls");
         assertThat(AppReader.readAppOrPod(AppWriter.write(app)).toOptional()).contains(app);
     }
@@ -58,8 +61,9 @@ class ConfigFilesTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
-            {'a': '\\n{{B}}'}           | Line 2 of the template uses 'B', which is not a variable
-            {'a': '{{PORT1}}'}          | uses 'PORT1', but the app has no such port
+            {'a': '\\n{{range /a}}'}    | Line 2 of the template: {{range}} has no {{end}}
+            {'a': {'text': '{{A}}', 'onChange': 'HUP'}} | The file never changes
+            {'a': {'text': '{{range /a}}{{end}}', 'onChange': 'reload'}} | Must be 'nothing', 'restart' or a signal
             {'a': '{{PW}}'}             | Write {{secret pw}}
             {'a': '{{secret other}}'}   | Line 1 of the template uses an undefined secret
             {'a': '{{ $labels.job }}'}  | set "template": false

@@ -140,7 +140,8 @@ class JournalRecordCodecTest {
                         List.of(status(Optional.empty()), status(Optional.of(new ExitStatus.Unknown()))),
                         Optional.of(NOW),
                         Optional.of(NOW),
-                        Optional.of(new CheckStatus.Http(Optional.of(503))))),
+                        Optional.of(new CheckStatus.Http(Optional.of(503))),
+                        List.of("a.conf"))),
                 new JournalRecord.TaskHeld(new HeldTask(
                         FRAMEWORK,
                         TASK,
@@ -155,7 +156,8 @@ class JournalRecordCodecTest {
                         List.of(),
                         Optional.of(NOW),
                         Optional.empty(),
-                        Optional.of(new CheckStatus.Tcp(Optional.empty())))));
+                        Optional.of(new CheckStatus.Tcp(Optional.empty())),
+                        List.of())));
     }
 
     private static TaskStatus status(Optional<ExitStatus> exit) {

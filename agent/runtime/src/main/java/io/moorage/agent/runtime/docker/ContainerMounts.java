@@ -2,8 +2,8 @@ package io.moorage.agent.runtime.docker;
 
 import com.github.dockerjava.api.model.Mount;
 import com.github.dockerjava.api.model.MountType;
-import io.moorage.agent.runtime.ConfigFileContent;
 import io.moorage.agent.runtime.HostVolumes;
+import io.moorage.agent.runtime.Sandbox;
 import io.moorage.api.ContainerInfo.Volume;
 import io.moorage.api.containerizer.ContainerConfig;
 import io.moorage.api.isolation.Preparation.Isolation;
@@ -15,7 +15,7 @@ import java.util.List;
 
 /** The folders of the host that a container sees: its sandbox, as in Mesos, and its volumes. */
 final class ContainerMounts {
-    static final String SANDBOX = ConfigFileContent.IMAGE_SANDBOX;
+    static final String SANDBOX = Sandbox.IN_IMAGE;
 
     private ContainerMounts() {}
 

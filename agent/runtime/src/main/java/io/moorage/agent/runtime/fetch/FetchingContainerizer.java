@@ -102,9 +102,7 @@ public final class FetchingContainerizer extends ForwardingContainerizer {
     @Override
     public synchronized void launch(ContainerConfig config) {
         track(config);
-        if (config.task().command().uris().isEmpty()
-                && TaskInputs.of(config).isEmpty()
-                && new SandboxConfigFiles(config).files().isEmpty()) {
+        if (config.task().command().uris().isEmpty() && TaskInputs.of(config).isEmpty()) {
             runtime.launch(config);
         } else if (begun.add(config.containerId())) {
             var thread = Thread.ofVirtual().name("fetch").unstarted(() -> fetch(config));
@@ -126,7 +124,6 @@ public final class FetchingContainerizer extends ForwardingContainerizer {
             } finally {
                 reporter.interrupt();
             }
-            new SandboxConfigFiles(config).write(user);
             synchronized (this) {
                 if (fetching.remove(id) != null) {
                     runtime.launch(config);

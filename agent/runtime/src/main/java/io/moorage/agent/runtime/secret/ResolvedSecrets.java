@@ -1,18 +1,26 @@
 package io.moorage.agent.runtime.secret;
 
-import io.moorage.agent.runtime.ConfigFileContent;
 import io.moorage.api.Blob;
 import io.moorage.api.TaskInfo;
 import io.moorage.api.containerizer.ContainerConfig;
 import java.io.IOException;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** The secret values of one container, by their use. */
-record ResolvedSecrets(SortedMap<String, String> variables, SortedMap<String, Blob> files, Optional<Blob> pullConfig) {
+/**
+ * The secret values of one container, by their use.
+ *
+ * @param inserted the secrets of each configuration file, by path and alias
+ */
+record ResolvedSecrets(
+        SortedMap<String, String> variables,
+        SortedMap<String, Blob> files,
+        Optional<Blob> pullConfig,
+        Map<String, Map<String, Blob>> inserted) {
     static final int VARIABLE_BYTES_MAX = 256 * 1024;
 
     /** Assigns values that are in the order of {@link TaskInfo#secretReferences}. */
@@ -37,14 +45,13 @@ record ResolvedSecrets(SortedMap<String, String> variables, SortedMap<String, Bl
         var files = new TreeMap<String, Blob>();
         task.secretFiles().keySet().forEach(path -> files.put(path, next.next()));
         var pullConfig = task.pullSecret().map(reference -> next.next());
-        for (var file : task.configFiles().entrySet()) {
-            if (ConfigFileContent.isMounted(file.getKey(), file.getValue())) {
-                var inserted = new HashMap<String, Blob>();
-                file.getValue().secrets().keySet().forEach(alias -> inserted.put(alias, next.next()));
-                files.put(file.getKey(), ConfigFileContent.render(config, file.getKey(), file.getValue(), inserted));
-            }
-        }
-        return new ResolvedSecrets(variables, files, pullConfig);
+        var inserted = new HashMap<String, Map<String, Blob>>();
+        task.configFiles().forEach((path, file) -> {
+            var byAlias = new HashMap<String, Blob>();
+            file.secrets().keySet().forEach(alias -> byAlias.put(alias, next.next()));
+            inserted.put(path, byAlias);
+        });
+        return new ResolvedSecrets(variables, files, pullConfig, inserted);
     }
 
     @Override

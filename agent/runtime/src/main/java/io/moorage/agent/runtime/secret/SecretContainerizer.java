@@ -1,9 +1,9 @@
 package io.moorage.agent.runtime.secret;
 
-import io.moorage.agent.runtime.ConfigFileContent;
 import io.moorage.agent.runtime.ForwardingContainerizer;
-import io.moorage.agent.runtime.HostUser;
 import io.moorage.agent.runtime.HostUsers;
+import io.moorage.agent.runtime.Sandbox;
+import io.moorage.agent.runtime.files.FileUpdates;
 import io.moorage.api.Blob;
 import io.moorage.api.ContainerId;
 import io.moorage.api.ContainerInfo;
@@ -13,7 +13,9 @@ import io.moorage.api.containerizer.ContainerConfig;
 import io.moorage.api.containerizer.ContainerEvent;
 import io.moorage.api.containerizer.ContainerListener;
 import io.moorage.api.containerizer.Containerizer;
+import io.moorage.api.discovery.ServiceAddresses;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -22,16 +24,25 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
-/** A runtime whose containers start once their secrets are available. A container that is killed before never starts. */
+/**
+ * A runtime whose containers start once their secrets and configuration files are available, and whose files are then
+ * kept up to date. A container that is killed before never starts.
+ */
 final class SecretContainerizer extends ForwardingContainerizer {
     private static final Duration RETRY_INTERVAL = Duration.ofSeconds(2);
+
+    /** The time that a program gets to install its signal handler. Most signals would terminate it before. */
+    private static final Duration SIGNAL_GRACE = Duration.ofSeconds(5);
 
     private final TaskSecrets.Source source;
     private final Map<ContainerId, ResolvedSecrets> starting;
     private final SecretFiles files;
     private final HostUsers users;
+    private final FileUpdates updates;
+    private final Map<ContainerId, ContainerConfig> updatable = new ConcurrentHashMap<>();
     private final Map<ContainerId, Thread> waiting = new HashMap<>();
     private final Set<ContainerId> withSecrets = ConcurrentHashMap.newKeySet();
     private volatile ContainerListener listener = event -> {};
@@ -41,12 +52,14 @@ final class SecretContainerizer extends ForwardingContainerizer {
             TaskSecrets.Source source,
             Map<ContainerId, ResolvedSecrets> starting,
             SecretFiles files,
-            HostUsers users) {
+            HostUsers users,
+            FileUpdates updates) {
         super(runtime);
         this.source = source;
         this.starting = starting;
         this.files = files;
         this.users = users;
+        this.updates = updates;
     }
 
     @Override
@@ -55,6 +68,9 @@ final class SecretContainerizer extends ForwardingContainerizer {
         known.stream()
                 .filter(SecretContainerizer::needsPreparation)
                 .forEach(config -> withSecrets.add(config.containerId()));
+        known.stream()
+                .filter(ContainerFiles::hasUpdatable)
+                .forEach(config -> updatable.put(config.containerId(), config));
         files.retain(withSecrets);
         runtime.recover(known, this::report);
     }
@@ -63,10 +79,37 @@ final class SecretContainerizer extends ForwardingContainerizer {
         if (withSecrets.contains(event.containerId()) && !(event instanceof ContainerEvent.Progress)) {
             starting.remove(event.containerId());
             if (!(event instanceof ContainerEvent.Started)) {
+                unwatch(event.containerId());
                 files.delete(event.containerId());
             }
         }
         listener.on(event);
+        var config = updatable.get(event.containerId());
+        if (config != null && event instanceof ContainerEvent.Started) {
+            Thread.ofVirtual().name("config-files").start(() -> watch(config));
+        }
+    }
+
+    private void watch(ContainerConfig config) {
+        try {
+            if (config.task().configFiles().values().stream()
+                    .anyMatch(file -> file.onChange().isPresent() && !file.restarts())) {
+                Thread.sleep(SIGNAL_GRACE);
+            }
+            var templates =
+                    new ContainerFiles(config, files, updates).templates(updates.awaitServices(config.containerId()));
+            updatable.computeIfPresent(config.containerId(), (id, running) -> {
+                updates.refresher().watch(id, templates);
+                return running;
+            });
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    private void unwatch(ContainerId id) {
+        updatable.remove(id);
+        updates.refresher().unwatch(id);
     }
 
     @Override
@@ -80,18 +123,17 @@ final class SecretContainerizer extends ForwardingContainerizer {
 
     private static boolean needsPreparation(ContainerConfig config) {
         return !config.task().secretReferences().isEmpty()
-                || config.task().configFiles().entrySet().stream()
-                        .anyMatch(file -> ConfigFileContent.isMounted(file.getKey(), file.getValue()));
+                || !config.task().configFiles().isEmpty();
     }
 
     private void prepare(ContainerConfig config) {
         var id = config.containerId();
         try {
-            start(
-                    config,
-                    ResolvedSecrets.of(
-                            config, config.task().secretReferences().isEmpty() ? List.of() : awaitValues(config)),
-                    users.of(config.task()));
+            var services = awaitServices(config);
+            var secrets = ResolvedSecrets.of(
+                    config, config.task().secretReferences().isEmpty() ? List.of() : awaitValues(config));
+            var task = writeFiles(config, secrets, services);
+            start(config, task, secrets);
         } catch (InterruptedException killed) {
             Thread.currentThread().interrupt();
         } catch (IOException | RuntimeException e) {
@@ -99,9 +141,23 @@ final class SecretContainerizer extends ForwardingContainerizer {
                 if (waiting.remove(id) != null) {
                     report(new ContainerEvent.Failed(
                             id, "Cannot start container '%s': %s.".formatted(id.value(), e.getMessage())));
+                } else {
+                    files.delete(id);
                 }
             }
         }
+    }
+
+    private Function<String, Optional<ServiceAddresses>> awaitServices(ContainerConfig config)
+            throws InterruptedException {
+        if (!ContainerFiles.hasUpdatable(config)) {
+            return name -> Optional.empty();
+        }
+        if (!updates.isReady()) {
+            report(new ContainerEvent.Progress(
+                    config.containerId(), "Waiting for the master to send the addresses of services."));
+        }
+        return updates.awaitServices(config.containerId());
     }
 
     private List<Blob> awaitValues(ContainerConfig config) throws InterruptedException {
@@ -117,14 +173,32 @@ final class SecretContainerizer extends ForwardingContainerizer {
         }
     }
 
-    private synchronized void start(ContainerConfig config, ResolvedSecrets secrets, Optional<HostUser> user)
+    /** Returns the task with the volumes of its mounted files. */
+    private TaskInfo writeFiles(
+            ContainerConfig config, ResolvedSecrets secrets, Function<String, Optional<ServiceAddresses>> services)
             throws IOException {
+        var configFiles = new ContainerFiles(config, files, updates);
+        var mounted = new TreeMap<>(secrets.files());
+        mounted.putAll(configFiles.mounted());
+        var entries = configFiles.entries(secrets.inserted());
+        var volumes = mounted.isEmpty() && entries.isEmpty()
+                ? List.<ContainerInfo.Volume>of()
+                : files.write(config, mounted, entries, users.of(config.task()));
+        if (!config.task().configFiles().isEmpty()) {
+            Sandbox.create(Path.of(config.sandbox()), users.fetching(config.task()));
+            configFiles.templates(services).create();
+        }
+        return volumes.isEmpty() ? config.task() : withVolumes(config.task(), volumes);
+    }
+
+    private synchronized void start(ContainerConfig config, TaskInfo task, ResolvedSecrets secrets) {
         if (!waiting.containsKey(config.containerId())) {
+            files.delete(config.containerId()); // It was killed while its files were being written.
             return;
         }
-        var task = secrets.files().isEmpty()
-                ? config.task()
-                : withVolumes(config.task(), files.write(config, secrets.files(), user));
+        if (ContainerFiles.hasUpdatable(config)) {
+            updatable.put(config.containerId(), config);
+        }
         // The agent's defaults would override a secret variable of the same name.
         var environment = new TreeMap<>(config.environment());
         environment.keySet().removeAll(secrets.variables().keySet());
@@ -150,12 +224,13 @@ final class SecretContainerizer extends ForwardingContainerizer {
         }
         thread.interrupt();
         report(new ContainerEvent.Exited(
-                id, new ExitStatus.Signalled(signal), "The task was killed while it waited for its secrets."));
+                id, new ExitStatus.Signalled(signal), "The task was killed while it waited for its secrets or files."));
     }
 
     @Override
     public synchronized void remove(ContainerId id) {
         withSecrets.remove(id);
+        unwatch(id);
         runtime.remove(id);
     }
 
@@ -163,6 +238,7 @@ final class SecretContainerizer extends ForwardingContainerizer {
     public synchronized void close() {
         waiting.values().forEach(Thread::interrupt);
         waiting.clear();
+        updatable.keySet().forEach(this::unwatch);
         runtime.close();
     }
 }

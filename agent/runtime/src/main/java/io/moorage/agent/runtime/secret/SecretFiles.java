@@ -6,13 +6,18 @@ import io.moorage.api.ContainerId;
 import io.moorage.api.ContainerInfo;
 import io.moorage.api.containerizer.ContainerConfig;
 import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.PosixFilePermission;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -43,8 +48,13 @@ public final class SecretFiles {
         return new SecretFiles(prefix + name + "-");
     }
 
-    /** Writes the files, and returns the volumes that put them at their paths. */
-    List<ContainerInfo.Volume> write(ContainerConfig container, Map<String, Blob> byPath, Optional<HostUser> user)
+    /**
+     * Writes the files, and returns the volumes that put them at their paths.
+     *
+     * @param entries further values to keep, which only the agent can read
+     */
+    List<ContainerInfo.Volume> write(
+            ContainerConfig container, Map<String, Blob> byPath, Map<String, Blob> entries, Optional<HostUser> user)
             throws IOException {
         if (!Files.isDirectory(TMPFS) || !Files.getFileStore(TMPFS).type().equals("tmpfs")) {
             throw new IOException("secret files need a tmpfs at " + TMPFS);
@@ -53,10 +63,16 @@ public final class SecretFiles {
         var directory = Files.createDirectory(
                 directory(container.containerId()),
                 PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
+        for (var entry : entries.entrySet()) {
+            var file = Files.createFile(
+                    file(container.containerId(), entry.getKey()),
+                    PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
+            Files.write(file, entry.getValue().toBytes());
+        }
         var volumes = new ArrayList<ContainerInfo.Volume>();
         for (var entry : byPath.entrySet()) {
             var file = Files.write(
-                    directory.resolve(Integer.toString(volumes.size())),
+                    file(container.containerId(), entry.getKey()),
                     entry.getValue().toBytes());
             // Any user of a container may read the file. Its mount bypasses the directory, which keeps host users out.
             var config = container.task().configFiles().get(entry.getKey());
@@ -73,6 +89,36 @@ public final class SecretFiles {
             Files.setPosixFilePermissions(directory, PosixFilePermissions.fromString("rwx--x--x"));
         }
         return volumes;
+    }
+
+    Blob read(ContainerId id, String key) throws IOException {
+        return Blob.of(Files.readAllBytes(file(id, key)));
+    }
+
+    /** Changes a file or an entry in place, because a container's mount would keep showing a file that was replaced. */
+    void overwrite(ContainerId id, String key, Blob content) throws IOException {
+        var file = file(id, key);
+        var permissions = Files.getPosixFilePermissions(file);
+        if (!Files.isWritable(file)) { // The agent is not root.
+            var writable = new HashSet<>(permissions);
+            writable.add(PosixFilePermission.OWNER_WRITE);
+            Files.setPosixFilePermissions(file, writable);
+        }
+        try (var channel = FileChannel.open(file, StandardOpenOption.WRITE, LinkOption.NOFOLLOW_LINKS)) {
+            var bytes = ByteBuffer.wrap(content.toBytes());
+            while (bytes.hasRemaining()) {
+                channel.write(bytes);
+            }
+            channel.truncate(content.length());
+        } finally {
+            Files.setPosixFilePermissions(file, permissions);
+        }
+    }
+
+    private Path file(ContainerId id, String key) {
+        return directory(id)
+                .resolve(UUID.nameUUIDFromBytes(key.getBytes(StandardCharsets.UTF_8))
+                        .toString());
     }
 
     /** Deletes the files of all other containers. */

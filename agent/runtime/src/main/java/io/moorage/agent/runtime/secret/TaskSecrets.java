@@ -1,6 +1,7 @@
 package io.moorage.agent.runtime.secret;
 
 import io.moorage.agent.runtime.HostUsers;
+import io.moorage.agent.runtime.files.FileUpdates;
 import io.moorage.api.Blob;
 import io.moorage.api.ContainerId;
 import io.moorage.api.containerizer.ContainerConfig;
@@ -29,11 +30,13 @@ public final class TaskSecrets {
     private final Map<ContainerId, ResolvedSecrets> starting = new ConcurrentHashMap<>();
     private final SecretFiles files;
     private final HostUsers users;
+    private final FileUpdates updates;
     private volatile Source source = container -> {
         throw new IOException("Waiting for secrets: the agent is starting.");
     };
 
-    public TaskSecrets(Path agentData, HostUsers users) {
+    public TaskSecrets(Path agentData, HostUsers users, FileUpdates updates) {
+        this.updates = updates;
         this.files = new SecretFiles(agentData);
         this.users = users;
     }
@@ -42,10 +45,15 @@ public final class TaskSecrets {
         source = connected;
     }
 
-    /** Returns a runtime whose containers wait for their secrets. */
+    /** Returns a runtime whose containers wait for their secrets and configuration files. */
     public Containerizer attach(Containerizer runtime) {
         return new SecretContainerizer(
-                runtime, container -> source.resolve(container), starting, files.ofRuntime(runtime.name()), users);
+                runtime,
+                container -> source.resolve(container),
+                starting,
+                files.ofRuntime(runtime.name()),
+                users,
+                updates);
     }
 
     /** Returns an isolator that adds the secret variables to another isolator's preparation. */

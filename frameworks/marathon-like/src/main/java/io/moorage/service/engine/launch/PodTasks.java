@@ -38,10 +38,13 @@ public record PodTasks(App app, Instance instance, List<Integer> hostPorts) {
 
     private TaskInfo task(PodDefinition.Container container, AppDefinition definition, TaskId taskId) {
         var networking = definition.networking();
-        var env = TaskEnvironment.common(
-                app, definition, taskId.value(), instance.place().host());
-        env.put("MARATHON_CONTAINER_ID", container.name());
-        TaskEnvironment.putEndpoints(env, networking, hostPorts);
+        var env = TaskEnvironment.ofContainer(
+                app,
+                container.name(),
+                definition,
+                taskId.value(),
+                instance.place().host(),
+                hostPorts);
         var task = new TaskBuilder(definition.launchSpec(), env)
                 .ports(
                         PortAssignment.ranges(List.of()),

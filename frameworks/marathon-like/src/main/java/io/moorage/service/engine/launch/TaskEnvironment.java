@@ -4,8 +4,10 @@ import io.moorage.framework.model.Timestamps;
 import io.moorage.service.engine.stored.App;
 import io.moorage.service.model.AppDefinition;
 import io.moorage.service.model.Networking;
+import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
@@ -27,8 +29,28 @@ final class TaskEnvironment {
         return env;
     }
 
+    static SortedMap<String, String> ofContainer(
+            App pod, String name, AppDefinition task, String taskId, String host, List<Integer> hostPorts) {
+        var env = common(pod, task, taskId, host);
+        env.put("MARATHON_CONTAINER_ID", name);
+        putEndpoints(env, task.networking(), hostPorts);
+        return env;
+    }
+
+    /** Returns the names of the variables of one of an app's tasks, from a launch with made-up values. */
+    static Set<String> names(AppDefinition definition, AppDefinition task) {
+        var app = new App(definition, Instant.EPOCH, Instant.EPOCH, Instant.EPOCH);
+        var ports = definition.networking().ports().stream()
+                .map(definition.networking()::demanded)
+                .toList();
+        return (definition.isPod()
+                        ? ofContainer(app, "", task, "", "", ports)
+                        : of(app, "", "", definition.networking().reachable(ports)))
+                .keySet();
+    }
+
     /** Returns the variables that both an app's task and a pod's container get. */
-    static SortedMap<String, String> common(App app, AppDefinition task, String taskId, String host) {
+    private static SortedMap<String, String> common(App app, AppDefinition task, String taskId, String host) {
         var env = new TreeMap<String, String>();
         env.put("HOST", host);
         env.put("MESOS_TASK_ID", taskId);
@@ -44,7 +66,7 @@ final class TaskEnvironment {
         return env;
     }
 
-    static void putEndpoints(SortedMap<String, String> env, Networking networking, List<Integer> hostPorts) {
+    private static void putEndpoints(SortedMap<String, String> env, Networking networking, List<Integer> hostPorts) {
         for (int i = 0; i < hostPorts.size(); i++) {
             var port = networking.ports().get(i);
             var name = variable(port.name().orElseThrow());

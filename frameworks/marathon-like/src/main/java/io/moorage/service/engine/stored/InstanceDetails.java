@@ -25,13 +25,17 @@ import java.util.stream.Stream;
  * @param checkResult the last result of an app's {@code check}, in Marathon's JSON
  * @param bindingId the {@link VolumeBinding#id} of a resident instance
  * @param healthResults the last reported state of each health check of an app
+ * @param stale whether a file with {@code "onChange": "restart"} has changed; never undone
  */
 public record InstanceDetails(
         List<ContainerState> containers,
         Optional<JsonNode> checkResult,
         Optional<String> bindingId,
-        List<HealthResult> healthResults) {
-    static final InstanceDetails NONE = new InstanceDetails(List.of(), Optional.empty(), Optional.empty(), List.of());
+        List<HealthResult> healthResults,
+        boolean stale) {
+
+    static final InstanceDetails NONE =
+            new InstanceDetails(List.of(), Optional.empty(), Optional.empty(), List.of(), false);
 
     public InstanceDetails {
         containers = List.copyOf(containers);
@@ -51,14 +55,15 @@ public record InstanceDetails(
                                 .toList(),
                         Optional.empty(),
                         Optional.empty(),
-                        List.of()))
+                        List.of(),
+                        false))
                 .orElse(NONE);
     }
 
     InstanceDetails withStatus(int container, TaskStatus status) {
         var changed = new ArrayList<>(containers);
         changed.set(container, containers.get(container).after(status));
-        return new InstanceDetails(changed, checkResult, bindingId, healthResults);
+        return new InstanceDetails(changed, checkResult, bindingId, healthResults, stale);
     }
 
     public InstanceDetails withCheck(CheckStatus status) {
@@ -72,15 +77,19 @@ public record InstanceDetails(
                 code.ifPresent(value -> json.putObject("command").put("exitCode", value));
         }
         return new InstanceDetails(
-                containers, json.isEmpty() ? Optional.empty() : Optional.of(json), bindingId, healthResults);
+                containers, json.isEmpty() ? Optional.empty() : Optional.of(json), bindingId, healthResults, stale);
     }
 
     public InstanceDetails withHealth(List<HealthResult> results) {
-        return new InstanceDetails(containers, checkResult, bindingId, results);
+        return new InstanceDetails(containers, checkResult, bindingId, results, stale);
+    }
+
+    public InstanceDetails asStale() {
+        return new InstanceDetails(containers, checkResult, bindingId, healthResults, true);
     }
 
     public InstanceDetails boundTo(VolumeBinding binding) {
-        return new InstanceDetails(containers, checkResult, Optional.of(binding.id()), healthResults);
+        return new InstanceDetails(containers, checkResult, Optional.of(binding.id()), healthResults, stale);
     }
 
     public Stream<ContainerState> live() {
@@ -104,6 +113,9 @@ public record InstanceDetails(
     void write(ObjectNode instance) {
         healthResults.forEach(result -> HealthResultJson.write(
                 instance.withArrayProperty("healthResults").addObject(), result));
+        if (stale) {
+            instance.put("stale", true);
+        }
         bindingId.ifPresent(id -> instance.put("bindingId", id));
         checkResult.ifPresent(result -> instance.set("checkResult", result));
         for (var container : containers) {
@@ -135,7 +147,8 @@ public record InstanceDetails(
                 instance.path("healthResults")
                         .valueStream()
                         .map(HealthResultJson::read)
-                        .toList());
+                        .toList(),
+                instance.path("stale").booleanValue());
         return details.equals(NONE) ? NONE : details;
     }
 }

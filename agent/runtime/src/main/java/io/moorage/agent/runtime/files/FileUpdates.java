@@ -1,0 +1,69 @@
+package io.moorage.agent.runtime.files;
+
+import io.moorage.agent.runtime.discovery.AddressBook;
+import io.moorage.api.ContainerId;
+import io.moorage.api.Role;
+import io.moorage.api.discovery.ServiceAddresses;
+import java.io.IOException;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CountDownLatch;
+import java.util.function.BiPredicate;
+import java.util.function.Function;
+
+/** Connects the files of an agent's runtimes to its addresses and its engine. Thread-safe. */
+public final class FileUpdates {
+    private record Engine(
+            Function<ContainerId, Optional<Role>> roles, BiPredicate<ContainerId, List<String>> changes) {}
+
+    private final AddressBook addresses;
+    private final FileRefresher refresher;
+    private final CompletableFuture<Engine> engine = new CompletableFuture<>();
+
+    /** Opens when the engine is connected and the first list of addresses has arrived. */
+    private final CountDownLatch ready = new CountDownLatch(1);
+
+    public FileUpdates(AddressBook addresses) {
+        this.addresses = addresses;
+        refresher = FileRefresher.following(addresses, FileRefresher.Timer.REAL);
+        addresses.listen(names -> checkReady());
+    }
+
+    /**
+     * Connects the agent once it has started.
+     *
+     * @param changes receives the changed files of a container, and returns whether it has accepted them
+     */
+    public void connect(Function<ContainerId, Optional<Role>> roles, BiPredicate<ContainerId, List<String>> changes) {
+        engine.complete(new Engine(roles, changes));
+        checkReady();
+    }
+
+    private void checkReady() {
+        if (engine.isDone() && addresses.services().isPresent()) {
+            ready.countDown();
+        }
+    }
+
+    public boolean isReady() {
+        return ready.getCount() == 0;
+    }
+
+    /** Waits until the agent has addresses, and returns the services that a container may see. */
+    public Function<String, Optional<ServiceAddresses>> awaitServices(ContainerId id) throws InterruptedException {
+        ready.await();
+        var role = engine.join().roles().apply(id);
+        return name -> role.flatMap(reader -> addresses.find(name, reader));
+    }
+
+    public FileRefresher refresher() {
+        return refresher;
+    }
+
+    public void changed(ContainerId id, List<String> paths) throws IOException {
+        if (!engine.join().changes().test(id, paths)) {
+            throw new IOException("the agent's event queue is full");
+        }
+    }
+}

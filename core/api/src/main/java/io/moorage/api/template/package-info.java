@@ -1,0 +1,5 @@
+/** The templates of configuration files. */
+@NullMarked
+package io.moorage.api.template;
+
+import org.jspecify.annotations.NullMarked;
