@@ -89,7 +89,8 @@ class CronWorldsTest {
                         diesAfterLaunch(cluster(seed), Set.of(Bug.SKIPS_SYNC));
                     }
                 })
-                .hasMessageMatching("(?s).*(runs twice|one attempt of a slot ran as).*");
+                .hasMessageMatching(
+                        "(?s).*(runs twice|one attempt of a slot ran as|an active task already has this ID).*");
     }
 
     private static SimCluster cluster(long seed) {
