@@ -70,7 +70,19 @@ public record ContainerInfo(
     public record PortMapping(int hostPort, int containerPort, String protocol) {}
 
     /** A host directory mounted in the container. */
-    public record Volume(String hostPath, String containerPath, boolean readOnly) {}
+    public record Volume(String hostPath, String containerPath, boolean readOnly) {
+        /**
+         * Returns whether this mounts the whole persistent volume that has the given name in the task's sandbox. The
+         * agent then mounts that volume without resolving {@code hostPath}, so the mount gives no access to the host.
+         *
+         * @since 0.3
+         */
+        public boolean mountsPersistent(String name) {
+            return hostPath.equals(name)
+                    && !name.contains("/")
+                    && !List.of("", ".", "..").contains(name);
+        }
+    }
 
     /** A Docker command-line option. */
     public record Parameter(String key, String value) {}

@@ -154,7 +154,7 @@ final class ServiceScheduler extends BundledScheduler {
     public Stream<Map.Entry<String, TaskSpec>> storedSpecs() {
         return engine.state().apps().stream()
                 .flatMap(app -> app.definition().tasks().stream()
-                        .map(task -> Map.entry(app.id().value(), task.launchSpec())));
+                        .map(task -> Map.entry(app.id().value(), task.policySpec())));
     }
 
     @Override

@@ -34,7 +34,11 @@ class ResidentAppsTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
-            '/var/db','persistent':{'size':1}                                             | containerPath
+            'var/db','persistent':{'size':1}                                              | containerPath
+            '/','persistent':{'size':1}                                                   | containerPath
+            '/var/../db','persistent':{'size':1}                                          | containerPath
+            '/var//db','persistent':{'size':1}                                            | containerPath
+            '/proc/sys','persistent':{'size':1}                                           | containerPath
             '..','persistent':{'size':1}                                                  | containerPath
             'd','mode':'RO','persistent':{'size':1}                                       | mode
             'd','persistent':{'size':0}                                                   | persistent/size

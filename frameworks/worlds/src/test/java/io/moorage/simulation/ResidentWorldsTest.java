@@ -3,7 +3,10 @@ package io.moorage.simulation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.moorage.api.Resources;
+import io.moorage.api.Role;
 import io.moorage.api.settings.Settings;
+import io.moorage.api.tenancy.LaunchPolicy;
+import io.moorage.api.tenancy.Requester;
 import io.moorage.service.ServiceSchedulerFactory;
 import io.moorage.testkit.cluster.Answer;
 import io.moorage.testkit.cluster.RunningTask;
@@ -55,6 +58,25 @@ class ResidentWorldsTest {
 
         assertThat(cluster.tasks()).extracting(RunningTask::command).containsExactly("two", "two");
         assertThat(usedVolumes()).isEqualTo(used).isEqualTo(volumesOnDisk());
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            data        | data        | 201
+            /var/lib/db |             | 201
+            data        | data/../..  | 403
+            data        | data/sub    | 403
+            /var/lib/db | /var/lib/db | 403
+            """)
+    void shouldLetATeamMountOnlyItsOwnVolume(String path, String hostPath, int status) {
+        var mount = hostPath == null ? "" : ",{'containerPath':'/srv/db','hostPath':'%s'}".formatted(hostPath);
+        var app = "{'cmd':'one','container':{'volumes':[{'containerPath':'%s','persistent':{'size':64}}%s]}}";
+        cluster.actAs(Requester.of(List.of(new Role("red")), LaunchPolicy.NONE));
+
+        assertThat(request("PUT", DB, app.formatted(path, mount)).status()).isEqualTo(status);
+        cluster.settle();
+
+        assertThat(cluster.tasks()).hasSize(status == 201 ? 1 : 0);
     }
 
     @Test

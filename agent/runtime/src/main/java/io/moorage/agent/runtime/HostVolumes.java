@@ -6,8 +6,10 @@ import io.moorage.api.isolation.Mount;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
 
-/** The host volumes of a task, as mounts. */
+/** The host volumes of a task and its persistent volumes outside the sandbox, as mounts. */
 public final class HostVolumes {
     private HostVolumes() {}
 
@@ -17,13 +19,29 @@ public final class HostVolumes {
      * @throws IllegalArgumentException with the cause, if a volume is invalid
      */
     public static List<Mount> of(ContainerConfig config) {
-        return config.task().container().stream()
+        var declared = config.task().container().stream()
                 .flatMap(info -> info.volumes().stream())
                 .map(volume -> new Mount(
-                        source(Path.of(config.sandbox()), volume).toString(),
+                        persistent(config, volume)
+                                .orElseGet(() -> source(Path.of(config.sandbox()), volume))
+                                .toString(),
                         volume.containerPath(),
-                        volume.readOnly()))
-                .toList();
+                        volume.readOnly()));
+        var absolute = config.volumes().stream()
+                .filter(volume -> volume.containerPath().startsWith("/"))
+                .map(volume -> new Mount(volume.hostPath(), volume.containerPath(), false));
+        return Stream.concat(declared, absolute).toList();
+    }
+
+    /**
+     * Returns the directory of the persistent volume that a host path names. The launch policy allows such a mount
+     * without a grant, so it must not be resolved in the sandbox, where the task could have put a link.
+     */
+    public static Optional<Path> persistent(ContainerConfig config, ContainerInfo.Volume volume) {
+        return config.volumes().stream()
+                .filter(own -> volume.mountsPersistent(own.containerPath()))
+                .map(own -> Path.of(own.hostPath()))
+                .findFirst();
     }
 
     /** Returns the absolute host path of a volume. */

@@ -50,7 +50,7 @@ public record ContainerConfig(
      * A persistent volume mounted for a task.
      *
      * @param hostPath the absolute path on the host
-     * @param containerPath a path relative to the sandbox, or an absolute path if the container has an image
+     * @param containerPath a path relative to the sandbox, or an absolute path
      */
     public record MountedVolume(String hostPath, String containerPath) {}
 

@@ -17,7 +17,8 @@ import java.util.TreeMap;
  *     Since 0.3 also the user of a Docker task, from its parameter {@code user} or its image; empty if the image lacks
  *     that name
  * @param assignments the IDs of the container's resource units, by resource name
- * @param mounts the task's host volumes and the mounts that earlier extensions added
+ * @param mounts the task's host volumes, its other volumes at absolute paths, and the mounts that earlier extensions
+ *     added
  * @param gid the primary group of that user; since 0.3
  * @since 0.2
  */

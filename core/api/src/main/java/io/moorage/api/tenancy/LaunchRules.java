@@ -106,7 +106,7 @@ public record LaunchRules(
         if (!ownUser.test(user) && !allowsUser(user)) {
             found.add(new Violation("users", "user '%s'".formatted(user)));
         }
-        process.container().ifPresent(container -> checkContainer(container, found));
+        process.container().ifPresent(container -> checkContainer(container, process, found));
         for (var uri : process.command().uris()) {
             if (!allowsUri(uri.value())) {
                 found.add(new Violation("file_uris", "fetching '%s'".formatted(uri.value())));
@@ -127,12 +127,13 @@ public record LaunchRules(
         return found;
     }
 
-    private void checkContainer(ContainerInfo container, List<Violation> found) {
+    private void checkContainer(ContainerInfo container, ProcessAccess process, List<Violation> found) {
         if (container.privileged() && !privileged) {
             found.add(new Violation("privileged", "a privileged container"));
         }
         // Paths must match exactly: below a writable directory, a task could plant a link to any other.
         container.volumes().stream()
+                .filter(volume -> !process.owns(volume))
                 .filter(volume -> !(volume.readOnly() && allows("read_only_host_paths", volume.hostPath())))
                 .forEach(volume -> require("host_paths", volume.hostPath(), found));
         container.parameters().stream()

@@ -2,6 +2,7 @@ package io.moorage.api.tenancy;
 
 import io.moorage.api.CommandInfo;
 import io.moorage.api.ContainerInfo;
+import io.moorage.api.Disk;
 import io.moorage.api.ExecutorInfo;
 import io.moorage.api.Resources;
 import io.moorage.api.TaskInfo;
@@ -38,6 +39,13 @@ record ProcessAccess(CommandInfo command, Optional<ContainerInfo> container, Res
 
     boolean hasImage() {
         return container.filter(ContainerInfo::hasImage).isPresent();
+    }
+
+    /** Returns whether a mount names one of this process's own persistent volumes. */
+    boolean owns(ContainerInfo.Volume mount) {
+        return resources.persistentVolumes().special().stream()
+                .flatMap(resource -> resource.kind().disk().flatMap(Disk::volume).stream())
+                .anyMatch(volume -> mount.mountsPersistent(volume.containerPath()));
     }
 
     /** Returns the user as written, or an empty string. Docker uses the last parameter and ignores the command's. */

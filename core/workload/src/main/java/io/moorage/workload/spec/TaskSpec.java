@@ -177,6 +177,27 @@ public record TaskSpec(
     }
 
     /**
+     * Returns a copy without the host volumes that only mount one of the named persistent volumes. They need no grant,
+     * so this is the specification to check against a launch policy.
+     *
+     * @since 0.3
+     */
+    public TaskSpec withoutMountsOf(List<String> persistent) {
+        var reduced = container.map(old -> new ContainerSpec(
+                old.type(),
+                old.image(),
+                old.forcePullImage(),
+                old.privileged(),
+                old.parameters(),
+                old.volumes().stream()
+                        .filter(volume -> persistent.stream().noneMatch(volume::mountsPersistent))
+                        .toList(),
+                old.driverVolumes()));
+        return new TaskSpec(
+                command, env, fetch, user, executor, reduced, network, sizes, claim, constraints, secrets, files);
+    }
+
+    /**
      * Returns the requirements to report in a {@link io.moorage.workload.offer.WaitingWork}.
      *
      * @since 0.3

@@ -237,7 +237,6 @@ final class JointChange {
         IpProtocolRules.check(given).ifPresent(this::refuse);
         TemplateRules.check(given).ifPresent(this::refuse);
         var admission = Admission.of(turn.caller(), given.spec(), stored.map(AppDefinition::spec));
-        admission.rejection().ifPresent(message -> refuse(Refusal.of(Kind.FORBIDDEN, message)));
         var admitted = given.withSpec(admission.spec());
         DefinitionRules.policy(turn.caller(), admitted).ifPresent(this::refuse);
         return admitted;

@@ -2,6 +2,7 @@ package io.moorage.service.model;
 
 import io.moorage.workload.launch.BackoffPolicy;
 import io.moorage.workload.spec.TaskSpec;
+import io.moorage.workload.volume.VolumeSpec;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
@@ -170,8 +171,16 @@ public record AppDefinition(
                 .orElse(List.of(this));
     }
 
-    /** Returns the specification as it is launched, and as the launch policy must see it. */
+    /** Returns the specification as it is launched. */
     public TaskSpec launchSpec() {
         return options.applyTo(spec);
+    }
+
+    /** Returns the specification as the launch policy must see it. */
+    public TaskSpec policySpec() {
+        return launchSpec()
+                .withoutMountsOf(options.persistentVolumes().stream()
+                        .map(VolumeSpec::containerPath)
+                        .toList());
     }
 }

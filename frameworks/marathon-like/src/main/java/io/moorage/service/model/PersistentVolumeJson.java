@@ -12,9 +12,13 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** Marathon's syntax for persistent local volumes. An app or pod that has any is called resident. */
 final class PersistentVolumeJson {
+    private static final Pattern RESERVED = Pattern.compile("/(proc|sys|dev)(/.*)?|/mnt(/mesos(/sandbox(/.*)?)?)?");
+
     private PersistentVolumeJson() {}
 
     /** Returns the volumes sorted by path, so that reordering them is no change. */
@@ -63,10 +67,14 @@ final class PersistentVolumeJson {
 
     private static String readPath(Cursor entry) {
         var path = entry.requiredText("containerPath", AppLimits.NAME_LENGTH_MAX);
-        if (path.contains("/") || Set.of(".", "..", "stdout", "stderr").contains(path)) {
+        if (path.startsWith("/")
+                ? !isPlain(path)
+                : path.contains("/") || Set.of(".", "..", "stdout", "stderr").contains(path)) {
             entry.invalidAt(
                     "containerPath",
-                    "Must be a directory name, such as 'data'. To mount it elsewhere, add a volume with that name as its hostPath.");
+                    "Must be a directory name such as 'data', or an absolute path without empty, '.' or '..' segments.");
+        } else if (RESERVED.matcher(path).matches()) {
+            entry.invalidAt("containerPath", "This path belongs to the kernel or the sandbox. Choose another.");
         }
         if (!entry.text("mode", "RW", AppLimits.NAME_LENGTH_MAX).equalsIgnoreCase("RW")) {
             entry.invalidAt("mode", "Must be RW for a persistent volume.");
@@ -75,6 +83,11 @@ final class PersistentVolumeJson {
             entry.invalid("A volume cannot be both persistent and external.");
         }
         return path;
+    }
+
+    private static boolean isPlain(String absolute) {
+        return absolute.chars().noneMatch(Character::isISOControl)
+                && Stream.of(absolute.substring(1).split("/", -1)).noneMatch(Set.of("", ".", "..")::contains);
     }
 
     /** Fills in the strategies of a resident app, whose instances cannot be replaced on another agent. */

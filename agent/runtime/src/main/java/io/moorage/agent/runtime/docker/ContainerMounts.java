@@ -49,6 +49,10 @@ final class ContainerMounts {
     }
 
     private static Path source(ContainerConfig config, Volume volume) throws IOException {
+        var whole = HostVolumes.persistent(config, volume);
+        if (whole.isPresent()) {
+            return HostVolumes.existing(whole.get());
+        }
         var sandbox = Path.of(config.sandbox());
         var source = HostVolumes.source(sandbox, volume);
         for (var persistent : config.volumes()) {

@@ -3,6 +3,7 @@ package io.moorage.agent.runtime.extension;
 import io.moorage.agent.runtime.HostVolumes;
 import io.moorage.agent.runtime.docker.IsolatorOptions;
 import io.moorage.agent.runtime.docker.ParameterConflicts;
+import io.moorage.api.ContainerInfo;
 import io.moorage.api.TaskLimits;
 import io.moorage.api.isolation.Launch;
 import io.moorage.api.isolation.Limits;
@@ -107,6 +108,10 @@ final class LaunchPreparation {
                         .task()
                         .container()
                         .filter(info -> initial.config().hasImage())
+                        .map(info -> info.withVolumes(initial.mounts().stream()
+                                .map(mount ->
+                                        new ContainerInfo.Volume(mount.hostPath(), mount.containerPath(), mount.readOnly()))
+                                .toList()))
                         .flatMap(info -> ParameterConflicts.find(info, isolation, launch.limits()));
                 if (conflict.isPresent()) {
                     throw new ExtensionException("%s rejected the task: %s".formatted(extension, conflict.get()));

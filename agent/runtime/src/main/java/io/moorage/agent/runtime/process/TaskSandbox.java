@@ -48,14 +48,17 @@ record TaskSandbox(ContainerConfig container, Optional<HostUser> user) {
             if (!Files.isDirectory(folder)) {
                 throw new IOException("volume '%s' does not exist on this host".formatted(folder));
             }
-            if (!link.startsWith(sandbox) || link.equals(sandbox)) {
+            boolean mounted = volume.containerPath().startsWith("/");
+            if (!mounted && (!link.startsWith(sandbox) || link.equals(sandbox))) {
                 throw new IOException(
                         "the volume at '%s' points outside the sandbox".formatted(volume.containerPath()));
             }
             if (user.isPresent()) {
                 handOver(folder, user.get());
             }
-            link(sandbox.relativize(link), folder);
+            if (!mounted) {
+                link(sandbox.relativize(link), folder);
+            }
         }
     }
 

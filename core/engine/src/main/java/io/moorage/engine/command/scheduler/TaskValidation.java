@@ -3,7 +3,6 @@ package io.moorage.engine.command.scheduler;
 import io.moorage.api.AgentId;
 import io.moorage.api.ConfigFileRules;
 import io.moorage.api.ContainerInfo;
-import io.moorage.api.Disk;
 import io.moorage.api.ExecutorInfo;
 import io.moorage.api.ResourceRules;
 import io.moorage.api.Resources;
@@ -53,12 +52,6 @@ final class TaskValidation {
         if (wrong.isPresent()) {
             return Optional.of("Cannot launch task '%s': %s".formatted(id, wrong.get()));
         }
-        var path = absolute(task);
-        if (path.isPresent()) {
-            return Optional.of(
-                    "Task '%s' has a volume at '%s', but a task without an image can only mount volumes in its sandbox. Create the volume with a relative path."
-                            .formatted(id, path.get()));
-        }
         if (task.command().value().isEmpty()
                 && task.container().filter(ContainerInfo::hasImage).isEmpty()
                 && task.executor().filter(ExecutorInfo::custom).isEmpty()) {
@@ -81,18 +74,5 @@ final class TaskValidation {
             inOrder = resources;
         }
         return wrong;
-    }
-
-    /** A process sees no other root than the host's. */
-    private static Optional<String> absolute(TaskInfo task) {
-        return task.container().filter(ContainerInfo::hasImage).isPresent()
-                        || task.resources().special().isEmpty()
-                ? Optional.empty()
-                : task.resources().persistentVolumes().special().stream()
-                        .flatMap(resource -> resource.kind().disk().stream())
-                        .flatMap(disk -> disk.volume().stream())
-                        .map(Disk.Volume::containerPath)
-                        .filter(path -> path.startsWith("/"))
-                        .findFirst();
     }
 }

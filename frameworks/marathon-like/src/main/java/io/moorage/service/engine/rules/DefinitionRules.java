@@ -14,10 +14,10 @@ import java.util.stream.Stream;
 public final class DefinitionRules {
     private DefinitionRules() {}
 
-    /** Checks the launch policy for every task of an instance. */
+    /** Checks the launch policy for an app, or for a pod and each of its containers. */
     public static Optional<Refusal> policy(Requester caller, AppDefinition app) {
-        return app.tasks().stream()
-                .flatMap(task -> Admission.violation(caller, task.launchSpec()).stream())
+        return Stream.concat(Stream.of(app), app.isPod() ? app.tasks().stream() : Stream.empty())
+                .flatMap(task -> Admission.violation(caller, task.policySpec()).stream())
                 .findFirst()
                 .map(message -> Refusal.of(Refusal.Kind.FORBIDDEN, message));
     }
