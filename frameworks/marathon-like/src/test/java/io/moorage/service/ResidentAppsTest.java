@@ -54,7 +54,10 @@ class ResidentAppsTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
             {'container':{}}                              | /
-            {'cpus':2}                                    | /cpus
+            {'gpus':0.5}                                  | /gpus
+            {'container':{'volumes':[{'containerPath':'other','persistent':{'size':64}}]}} | /
+            {'container':{'volumes':[{'containerPath':'data','persistent':{'size':63}}]}}  | /
+            {'container':{'volumes':[{'containerPath':'data','persistent':{'type':'path','size':64}}]}} | /
             {'role':'other'}                              | /role
             {'instances':1001}                            | /instances
             {'autoscale':{'maxInstances':1001,'cpuPercent':50}} | /autoscale/maxInstances

@@ -70,10 +70,15 @@ class ResidentWorldsTest {
             """)
     void shouldLetATeamMountOnlyItsOwnVolume(String path, String hostPath, int status) {
         var mount = hostPath == null ? "" : ",{'containerPath':'/srv/db','hostPath':'%s'}".formatted(hostPath);
-        var app = "{'cmd':'one','container':{'volumes':[{'containerPath':'%s','persistent':{'size':64}}%s]}}";
         cluster.actAs(Requester.of(List.of(new Role("red")), LaunchPolicy.NONE));
 
-        assertThat(request("PUT", DB, app.formatted(path, mount)).status()).isEqualTo(status);
+        assertThat(request(
+                                "PUT",
+                                DB,
+                                "{'cmd':'one','container':{'volumes':[{'containerPath':'%s','persistent':{'size':64}}%s]}}"
+                                        .formatted(path, mount))
+                        .status())
+                .isEqualTo(status);
         cluster.settle();
 
         assertThat(cluster.tasks()).hasSize(status == 201 ? 1 : 0);

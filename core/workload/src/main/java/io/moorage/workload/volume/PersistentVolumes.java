@@ -31,6 +31,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The persistent volumes of a framework's instances. An instance's first launch creates its volumes and reserves its
@@ -52,6 +53,7 @@ public final class PersistentVolumes {
     private final Bindings bindings;
     private final Reservations reservations;
     private final DetachedVolumes detached;
+    private final ExtraReservations extra;
 
     /**
      * Loads the bindings.
@@ -63,6 +65,16 @@ public final class PersistentVolumes {
         bindings = new Bindings(store, roles);
         reservations = new Reservations(framework);
         detached = new DetachedVolumes(bindings, store);
+        extra = new ExtraReservations(bindings, reservations, store, roles);
+    }
+
+    /**
+     * Returns the reservations for instances that are about to grow.
+     *
+     * @since 0.3
+     */
+    public ExtraReservations extra() {
+        return extra;
     }
 
     /**
@@ -123,8 +135,8 @@ public final class PersistentVolumes {
     /** Returns an error message if the instance already has different volumes. Check this at submission. */
     public Optional<String> conflict(VolumeRequest request) {
         return find(request.key())
-                .filter(binding -> !binding.role().equals(request.claim().role())
-                        || !binding.volumes().equals(request.volumes()))
+                .filter(binding ->
+                        !binding.role().equals(request.claim().role()) || !request.accepts(binding.volumes()))
                 .map(binding ->
                         "Instance '%s' already has volumes with another role, size or path. Use the same settings, or delete its data first."
                                 .formatted(request.key()));
@@ -152,37 +164,46 @@ public final class PersistentVolumes {
         }
     }
 
-    /** Returns the roles that need offers for cleanup. */
+    /** Returns the roles that need offers for cleanup or for extra reservations. */
     public Set<Role> readyRoles() {
-        return bindings.cleaning().stream().map(VolumeBinding::role).collect(Collectors.toSet());
+        return Stream.concat(
+                        bindings.cleaning().stream(),
+                        extra.pending().values().stream().flatMap(List::stream))
+                .map(VolumeBinding::role)
+                .collect(Collectors.toSet());
     }
 
     /** Calls {@link OfferDemand#settle} with the given roles and those that need offers for cleanup. */
     public void settle(Turn turn, OfferDemand demand, Set<Role> ready, Set<Role> grown) {
         detached.settle(turn);
+        extra.prune();
         var allReady = new HashSet<>(ready);
         allReady.addAll(readyRoles());
         var allGrown = new HashSet<>(grown);
         allGrown.addAll(bindings.takeGrown());
+        allGrown.addAll(extra.takeGrown());
         allGrown.retainAll(allReady);
         demand.settle(turn, allReady, allGrown);
     }
 
-    /** Accepts the offers that have something to destroy or unreserve, and returns the others. */
+    /** Accepts the offers that have something to destroy, unreserve or set aside, and returns the others. */
     public List<Offer> cleanUp(Turn turn, List<Offer> offers) {
         var rest = new ArrayList<Offer>();
+        var pending = extra.pending();
         for (var offer : offers) {
-            if (offer.resources().special().isEmpty()
+            var resizing = pending.getOrDefault(offer.agentId(), List.of());
+            if ((offer.resources().special().isEmpty() && resizing.isEmpty())
                     || offer.heldFor().isPresent()
-                    || !cleanUpOffer(
-                            turn, AgentOffer.combine(List.of(offer), turn.now()).getFirst())) {
+                    || !cleanUpOffer(turn, offer, resizing)) {
                 rest.add(offer);
             }
         }
         return rest;
     }
 
-    private boolean cleanUpOffer(Turn turn, AgentOffer offer) {
+    private boolean cleanUpOffer(Turn turn, Offer given, List<VolumeBinding> resizing) {
+        var offer = AgentOffer.combine(List.of(given), turn.now()).getFirst();
+        extra.serve(offer, given.agentResources().orElse(given.resources()), resizing, turn.now());
         for (var binding : bindings.cleaning()) {
             var volumes =
                     binding.agentId().equals(offer.agentId()) && binding.role().equals(offer.role())
@@ -245,7 +266,7 @@ public final class PersistentVolumes {
                                             .special()
                                             .size()
                                     == request.volumes().size()
-                    ? Verdict.YES
+                    ? decideGrowth(binding.get(), request, offer)
                     : new Verdict.No(Verdict.Reason.CONSTRAINT, conflict.orElseGet(() -> unavailable(binding.get())));
         }
         int found = Reservations.chooseDisks(request, offer).size();
@@ -257,6 +278,19 @@ public final class PersistentVolumes {
                 Verdict.Reason.DISK,
                 "agent %s offers no suitable %s disk with %d MiB for volume '%s'"
                         .formatted(offer.label(), missing.type(), missing.sizeMib(), missing.containerPath()));
+    }
+
+    private Verdict decideGrowth(VolumeBinding binding, VolumeRequest request, AgentOffer offer) {
+        var needed = new VolumeSizes(reservations, binding, request, offer.remaining()).neededDisk();
+        return unreserved(binding, offer).contains(needed)
+                ? Verdict.YES
+                : new Verdict.No(
+                        Verdict.Reason.DISK,
+                        "agent %s does not offer the %d MiB of disk by which the volumes of '%s' must grow"
+                                .formatted(
+                                        offer.label(),
+                                        Math.round(needed.flattened().units(Resources.DISK)),
+                                        binding.key()));
     }
 
     /**
@@ -290,16 +324,34 @@ public final class PersistentVolumes {
 
     /** Returns a copy of the offer with what the task can use: its own reservation, but not the disk of new volumes. */
     public AgentOffer preview(VolumeRequest request, AgentOffer offer) {
-        var left = offer.remaining();
         return offer.withRemaining(find(request.key())
-                .map(binding -> reservations.reservedFor(binding.id()::equals, left))
-                .map(own -> left.minus(own).plus(own.unreserve()))
-                .orElseGet(() -> left.minus(Resources.of(Reservations.chooseDisks(request, offer)))));
+                .map(binding -> resized(binding, request, unreserved(binding, offer)))
+                .orElseGet(() -> offer.remaining().minus(Resources.of(Reservations.chooseDisks(request, offer)))));
+    }
+
+    private Resources unreserved(VolumeBinding binding, AgentOffer offer) {
+        var own = reservations.reservedFor(binding.id()::equals, offer.remaining());
+        return offer.remaining().minus(own).plus(own.unreserve());
+    }
+
+    private Resources resized(VolumeBinding binding, VolumeRequest request, Resources free) {
+        if (!request.accepts(binding.volumes())) {
+            return free;
+        }
+        var sizes = new VolumeSizes(reservations, binding, request, free);
+        var left = free;
+        if (free.contains(sizes.neededDisk())) {
+            for (var operation : sizes.operations()) {
+                left = left.apply(operation);
+            }
+        }
+        return left;
     }
 
     /**
      * Adds the reservations and any new volumes to an offer that passed the {@link #deciders}. The reservation is
-     * renewed at each launch, so a task may differ in size from the previous one.
+     * renewed at each launch, so a task may differ in size from the previous one. A {@link VolumeRequest#resizable} request
+     * also resizes the volumes.
      *
      * @return the task with its volumes and exact resources, for {@link AgentOffer#launch}
      */
@@ -314,8 +366,10 @@ public final class PersistentVolumes {
                         known.volumes(),
                         State.BOUND))
                 .orElseGet(() -> create(turn, request, offer));
-        bindings.put(binding);
         reservations.unreserve(binding.id()::equals, offer);
+        var sizes = new VolumeSizes(reservations, binding, request, offer.remaining());
+        sizes.operations().forEach(operation -> offer.convert(new SchedulerCall.Convert(Optional.empty(), operation)));
+        bindings.put(binding.with(binding.key(), sizes.recorded()));
         var resources = binding.volumesIn(offer.remaining());
         for (var resource : request.claim().usable(offer.remaining()).find(task.resources()).orElseThrow().stream()
                 .toList()) {

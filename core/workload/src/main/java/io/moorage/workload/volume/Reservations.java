@@ -21,6 +21,9 @@ import java.util.function.Predicate;
 
 /** The resource arithmetic of one framework's instance reservations, which are labelled with their binding's ID. */
 final class Reservations {
+    /** The label of {@link ExtraReservations}. No task uses a reservation that has it. */
+    private static final String EXTRA_LABEL = "moorage.extra";
+
     private final String framework;
 
     Reservations(String framework) {
@@ -41,6 +44,18 @@ final class Reservations {
                 kind -> !kind.persistent() && bindingId(kind).filter(ids).isPresent());
     }
 
+    /** Returns the part of {@link #reservedFor} that was set aside for larger tasks. */
+    Resources extra(Predicate<String> ids, Resources resources) {
+        return reservedFor(ids, resources)
+                .filter(kind -> kind.reservation()
+                        .filter(top -> top.labels().containsKey(EXTRA_LABEL))
+                        .isPresent());
+    }
+
+    void reserveExtra(VolumeBinding binding, Resource resource, AgentOffer offer, Instant now) {
+        reserve(binding, resource, offer, now, Map.of(EXTRA_LABEL, "true"));
+    }
+
     void unreserve(Predicate<String> ids, AgentOffer offer) {
         var reserved = reservedFor(ids, offer.remaining().reserved(offer.role()));
         if (!reserved.isEmpty()) {
@@ -50,12 +65,18 @@ final class Reservations {
 
     /** Reserves a scalar for the binding. A reservation that the role already has cannot be refined, and is used as it is. */
     Resource reserve(VolumeBinding binding, Resource resource, AgentOffer offer, Instant now) {
+        return reserve(binding, resource, offer, now, Map.of());
+    }
+
+    private Resource reserve(
+            VolumeBinding binding, Resource resource, AgentOffer offer, Instant now, Map<String, String> more) {
         if (!(resource.value() instanceof Scalar)
                 || resource.kind().reservation().map(Reservation::role).equals(Optional.of(binding.role()))) {
             return resource;
         }
         var labels =
                 new TreeMap<>(Map.of(VolumeNames.FRAMEWORK_LABEL, framework, RoleClaim.INSTANCE_LABEL, binding.id()));
+        labels.putAll(more);
         labels.put(VolumeNames.KEY_LABEL, binding.key());
         labels.put(VolumeNames.TIME_LABEL, String.valueOf(now.toEpochMilli()));
         var reserved = resource.with(resource.kind()

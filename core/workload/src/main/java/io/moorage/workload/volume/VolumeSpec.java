@@ -49,6 +49,22 @@ public record VolumeSpec(
         this(containerPath, sizeMib, DiskType.ROOT, Optional.empty(), Optional.empty(), List.of());
     }
 
+    /**
+     * Returns whether resizing can turn one list of volumes into the other. A MOUNT disk cannot be resized.
+     *
+     * @since 0.3
+     */
+    public static boolean differOnlyInSize(List<VolumeSpec> some, List<VolumeSpec> others) {
+        return some.stream()
+                .map(VolumeSpec::fixedPart)
+                .toList()
+                .equals(others.stream().map(VolumeSpec::fixedPart).toList());
+    }
+
+    private VolumeSpec fixedPart() {
+        return type == DiskType.MOUNT ? this : new VolumeSpec(containerPath, 1, type, sizeMaxMib, profile, constraints);
+    }
+
     /** Returns the part of a free resource that this volume would take, if the resource is a suitable disk. */
     Optional<Resource> takeFrom(Resource disk) {
         var source = disk.kind().disk().flatMap(Disk::source);

@@ -104,6 +104,12 @@ public record Explanation(
                 history.exits());
     }
 
+    Explanation plus(Optional<String> sentence) {
+        var all = new ArrayList<>(sentences);
+        sentence.ifPresent(all::add);
+        return new Explanation(waiting, nextTryAt, all, agents, exits);
+    }
+
     private static String unreachable(Instance instance) {
         return "Agent %s is unreachable. If the host will not return, run 'moor mark-gone %s'%s."
                 .formatted(

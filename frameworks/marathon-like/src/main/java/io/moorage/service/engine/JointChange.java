@@ -63,6 +63,7 @@ final class JointChange {
     private final Set<Role> roles = new TreeSet<>(Role.BY_TREE);
     private final Set<Integer> addedPorts = new HashSet<>();
 
+    private Optional<Refusal> shrink = Optional.empty();
     private Optional<Refusal> refusal = Optional.empty();
     private final List<Instant> unchanged = new ArrayList<>();
     private final List<App> revived = new ArrayList<>();
@@ -163,6 +164,7 @@ final class JointChange {
         ResidentRules.check(given, current).ifPresent(this::refuse);
         DefinitionRules.externalVolumes(given, others).ifPresent(this::refuse);
         var before = current.map(App::definition);
+        shrink = shrink.or(() -> before.flatMap(old -> ResidentRules.unconfirmedShrink(given, old)));
         DefinitionRules.everyAgent(given, before).ifPresent(this::refuse);
         SingleInstanceRules.check(given, before).ifPresent(this::refuse);
         addresses.check(given, before).ifPresent(this::refuse);
@@ -315,6 +317,9 @@ final class JointChange {
     Optional<Refusal> validate(boolean force) {
         if (plan() instanceof Result.Refused<List<Step>> refused) {
             return Optional.of(refused.refusal());
+        }
+        if (shrink.isPresent() && !force) {
+            return shrink;
         }
         var locking = changes.locking();
         boolean fixes = !changes.onlyScales()

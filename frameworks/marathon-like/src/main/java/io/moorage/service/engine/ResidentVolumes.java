@@ -59,7 +59,7 @@ final class ResidentVolumes {
     }
 
     static VolumeRequest request(AppDefinition app, String key) {
-        return new VolumeRequest(key, app.spec().claim(), app.options().persistentVolumes());
+        return new VolumeRequest(key, app.spec().claim(), app.options().persistentVolumes(), true);
     }
 
     /** Returns the volumes that have an instance, followed by those that wait for one. */

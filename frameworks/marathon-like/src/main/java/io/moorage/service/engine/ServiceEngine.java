@@ -12,6 +12,7 @@ import io.moorage.service.engine.stored.LaunchDelay;
 import io.moorage.service.model.AppId;
 import io.moorage.workload.Turn;
 import io.moorage.workload.offer.OfferLedger;
+import io.moorage.workload.offer.PlacementNeeds;
 import io.moorage.workload.offer.WaitingWork;
 import io.moorage.workload.task.EventDispatcher;
 import io.moorage.workload.task.Reconciliation;
@@ -189,17 +190,39 @@ public final class ServiceEngine {
                         : needs);
     }
 
+    /** Returns the instance that keeps running because there is no room for its larger successor. */
+    public Optional<Resizes.Wait> resizeWait(AppId id) {
+        return planner.resizes().waiting(id);
+    }
+
+    /** Reports that room as waiting work, in which the master finds a blocking quota or agent. */
+    public WaitingWork waitingWork(App app, Resizes.Wait wait) {
+        return new WaitingWork(
+                app.id().value(),
+                frameworkId(),
+                1,
+                app.definition().roles().claim(),
+                wait.more(),
+                Optional.empty(),
+                List.of(wait.sentence()),
+                List.of(),
+                new PlacementNeeds(List.of(), List.of(wait.instance().agentId()), Optional.empty()));
+    }
+
     public Explanation explain(App app, Instant now) {
         var instances = state.instances(app.id());
         return Explanation.of(
-                app.withInstances(desired(app)),
-                demands.everyAgent().explain(app.definition()),
-                instances,
-                planner.waiting(app.id()),
-                planner.ledger(app.id()),
-                planner.delay(app, now),
-                instances.stream().filter(i -> !reconciliation.settled(i)).count(),
-                state.history(app.id()),
-                now);
+                        app.withInstances(desired(app)),
+                        demands.everyAgent().explain(app.definition()),
+                        instances,
+                        planner.waiting(app.id()),
+                        planner.ledger(app.id()),
+                        planner.delay(app, now),
+                        instances.stream()
+                                .filter(i -> !reconciliation.settled(i))
+                                .count(),
+                        state.history(app.id()),
+                        now)
+                .plus(resizeWait(app.id()).map(Resizes.Wait::sentence));
     }
 }

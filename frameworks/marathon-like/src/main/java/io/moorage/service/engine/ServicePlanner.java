@@ -49,6 +49,7 @@ final class ServicePlanner implements EventDispatcher.Planner {
     private final Shutdowns shutdowns;
     private final DeploymentRunner deployments;
     private final VersionHistory history;
+    private final Resizes resizes;
     /** When the master knew the state of all agents. Until then, a lack of offers means nothing. */
     private Optional<Instant> recoveredAt = Optional.empty();
     /** When the app that is being planned must be planned again. */
@@ -69,6 +70,7 @@ final class ServicePlanner implements EventDispatcher.Planner {
         this.deployments = deployments;
         agents = new Evacuations(state);
         history = new VersionHistory(state);
+        resizes = new Resizes(state);
         this.state = state;
         this.reconciliation = reconciliation;
         queue = new LaunchQueue<>(Comparator.naturalOrder(), state::role);
@@ -94,7 +96,11 @@ final class ServicePlanner implements EventDispatcher.Planner {
             reviews.set(due.get(), Optional.empty());
             state.touch(due.get());
         }
-        deployments.expire(turn, app -> Diagnosis.cause(app, state, ledger(app.id())));
+        deployments.expire(
+                turn,
+                app -> resizes.waiting(app.id())
+                        .map(Resizes.Wait::sentence)
+                        .orElseGet(() -> Diagnosis.cause(app, state, ledger(app.id()))));
     }
 
     @Override
@@ -110,6 +116,11 @@ final class ServicePlanner implements EventDispatcher.Planner {
                 .map(ready -> delay(ready.key(), turn.now()).isPresent() ? new Launchable<>(ready.key(), 1) : ready)
                 .toList();
         new InstancePlacement(state, ledgers, demands, turn, state.volumes().cleanUp(turn, offers)).run(wanted);
+        resizes.offered();
+    }
+
+    Resizes resizes() {
+        return resizes;
     }
 
     /** How many instances each waiting app may launch. */
@@ -167,7 +178,7 @@ final class ServicePlanner implements EventDispatcher.Planner {
         });
         state.instances(id).forEach(instance -> expire(turn, app, instance));
         var plan = deployments.plan(id, app.map(known -> planner(known, now)), recoveredAt.isPresent(), now);
-        plan.stop().forEach(instance -> stopAt(turn, instance, now));
+        resizes.mayStop(id, plan.stop(), now).forEach(instance -> stopAt(turn, instance, now));
         var launched = state.launchVersion(id).map(App::version);
         state.launchAs(id, plan.earlier());
         if (demands.everyAgent().needsNewAgent(id)

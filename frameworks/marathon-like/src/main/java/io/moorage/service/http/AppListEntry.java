@@ -68,6 +68,9 @@ record AppListEntry(ServiceEngine engine, App app, Instant now) {
                 .or(() -> unplaced()
                         ? Optional.of(entry.unschedulable(engine.waitingWork(app, List.of())))
                         : Optional.empty())
+                .or(() -> engine.resizeWait(app.id())
+                        .filter(wait -> ListEntry.overdue(wait.since(), now))
+                        .map(wait -> entry.unschedulable(engine.waitingWork(app, wait))))
                 .or(() -> unhealthy > 0 ? Optional.of(entry.status(Status.UNHEALTHY, failures())) : Optional.empty());
     }
 
@@ -129,6 +132,11 @@ record AppListEntry(ServiceEngine engine, App app, Instant now) {
                     && instances.stream().anyMatch(instance -> !instance.stopping() && !app.matches(instance))) {
                 entry.alternativeFix("lower 'minimumHealthCapacity' so that an old instance stops first");
             }
+        } else {
+            engine.resizeWait(app.id())
+                    .ifPresent(
+                            wait -> entry.waiting(engine.waitingWork(app, wait), ListEntry.overdue(wait.since(), now))
+                                    .alternativeFix("cancel the resize with 'moor rollback'"));
         }
     }
 

@@ -109,8 +109,8 @@ final class LaunchPreparation {
                         .container()
                         .filter(info -> initial.config().hasImage())
                         .map(info -> info.withVolumes(initial.mounts().stream()
-                                .map(mount ->
-                                        new ContainerInfo.Volume(mount.hostPath(), mount.containerPath(), mount.readOnly()))
+                                .map(mount -> new ContainerInfo.Volume(
+                                        mount.hostPath(), mount.containerPath(), mount.readOnly()))
                                 .toList()))
                         .flatMap(info -> ParameterConflicts.find(info, isolation, launch.limits()));
                 if (conflict.isPresent()) {

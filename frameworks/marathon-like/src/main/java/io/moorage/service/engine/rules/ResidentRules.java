@@ -8,6 +8,7 @@ import io.moorage.service.model.AppDefinition;
 import io.moorage.service.model.Autoscale;
 import io.moorage.service.model.Refusals;
 import io.moorage.workload.volume.PersistentVolumes;
+import io.moorage.workload.volume.VolumeSpec;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -21,10 +22,6 @@ public final class ResidentRules {
 
     private static final SortedMap<String, Function<AppDefinition, Object>> FIXED =
             new TreeMap<>(Map.<String, Function<AppDefinition, Object>>of(
-                    "/cpus", app -> app.spec().sizes().cpus(),
-                    "/mem", app -> app.spec().sizes().mem(),
-                    "/disk", app -> app.spec().sizes().disk(),
-                    "/gpus", app -> app.spec().sizes().gpuAmount(),
                     "/role", app -> app.roles().role(),
                     "/requirePorts", app -> app.networking().requirePorts()));
 
@@ -42,9 +39,12 @@ public final class ResidentRules {
 
     public static Optional<Refusal> check(AppDefinition app, Optional<App> current) {
         var before = current.map(App::definition).orElse(app);
-        if (!before.options().persistentVolumes().equals(app.options().persistentVolumes())) {
-            return Optional.of(Refusals.invalidObject(
-                    "/", "Persistent volumes cannot be added, changed or removed. Use a new ID."));
+        if (!VolumeSpec.differOnlyInSize(
+                before.options().persistentVolumes(), app.options().persistentVolumes())) {
+            return Optional.of(
+                    Refusals.invalidObject(
+                            "/",
+                            "Persistent volumes cannot be added, removed or changed, except for the size of one that is not of type 'mount'. Use a new ID."));
         }
         if (!app.resident()) {
             return Optional.empty();
@@ -58,11 +58,34 @@ public final class ResidentRules {
         if (app.instances() > INSTANCES_MAX) {
             return tooMany("/instances");
         }
+        if (!before.spec().sizes().gpuAmount().equals(app.spec().sizes().gpuAmount())
+                && (sharesGpu(before) || sharesGpu(app))) {
+            return Optional.of(Refusals.invalidObject(
+                    "/gpus", "Cannot be changed from or to a share of a GPU with persistent volumes."));
+        }
         return FIXED.entrySet().stream()
                 .filter(field ->
                         !field.getValue().apply(before).equals(field.getValue().apply(app)))
                 .findFirst()
                 .map(field -> Refusals.invalidObject(field.getKey(), "Cannot be changed with persistent volumes."));
+    }
+
+    /** Returns the rejection of an update that shrinks a volume and is not forced. Nothing measures a volume's content. */
+    public static Optional<Refusal> unconfirmedShrink(AppDefinition app, AppDefinition before) {
+        return before.options().persistentVolumes().stream()
+                .flatMap(old -> app.options().persistentVolumes().stream()
+                        .filter(next ->
+                                next.containerPath().equals(old.containerPath()) && next.sizeMib() < old.sizeMib())
+                        .map(next -> Refusals.invalidObject(
+                                "/",
+                                "Volume '%s' of '%s' would shrink from %d to %d MiB, and may hold more than that. Check its use with 'du', then repeat with --force or ?force=true. No data is deleted."
+                                        .formatted(old.containerPath(), app.id(), old.sizeMib(), next.sizeMib()))))
+                .findFirst();
+    }
+
+    /** A reservation cannot ensure that a share and its addition are on the same device. */
+    private static boolean sharesGpu(AppDefinition app) {
+        return app.spec().sizes().gpuAmount().units() != app.spec().sizes().gpus();
     }
 
     private static Optional<Refusal> tooMany(String path) {
