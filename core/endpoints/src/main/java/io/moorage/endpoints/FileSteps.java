@@ -1,12 +1,14 @@
 package io.moorage.endpoints;
 
 import java.io.IOException;
+import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.LinkOption;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.SecureDirectoryStream;
+import java.nio.file.attribute.BasicFileAttributeView;
 import java.util.Arrays;
 import java.util.List;
 
@@ -68,6 +70,32 @@ public final class FileSteps {
         }
     }
 
+    /**
+     * Opens a subdirectory without following a link or waiting on a FIFO. The JDK opens it without {@code O_DIRECTORY},
+     * so a FIFO would block until it has a writer. {@code NAME/.} fails for a FIFO, but follows a link that has just
+     * replaced the directory, so the result is compared with the entry.
+     */
+    public static SecureDirectoryStream<Path> openDirectory(SecureDirectoryStream<Path> parent, Path name)
+            throws IOException {
+        var entry = parent.getFileAttributeView(name, BasicFileAttributeView.class, LinkOption.NOFOLLOW_LINKS);
+        if (entry.readAttributes().isSymbolicLink()) {
+            throw new FileSystemException(name.toString(), null, "symbolic links are not followed");
+        }
+        var opened = parent.newDirectoryStream(name.resolve("."));
+        try {
+            var key = opened.getFileAttributeView(BasicFileAttributeView.class)
+                    .readAttributes()
+                    .fileKey();
+            if (key == null || !key.equals(entry.readAttributes().fileKey())) {
+                throw new NoSuchFileException(name.toString());
+            }
+            return opened;
+        } catch (IOException | RuntimeException e) {
+            opened.close();
+            throw e;
+        }
+    }
+
     private static SecureDirectoryStream<Path> secure(Path folder) throws IOException {
         var stream = Files.newDirectoryStream(folder);
         if (stream instanceof SecureDirectoryStream<Path> secure) {
@@ -82,7 +110,7 @@ public final class FileSteps {
         if (rest.isEmpty()) {
             return visit.at(folder, name);
         }
-        try (var next = folder.newDirectoryStream(name, LinkOption.NOFOLLOW_LINKS)) {
+        try (var next = openDirectory(folder, name)) {
             return descend(next, Path.of(rest.getFirst()), rest.subList(1, rest.size()), visit);
         }
     }

@@ -88,7 +88,7 @@ public final class PublishedFiles {
             if (!facts(parent, name, place, path).isFolder()) {
                 return List.of();
             }
-            try (var folder = parent.newDirectoryStream(name, LinkOption.NOFOLLOW_LINKS)) {
+            try (var folder = FileSteps.openDirectory(parent, name)) {
                 return list(folder, place, path);
             }
         });

@@ -66,7 +66,7 @@ final class SandboxFiles {
             var sandbox = newest(agentId, request.frameworkId(), request.taskId());
             var steps = steps(request.path());
             return FileSteps.reach(sandbox, steps, (parent, name) -> {
-                try (var folder = parent.newDirectoryStream(name, LinkOption.NOFOLLOW_LINKS)) {
+                try (var folder = FileSteps.openDirectory(parent, name)) {
                     return list(folder, String.join("/", steps), request.requestId());
                 }
             });

@@ -14,6 +14,7 @@ import java.nio.file.attribute.FileTime;
 import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -41,6 +42,19 @@ class SandboxFilesTest {
         Files.createSymbolicLink(sandbox.resolve("link"), work.resolve("secret"));
         Files.createSymbolicLink(sandbox.resolve("up"), work);
         Files.setLastModifiedTime(older, FileTime.fromMillis(1_000));
+    }
+
+    @Test
+    @Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+    void shouldNotWaitForTheWriterOfAFifo() throws Exception {
+        assertThat(new ProcessBuilder("mkfifo", sandbox + "/fifo").start().waitFor())
+                .isZero();
+
+        assertThat(read("fifo", 0, 1).error()).contains("not a regular file");
+        assertThat(read("fifo/file", 0, 1).error()).contains("not a directory");
+        assertThat(files.browse(AGENT, new ToAgent.BrowseFiles(1, FRAMEWORK, TASK, "fifo"))
+                        .error())
+                .contains("not a directory");
     }
 
     @Test
