@@ -35,6 +35,13 @@ class FilesVerbTest {
     }
 
     @Test
+    void shouldSuggestAListingForAMissingFile() {
+        master.answer(TASK + "/file", 404, "{\"message\":\"Cannot read 'typo': no such file.\"}");
+
+        assertThat(terminal.run("files", ID, "typo").errors()).contains("no such file", "List the sandbox with");
+    }
+
+    @Test
     void shouldListTheFirstTaskWithoutControlCharacters() {
         listing("logs/", "a\u001b[2J\nb  c");
 

@@ -61,6 +61,11 @@ public record Sandbox(MasterClient master, String frameworkId, String taskId, Op
             if (failed.why().endsWith(": is a directory.")) {
                 return Optional.empty();
             }
+            if (failed.why().startsWith("Cannot read '%s': ".formatted(path))
+                    && !failed.why().contains("no sandbox")) {
+                throw FailedException.refused(
+                        failed.what(), failed.why(), "List the sandbox with 'moor files %s'.".formatted(taskId));
+            }
             throw failed;
         }
     }
