@@ -29,6 +29,25 @@ class StoredDefinitionTest {
         host.addAgent("a", 8);
     }
 
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            quoteCharacter = '"',
+            value = {"'array':1,'command':'x'", "'steps':[{'name':'a','command':'x'}]"})
+    void shouldLetATemplateUseADeclaredParameter(String work) {
+        var definition = "{'id':'report','parameters':[{'name':'DAY'}],'files':{'conf':'{{%s}}'}," + work + "}";
+        assertThat(host.request("PUT", ONE, definition.formatted("DYA")).body().toUtf8())
+                .contains("DYA", "not a variable of the task");
+        assertThat(host.request("PUT", ONE, definition.formatted("DAY")).status())
+                .isEqualTo(201);
+        host.world().restart();
+
+        dispatch(MONDAY);
+        host.runAll();
+
+        assertThat(host.tasks()).map(task -> task.variable("DAY")).containsExactly("mon");
+    }
+
     @Test
     void shouldStoreWithoutRunningAndGiveEachRunItsOwnIdAndVariables() {
         assertThat(host.request("PUT", ONE + "?dryRun=true", REPORT).status()).isEqualTo(200);

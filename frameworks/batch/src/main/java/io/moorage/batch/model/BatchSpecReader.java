@@ -6,10 +6,18 @@ import io.moorage.workload.spec.ContainerSpec;
 import io.moorage.workload.spec.SpecReader;
 import io.moorage.workload.spec.TaskCommand;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
 
 /** The reader of a batch job's task specification. */
 final class BatchSpecReader extends SpecReader {
+    private final Set<String> parameters;
+
+    /** Takes the names of the variables that each run of a stored definition will set. */
+    BatchSpecReader(Set<String> parameters) {
+        this.parameters = parameters;
+    }
+
     /** Returns a placeholder, because {@link JobDefinition.Work} has the command of each task. */
     @Override
     protected TaskCommand command(Cursor job) {
@@ -45,6 +53,6 @@ final class BatchSpecReader extends SpecReader {
     @Override
     protected Optional<Predicate<String>> launchVariables(Cursor job) {
         return Optional.of(
-                name -> JobVariable.exists(name) || job.node().path("matrix").has(name));
+                name -> JobVariable.exists(name) || parameters.contains(name) || job.node().path("matrix").has(name));
     }
 }

@@ -5,12 +5,19 @@ import io.moorage.framework.model.Refusal.Kind;
 import io.moorage.framework.model.Result;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
 
 /** Reads a submitted definition as one job, or as the jobs of a workflow. */
 public final class DefinitionReader {
     private DefinitionReader() {}
 
     public static Result<List<JobDefinition>> read(JsonNode body) {
+        return read(body, Set.of());
+    }
+
+    /** Reads a definition whose templates may use the given parameters. */
+    static Result<List<JobDefinition>> read(JsonNode body, Set<String> parameters) {
         int bytes = body.toString().getBytes(StandardCharsets.UTF_8).length;
         if (bytes > JobLimits.DEFINITION_BYTES_MAX) {
             return Result.refused(
@@ -25,7 +32,7 @@ public final class DefinitionReader {
                     "A definition with 'parameters' cannot be run directly. Store it with 'moor run FILE' or PUT /moorage/v1/batch/_stored/ID.");
         }
         return body.has("steps")
-                ? WorkflowReader.read(body)
-                : JobReader.read(body).map(List::of);
+                ? WorkflowReader.read(body, parameters)
+                : JobReader.read(body, Optional.empty(), parameters).map(List::of);
     }
 }

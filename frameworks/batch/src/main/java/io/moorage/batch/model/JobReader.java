@@ -12,6 +12,7 @@ import io.moorage.workload.json.Problems;
 import io.moorage.workload.spec.UnreachablePolicy;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Supplier;
 
@@ -25,6 +26,10 @@ public final class JobReader {
 
     /** Reads a job that may be a step of a workflow. */
     public static Result<JobDefinition> read(JsonNode node, Optional<Step> step) {
+        return read(node, step, Set.of());
+    }
+
+    static Result<JobDefinition> read(JsonNode node, Optional<Step> step, Set<String> parameters) {
         if (!node.isObject()) {
             return Result.refused(Kind.MALFORMED, "The job definition must be a JSON object.");
         }
@@ -33,7 +38,7 @@ public final class JobReader {
         var id = readId(fields);
         var work = readWork(fields, step.isPresent());
         int concurrency = fields.integer("concurrency", 1, JobLimits.LIVE_MAX).orElse(JobLimits.CONCURRENCY_DEFAULT);
-        var spec = new BatchSpecReader().read(fields);
+        var spec = new BatchSpecReader(parameters).read(fields);
         var timeout = fields.integer("timeoutSeconds", 1, JobLimits.SECONDS_MAX);
         var retry = readRetry(fields);
 

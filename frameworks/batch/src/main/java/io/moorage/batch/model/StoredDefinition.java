@@ -11,6 +11,7 @@ import io.moorage.workload.json.JsonText;
 import io.moorage.workload.json.Problems;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
@@ -28,7 +29,8 @@ public record StoredDefinition(String id, List<Parameter> parameters, List<JobDe
         if (!(json instanceof ObjectNode object)) {
             return Result.malformed("The definition must be a JSON object.");
         }
-        var jobs = DefinitionReader.read(object.deepCopy().without("parameters"));
+        var names = Set.copyOf(json.path("parameters").findValuesAsText("name"));
+        var jobs = DefinitionReader.read(object.deepCopy().without("parameters"), names);
         var problems = new Problems(Dialect.NATIVE);
         var fields = new Cursor(json, problems);
         var parameters = Parameter.readAll(fields, jobs.toOptional().orElse(List.of()));

@@ -12,6 +12,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /** Reads a workflow as one job for each step. The workflow's other fields are the defaults of its steps. */
@@ -22,16 +23,22 @@ public final class WorkflowReader {
 
     private final Problems problems = new Problems(Dialect.NATIVE);
     private final Cursor workflow;
+    private final Set<String> parameters;
     private final Map<String, JobDefinition> jobs = new LinkedHashMap<>();
     private long bytes;
 
-    private WorkflowReader(JsonNode json) {
+    private WorkflowReader(JsonNode json, Set<String> parameters) {
+        this.parameters = parameters;
         workflow = new Cursor(json, problems);
     }
 
     /** Returns at least one job, each after its dependencies. */
     public static Result<List<JobDefinition>> read(JsonNode json) {
-        var reader = new WorkflowReader(json);
+        return read(json, Set.of());
+    }
+
+    static Result<List<JobDefinition>> read(JsonNode json, Set<String> parameters) {
+        var reader = new WorkflowReader(json, parameters);
         reader.readSteps();
         return JobReader.result(reader.problems, "The workflow is not valid", () -> List.copyOf(reader.jobs.values()));
     }
@@ -70,7 +77,7 @@ public final class WorkflowReader {
                 .forEach(field -> fields.invalidAt(field, "Must be set in the workflow, not in a step."));
         var json = withDefaults(fields.node()).put("id", step.jobId());
         bytes += json.toString().getBytes(StandardCharsets.UTF_8).length;
-        switch (JobReader.read(json, Optional.of(step))) {
+        switch (JobReader.read(json, Optional.of(step), parameters)) {
             case Result.Refused<JobDefinition> refused ->
                 refused.refusal().details().forEach(problem -> {
                     boolean inherited = fields.node().at(problem.path()).isMissingNode()

@@ -125,8 +125,14 @@ record BatchJob(BatchJobs jobs, JsonNode json) implements Workload {
                 lastFailures().isEmpty()
                         ? "Run 'moor batch results %s --failed' for details.".formatted(id())
                         : String.join("\n", lastFailures()),
-                "List failures with 'moor batch results %s --failed', read a task's output with 'moor batch logs %s INDEX', and rerun them with 'moor batch retry %s'."
-                        .formatted(id(), step.orElse(this).id(), id()));
+                "List failures with 'moor batch results %s --failed', read a task's output with 'moor batch logs %s INDEX', and rerun them with 'moor batch retry %s'.%s"
+                        .formatted(
+                                id(),
+                                step.orElse(this).id(),
+                                id(),
+                                step.isEmpty()
+                                        ? ""
+                                        : " To correct a step, edit the definition and pass it to 'moor run'."));
     }
 
     String state() {
