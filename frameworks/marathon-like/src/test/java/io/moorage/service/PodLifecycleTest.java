@@ -30,6 +30,18 @@ class PodLifecycleTest {
     }
 
     @Test
+    void shouldShowTheFailedInitContainerWhenAnotherStatusArrivesFirst() {
+        cluster.killMaster();
+        exit("prepare", 3);
+        cluster.startMaster();
+        cluster.advance(Duration.ofMinutes(1));
+
+        // The task in this message is the one whose logs the CLI shows.
+        assertThat(status("/terminationHistory/0/message")).contains(".prepare.", "exited with code 3");
+        assertBacksOff();
+    }
+
+    @Test
     void shouldWaitForALongInitContainerThroughRestarts() {
         var init = task("prepare");
         init.agent().kill();

@@ -102,7 +102,8 @@ final class InstanceFacts implements InstanceListener<Instance> {
         } else if (status.state() == TaskState.TASK_FINISHED
                 && new LaunchedPod(state, instance).continuesWithout(status.taskId())) {
             reached(turn, instance, status);
-        } else if (new LaunchedPod(state, instance).followsMain(status)) {
+        } else if (new LaunchedPod(state, instance).followsMain(status)
+                || new LaunchedPod(state, instance).followsInit(status)) {
             state.put(instance.withContainer(status));
         } else {
             // The instance keeps its place until its other containers have terminated.

@@ -42,6 +42,15 @@ final class LaunchedPod {
                 && kind(status.taskId()) == GroupMemberKind.SIDECAR;
     }
 
+    /** Returns whether the task never started because of an init container, whose own status is still to come. */
+    boolean followsInit(TaskStatus status) {
+        return instance.details()
+                .live()
+                .filter(other -> isInit(other.taskId()))
+                .anyMatch(init ->
+                        status.message().startsWith("Not started. Init container '%s' failed".formatted(init.name())));
+    }
+
     /** Returns whether the task is an init container, which can exit before its runtime has reported the pod's address. */
     boolean isInit(TaskId taskId) {
         return kind(taskId) == GroupMemberKind.INIT;
