@@ -71,7 +71,9 @@ class LeavingTest {
         // when, then
         assertThat(drain(DRAIN)).isEqualTo("+DrainSaid +KillAsked signal15 +KillAsked signal15");
         assertThat(told(harness.exited("a", new ExitStatus.Signalled(15)))).doesNotContain("signal15");
-        assertThat(told(harness.exited("b", new ExitStatus.Signalled(15)))).endsWith("+KillAsked signal15");
+        harness.restart("boot-1");
+        assertThat(told(harness.started("logs"))).doesNotContain("signal15");
+        assertThat(told(harness.exited("b", new ExitStatus.Signalled(15)))).contains("+KillAsked signal15");
     }
 
     @Test
