@@ -135,13 +135,34 @@ class DiscoveryTest {
             host.request("POST", "/v2/apps", "{'id':'%s','cmd':'run'}".formatted(id));
         }
 
-        assertThat(host.get("/v2/discovery/apps/shop/web").path("similarIds"))
-                .map(JsonNode::asText)
-                .containsExactly("/web-shop");
-        assertThat(host.get("/v2/discovery/apps" + cut).path("similarIds"))
-                .map(JsonNode::asText)
-                .containsExactly(cut + "b");
-        assertThat(host.get("/v2/discovery/apps/webshop").has("similarIds")).isFalse();
+        assertThat(similar("/shop/web").fieldNames()).toIterable().containsExactlyInAnyOrder("/shop/web", "/web-shop");
+        assertThat(similar(cut + "c").fieldNames()).toIterable().containsExactlyInAnyOrder(cut, cut + "b");
+        assertThat(similar("/other")).isEmpty();
+    }
+
+    @Test
+    void shouldKeepTheCreationTimeThroughChangesAndRestarts() {
+        long created = similar("/shop/web").path("/shop/web").asLong();
+        host.advance(Duration.ofSeconds(1));
+        host.request("POST", "/v2/apps", "{'id':'/web-shop','cmd':'run'}");
+        for (var change : List.of("{'cmd':'other'}", "{'instances':3}")) {
+            assertThat(host.request("PUT", "/v2/apps/shop/web?force=true", change)
+                            .status())
+                    .isEqualTo(200);
+        }
+        assertThat(host.request("POST", "/v2/apps/shop/web/restart?force=true", "")
+                        .status())
+                .isEqualTo(200);
+        host.restart();
+
+        assertThat(host.get("/v2/discovery/apps/shop/web").path("createdAt").asLong())
+                .isPositive()
+                .isEqualTo(created)
+                .isLessThan(similar("/shop/web").path("/web-shop").asLong());
+    }
+
+    private JsonNode similar(String id) {
+        return host.get("/v2/discovery/similar" + id).path("createdAt");
     }
 
     @Test

@@ -16,6 +16,7 @@ import io.moorage.cli.workload.kind.KindRun;
 import io.moorage.cli.workload.kind.RunRequest;
 import io.moorage.cli.workload.kind.Submission;
 import io.moorage.cli.workload.service.JointDeployment;
+import io.moorage.cli.workload.service.Pod;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -123,7 +124,9 @@ public final class RunVerb extends AskingVerb {
             submissions.add(resolver.bundled(definition.kindName())
                     .filter(kind -> !definition.namesKind() || definition.isStored())
                     .map(kind -> kind.submission(request))
-                    .orElseGet(() -> new KindRun(master, request)));
+                    .orElseGet(() -> definition.kindName().equals("pod")
+                            ? Pod.submission(master, request)
+                            : new KindRun(master, request)));
         }
         return JointDeployment.combine(master, submissions);
     }

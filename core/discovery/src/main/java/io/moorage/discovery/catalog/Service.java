@@ -7,8 +7,9 @@ import java.util.List;
  * An app or pod with its healthy instances.
  *
  * @param tasks the instances as DNS publishes them
+ * @param createdAt in epoch milliseconds; 0 for an app from before release 0.3
  */
-public record Service(String id, List<Port> ports, List<DiscoveredTask> tasks) {
+public record Service(String id, List<Port> ports, List<DiscoveredTask> tasks, long createdAt) {
     /**
      * A TCP port as the proxy serves it.
      *

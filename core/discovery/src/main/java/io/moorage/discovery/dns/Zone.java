@@ -19,6 +19,7 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /** The records of the domain {@code mesos}, named as by Mesos-DNS. Names are in lower case and omit the domain. */
 final class Zone {
@@ -51,7 +52,7 @@ final class Zone {
             add(addresses, "slave", agent.ip());
             add(targets, "_slave._tcp", new Target("slave", agent.port()));
         }
-        var owners = new ServiceNames(services.stream().map(Service::id).toList());
+        var owners = new ServiceNames(services.stream().collect(Collectors.toMap(Service::id, Service::createdAt)));
         for (var service : services) {
             service.tasks().forEach(task -> addTask(task, name -> owners.owns(service.id(), name)));
         }

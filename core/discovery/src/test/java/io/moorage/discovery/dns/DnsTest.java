@@ -3,6 +3,9 @@ package io.moorage.discovery.dns;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.fasterxml.jackson.databind.json.JsonMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.moorage.discovery.catalog.Catalog;
 import io.moorage.discovery.catalog.FakeMasters;
 import io.moorage.discovery.catalog.Service;
 import io.moorage.protocol.api.DiscoveryApi.DiscoveredPort;
@@ -32,7 +35,7 @@ class DnsTest {
 
     @BeforeEach
     void serve() throws IOException {
-        masters.serve(new Service("/shop/web", List.of(), List.of(task("web.shop", "marathon", "192.0.2.7"))));
+        masters.serve(new Service("/shop/web", List.of(), List.of(task("web.shop", "marathon", "192.0.2.7")), 0));
         masters.run(
                 task("Broker_1", "My Kafka", "2001:db8::1"),
                 task("web-shop", "marathon", "192.0.2.66"),
@@ -73,6 +76,21 @@ class DnsTest {
 
         assertThat(Rcode.string(response.getRcode())).isEqualTo(code);
         assertThat(response.getSection(Section.ANSWER)).isEmpty();
+    }
+
+    @Test
+    void shouldLeaveANameWithTheOlderApp() throws IOException {
+        // A master of release 0.2 sends no creation time.
+        var old = Catalog.read(
+                new JsonMapper()
+                        .<ObjectNode>valueToTree(service("/shop/api", "api.shop", "192.0.2.7"))
+                        .without("createdAt"),
+                Service.class);
+        masters.serve(old, new Service("/api-shop", List.of(), List.of(task("api-shop", "marathon", "192.0.2.8")), 1));
+        source.poll();
+
+        assertThat(addresses("api-shop.marathon", Type.A)).containsExactly("192.0.2.7");
+        assertThat(addresses("_api-shop._tcp.marathon", Type.SRV)).containsExactly("192.0.2.7");
     }
 
     @Test
@@ -124,7 +142,8 @@ class DnsTest {
                 List.of(),
                 IntStream.range(0, 600)
                         .mapToObj(i -> task("big", "marathon", "10.0.%d.%d".formatted(i / 256, i % 256)))
-                        .toList()));
+                        .toList(),
+                0));
         source.poll();
 
         assertThat(resolve("big.marathon.mesos.", Type.A, false).getHeader().getFlag(Flags.TC))
@@ -179,7 +198,7 @@ class DnsTest {
     }
 
     private static Service service(String id, String taskName, String ip) {
-        return new Service(id, List.of(), List.of(task(taskName, "marathon", ip)));
+        return new Service(id, List.of(), List.of(task(taskName, "marathon", ip)), 0);
     }
 
     private static Message query(String name, int type) {

@@ -136,7 +136,8 @@ class ServiceProxyTest {
                 List.of(
                         new Service.Port(servicePort, http, List.of("web.test"), List.of("public"), List.of(backends)),
                         new Service.Port(0, true, List.of("private.test"), List.of(), List.of(backends))),
-                List.of()));
+                List.of(),
+                0));
         proxy.poll();
     }
 

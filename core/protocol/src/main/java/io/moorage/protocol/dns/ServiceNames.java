@@ -5,17 +5,27 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
 
 /**
- * Gives each DNS name to one app. Several IDs can map to one name, such as {@code /shop/api} and {@code /api-shop}. An
- * app whose name needed no change wins, because it has no other name; after that, the first ID does. The result depends
- * only on the IDs, so all DNS servers agree. Names omit the domain, and SRV names start with their underscore.
+ * Gives each DNS name to one app. Several IDs can map to one name, such as {@code /shop/api} and {@code /api-shop}. The
+ * oldest app wins, so that a new app never takes a name that is in use. Of equally old apps, one whose name needed no
+ * change wins, because it has no other name; after that, the first ID does. Names omit the domain, and SRV names start
+ * with their underscore.
  */
 public final class ServiceNames {
     private final Map<String, String> owners = new HashMap<>();
 
-    /** Assigns the names of the apps with these absolute IDs. */
-    public ServiceNames(Collection<String> ids) {
+    /** Assigns the names of apps, given the creation time of each absolute ID. */
+    public ServiceNames(Map<String, Long> createdAt) {
+        createdAt.keySet().stream()
+                .collect(Collectors.groupingBy(createdAt::get, TreeMap::new, Collectors.toList()))
+                .values()
+                .forEach(this::assign);
+    }
+
+    private void assign(Collection<String> ids) {
         var wanted = ids.stream()
                 .sorted()
                 .flatMap(id -> wanted(id).stream().map(name -> new Claim(name, id)))

@@ -52,7 +52,8 @@ final class BatchSpecReader extends SpecReader {
 
     @Override
     protected Optional<Predicate<String>> launchVariables(Cursor job) {
-        return Optional.of(
-                name -> JobVariable.exists(name) || parameters.contains(name) || job.node().path("matrix").has(name));
+        return Optional.of(name -> JobVariable.exists(name)
+                || parameters.contains(name)
+                || job.node().path("matrix").has(name));
     }
 }

@@ -18,15 +18,10 @@ final class CatalogJson {
 
     private CatalogJson() {}
 
-    /** Also lists the other apps whose DNS names may equal one of this app's. */
-    static ObjectNode writeAlone(ServiceState state, App app, Collection<App> visible) {
+    /** Also writes the addresses that agents get. */
+    static ObjectNode writeAlone(ServiceState state, App app) {
         var json = write(state, app);
         writePublished(json.putObject("published"), AppAddresses.of(state, app));
-        var stem = stem(app.id());
-        visible.stream()
-                .map(App::id)
-                .filter(other -> !other.equals(app.id()) && stem(other).equals(stem))
-                .forEach(other -> json.withArrayProperty("similarIds").add(other.value()));
         return json;
     }
 
@@ -44,18 +39,23 @@ final class CatalogJson {
         }
     }
 
-    private static String stem(AppId id) {
-        var name = id.taskName().replace('.', '-');
-        return name.length() <= SRV_NAME_MAX
-                ? name
-                : name.substring(0, SRV_NAME_MAX).replaceFirst("-+$", "");
+    /** Lists the apps whose DNS names may equal one of this ID's, including its own app if that exists. */
+    static ObjectNode writeSimilar(AppId id, Collection<App> visible) {
+        var json = JsonText.object();
+        var apps = json.putObject("createdAt");
+        var label = id.dnsLabel(SRV_NAME_MAX);
+        visible.stream()
+                .filter(app -> app.id().dnsLabel(SRV_NAME_MAX).equals(label))
+                .forEach(app -> apps.put(app.id().value(), app.createdAt().toEpochMilli()));
+        return json.put("id", id.value());
     }
 
     static ObjectNode write(ServiceState state, App app) {
         var instances = InstanceAddress.of(state, app, Instance::works);
         var json = JsonText.object()
                 .put("id", app.id().value())
-                .put("name", app.id().taskName());
+                .put("name", app.id().taskName())
+                .put("createdAt", app.createdAt().toEpochMilli());
         var ports = json.putArray("ports");
         var labels = new ProxyLabels(app.definition());
         labels.served().forEach(index -> writePort(ports.addObject(), labels, index, instances));

@@ -13,6 +13,7 @@ import io.moorage.workload.http.Call;
 import io.moorage.workload.json.JsonText;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
@@ -58,13 +59,14 @@ public final class Discovery {
                     200,
                     PrometheusTargets.write(engine.state(), engine.view(turn).apps(), call));
         }
+        var view = engine.view(turn);
         return AppId.parse(String.join("/", call.rest()))
-                .filter(id -> call.resource().equals("apps"))
-                .flatMap(engine.view(turn)::app)
-                .map(app -> Answer.json(
-                        200,
-                        CatalogJson.writeAlone(
-                                engine.state(), app, engine.view(turn).apps())))
+                .flatMap(id -> switch (call.resource()) {
+                    case "apps" -> view.app(id).map(app -> CatalogJson.writeAlone(engine.state(), app));
+                    case "similar" -> Optional.of(CatalogJson.writeSimilar(id, view.apps()));
+                    default -> Optional.<ObjectNode>empty();
+                })
+                .map(json -> Answer.json(200, json))
                 .orElseGet(() -> Answer.message(404, "No such app or endpoint: " + call.path()));
     }
 

@@ -75,10 +75,7 @@ public final class AddressPolicy {
 
     private static Stream<String> addresses(AppDefinition app) {
         var labels = new ProxyLabels(app);
-        var name = app.id().taskName().replace('.', '-');
-        if (name.length() > DNS_LABEL_MAX) {
-            name = name.substring(0, DNS_LABEL_MAX).replaceFirst("-+$", "");
-        }
+        var name = app.id().dnsLabel(DNS_LABEL_MAX);
         return Stream.of(
                         Stream.of("DNS name '" + name + "'"),
                         hosts(app).map(host -> "host name '" + host + "'"),

@@ -162,7 +162,13 @@ public final class Commands {
         }
         var at = turn.now().isAfter(app.version()) ? turn.now() : app.version().plusMillis(1);
         var version = onHold ? app.version() : at;
-        state.put(new App(app.definition().withInstances(count), version, app.configVersion(), at, app.sameConfigs()));
+        state.put(new App(
+                app.definition().withInstances(count),
+                version,
+                app.configVersion(),
+                at,
+                app.sameConfigs(),
+                app.createdAt()));
     }
 
     /** Ends these instances; they are replaced. */

@@ -182,7 +182,7 @@ final class JointChange {
             refuse(noPort());
         } else if (current.isEmpty()) {
             apps++;
-            add(assigned.get(), Action.StartApplication, false, at -> new App(assigned.get(), at, at, at));
+            add(assigned.get(), Action.StartApplication, false, at -> App.created(assigned.get(), at));
         } else if (assigned.equals(before) && !undoesRestart(current.get())) {
             unchanged.add(current.get().version());
         } else {
@@ -257,13 +257,19 @@ final class JointChange {
                     wanted,
                     Action.RestartApplication,
                     !history.includesHealthy(wanted.id(), same),
-                    at -> new App(wanted, at, at, scaledAt.apply(at), same));
+                    at -> new App(wanted, at, at, scaledAt.apply(at), same, current.createdAt()));
         } else {
             add(
                     wanted,
                     Action.ScaleApplication,
                     false,
-                    at -> new App(wanted, at, current.configVersion(), scaledAt.apply(at), current.sameConfigs()));
+                    at -> new App(
+                            wanted,
+                            at,
+                            current.configVersion(),
+                            scaledAt.apply(at),
+                            current.sameConfigs(),
+                            current.createdAt()));
         }
     }
 
@@ -273,7 +279,7 @@ final class JointChange {
                 current.definition(),
                 Action.RestartApplication,
                 true,
-                at -> new App(current.definition(), at, at, current.lastScalingAt()));
+                at -> new App(current.definition(), at, at, current.lastScalingAt(), List.of(), current.createdAt()));
         return this;
     }
 

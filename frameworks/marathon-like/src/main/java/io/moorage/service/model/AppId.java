@@ -107,4 +107,10 @@ public record AppId(String value) implements Comparable<AppId> {
         return String.join(".", List.of(value.substring(1).split("/", -1)).reversed())
                 .intern();
     }
+
+    /** Returns the task name as one DNS label of at most this length. Plugins cannot use the DNS server's own code. */
+    public String dnsLabel(int lengthMax) {
+        var name = taskName().replace('.', '-');
+        return name.length() <= lengthMax ? name : name.substring(0, lengthMax).replaceFirst("-+$", "");
+    }
 }

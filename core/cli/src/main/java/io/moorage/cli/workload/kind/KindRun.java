@@ -7,6 +7,7 @@ import io.moorage.cli.command.Verb;
 import io.moorage.cli.workload.definition.Definition;
 import io.moorage.cli.workload.definition.PassedVariables;
 import io.moorage.cli.workload.definition.Rejections;
+import java.util.function.Consumer;
 
 /** Submits a definition that names its {@code kind} to the plugin that serves the kind. */
 public final class KindRun implements Submission {
@@ -15,9 +16,16 @@ public final class KindRun implements Submission {
     private final Definition definition;
     private final KindClient kind;
     private final boolean needsSibling;
+    private final Consumer<String> warnings;
     private String id;
 
     public KindRun(MasterClient master, RunRequest request) {
+        this(master, request, id -> {});
+    }
+
+    /** Calls {@code warnings} with the workload's ID after a dry run or a submission. */
+    public KindRun(MasterClient master, RunRequest request, Consumer<String> warnings) {
+        this.warnings = warnings;
         this.request = request;
         verb = request.verb();
         definition = request.definition();
@@ -53,6 +61,7 @@ public final class KindRun implements Submission {
                 .put("id", id)
                 .put("exists", current.isPresent())
                 .put("validated", !needsSibling);
+        warnings.accept(id);
         return FieldDiff.print(verb, (current.isPresent() ? "~ " : "+ ") + kind.reference(id), diff, json);
     }
 
@@ -60,6 +69,7 @@ public final class KindRun implements Submission {
     public void submit() {
         boolean created = send(false).path("created").asBoolean();
         verb.say("%s %s.".formatted(created ? "Created" : "Updated", kind.reference(id)));
+        warnings.accept(id);
     }
 
     @Override

@@ -84,7 +84,7 @@ record AppDescription(Verb verb, Services services, App app) {
     }
 
     private void addresses(JsonNode service) {
-        var names = new AppDnsNames(service);
+        var names = services.dnsNames(app.id());
         field("DNS name", names.name().orElse("none"));
         names.shortenedSrvName().ifPresent(name -> field("SRV name", name));
         names.warnings().forEach(verb::warn);

@@ -1,12 +1,12 @@
 package io.moorage.cli.workload.service;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.moorage.cli.client.Json;
 import io.moorage.protocol.dns.DnsLabels;
 import io.moorage.protocol.dns.ServiceNames;
-import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 
 /** The DNS names of one app, and its conflicts with other apps. */
 final class AppDnsNames {
@@ -16,12 +16,13 @@ final class AppDnsNames {
     private final List<String> ids;
     private final ServiceNames names;
 
-    /** Reads a response of {@code /v2/discovery/apps/ID}. */
-    AppDnsNames(JsonNode service) {
-        id = service.path("id").asText();
-        ids = new ArrayList<>(List.of(id));
-        ids.addAll(Json.texts(service.path("similarIds")));
-        names = new ServiceNames(ids);
+    /** Reads a response of {@code /v2/discovery/similar/ID}. An app that does not exist yet will be the newest. */
+    AppDnsNames(JsonNode similar) {
+        id = similar.path("id").asText();
+        var createdAt = new TreeMap<>(Map.of(id, Long.MAX_VALUE));
+        similar.path("createdAt").forEachEntry((app, millis) -> createdAt.put(app, millis.asLong()));
+        ids = List.copyOf(createdAt.keySet());
+        names = new ServiceNames(createdAt);
     }
 
     Optional<String> name() {

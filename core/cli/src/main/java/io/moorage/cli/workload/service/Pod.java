@@ -6,7 +6,10 @@ import io.moorage.cli.client.MasterClient;
 import io.moorage.cli.command.Verb;
 import io.moorage.cli.text.Words;
 import io.moorage.cli.workload.kind.ChangeOptions;
+import io.moorage.cli.workload.kind.KindRun;
 import io.moorage.cli.workload.kind.ReportFollower;
+import io.moorage.cli.workload.kind.RunRequest;
+import io.moorage.cli.workload.kind.Submission;
 import io.moorage.cli.workload.kind.Workload;
 import io.moorage.cli.workload.kind.WorkloadReport;
 import java.util.Optional;
@@ -28,6 +31,11 @@ public final class Pod extends WorkloadReport implements Deployable {
         return new Services(client().master());
     }
 
+    /** Adds the warnings of services to the submission of a pod. */
+    public static Submission submission(MasterClient master, RunRequest request) {
+        return new KindRun(master, request, id -> new Services(master).warnOfDnsConflicts(id, request.verb()));
+    }
+
     @Override
     public void describe(Verb verb) {
         super.describe(verb);
@@ -35,6 +43,7 @@ public final class Pod extends WorkloadReport implements Deployable {
                 .discovery(id())
                 .ifPresent(found ->
                         PublishedAddresses.print(found, (name, value) -> verb.say("%s: %s".formatted(name, value))));
+        services().warnOfDnsConflicts(id(), verb);
     }
 
     @Override

@@ -80,6 +80,7 @@ final class ServiceRun implements Submission {
                         .before(app.explanation().sentences())
                         .forEach(verb::say));
         warnOfIgnoredMappings();
+        services.warnOfDnsConflicts(id, verb);
         return json;
     }
 
@@ -134,8 +135,7 @@ final class ServiceRun implements Submission {
                                 : "Changed %s.")
                 .orElse("Created %s.")
                 .formatted(id));
-        services.discovery(id)
-                .ifPresent(service -> new AppDnsNames(service).warnings().forEach(verb::warn));
+        services.warnOfDnsConflicts(id, verb);
     }
 
     @Override

@@ -6,6 +6,7 @@ import io.moorage.cli.client.DryRun;
 import io.moorage.cli.client.FailedException;
 import io.moorage.cli.client.Json;
 import io.moorage.cli.client.MasterClient;
+import io.moorage.cli.command.Verb;
 import io.moorage.cli.tasks.client.Sandbox;
 import io.moorage.cli.tasks.client.Task;
 import io.moorage.cli.text.Table;
@@ -133,6 +134,17 @@ public record Services(MasterClient master) implements BundledKind {
 
     Optional<JsonNode> discovery(String id) {
         return optional("/v2/discovery/apps", id);
+    }
+
+    /** An older master reports no conflicts. */
+    AppDnsNames dnsNames(String id) {
+        return new AppDnsNames(optional("/v2/discovery/similar", id)
+                .orElseGet(() -> Json.object().put("id", id.startsWith("/") ? id : "/" + id)));
+    }
+
+    /** Warns if an app or pod, which need not exist yet, has the same DNS name as another. */
+    public void warnOfDnsConflicts(String id, Verb verb) {
+        dnsNames(id).warnings().forEach(verb::warn);
     }
 
     Optional<JsonNode> autoscaling(String id) {

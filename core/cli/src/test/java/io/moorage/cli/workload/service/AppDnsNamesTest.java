@@ -10,6 +10,17 @@ class AppDnsNamesTest {
     private static final String CUT = "a".repeat(62);
 
     @Test
+    void shouldLeaveTheNameToTheExistingAppInADryRun() {
+        var json = Json.object().put("id", "/api-shop");
+        json.putObject("createdAt").put("/shop/api", 5);
+
+        assertThat(new AppDnsNames(json).warnings())
+                .singleElement()
+                .asString()
+                .endsWith("It resolves only to '/shop/api'. Rename one of them.");
+    }
+
+    @Test
     void shouldWarnBothAppsAndNameTheAlternative() {
         var nested = names("/shop/api", "/api-shop");
         var flat = names("/api-shop", "/shop/api");
@@ -44,7 +55,8 @@ class AppDnsNamesTest {
 
     private static AppDnsNames names(String id, String... similar) {
         var json = Json.object().put("id", id);
-        List.of(similar).forEach(json.putArray("similarIds")::add);
+        var createdAt = json.putObject("createdAt").put(id, 0);
+        List.of(similar).forEach(other -> createdAt.put(other, 0));
         return new AppDnsNames(json);
     }
 }

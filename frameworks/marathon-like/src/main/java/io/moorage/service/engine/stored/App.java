@@ -13,19 +13,22 @@ import java.util.List;
  * @param configVersion of the last change that replaces instances
  * @param lastScalingAt the version that last changed the count, or a later time; see {@link #scaledOnHold}
  * @param sameConfigs earlier configuration versions that equal this one and still had instances when it was stored
+ * @param createdAt the first version, or the epoch for an app from before release 0.3
  */
 public record App(
         AppDefinition definition,
         Instant version,
         Instant configVersion,
         Instant lastScalingAt,
-        List<Instant> sameConfigs) {
+        List<Instant> sameConfigs,
+        Instant createdAt) {
     public App {
         sameConfigs = List.copyOf(sameConfigs);
     }
 
-    public App(AppDefinition definition, Instant version, Instant configVersion, Instant lastScalingAt) {
-        this(definition, version, configVersion, lastScalingAt, List.of());
+    /** Returns the first version of an app. */
+    public static App created(AppDefinition definition, Instant at) {
+        return new App(definition, at, at, at, List.of(), at);
     }
 
     /** Returns whether the instance has this configuration, so that it need not be replaced. */
@@ -40,7 +43,7 @@ public record App(
 
     /** Returns a copy with another count in the same version. It is for planning and reports, and must not be stored. */
     public App withInstances(int count) {
-        return new App(definition.withInstances(count), version, configVersion, lastScalingAt, sameConfigs);
+        return new App(definition.withInstances(count), version, configVersion, lastScalingAt, sameConfigs, createdAt);
     }
 
     public Rollout rollout() {

@@ -48,6 +48,9 @@ public final class StateCodec {
         time(json, "configVersion", app.configVersion());
         time(json, "lastScalingAt", app.lastScalingAt());
         app.sameConfigs().forEach(at -> json.withArrayProperty("sameConfigs").add(at.toEpochMilli()));
+        if (!app.createdAt().equals(Instant.EPOCH)) {
+            json.put("createdAt", app.createdAt().toEpochMilli());
+        }
         return json;
     }
 
@@ -60,7 +63,8 @@ public final class StateCodec {
                 json.path("sameConfigs")
                         .valueStream()
                         .map(at -> Instant.ofEpochMilli(at.longValue()))
-                        .toList());
+                        .toList(),
+                Instant.ofEpochMilli(json.path("createdAt").longValue()));
     }
 
     private static AppDefinition readDefinition(JsonNode json) {
