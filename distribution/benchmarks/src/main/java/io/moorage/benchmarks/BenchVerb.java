@@ -14,6 +14,7 @@ import picocli.CommandLine.Spec;
         name = "bench",
         synopsisSubcommandLabel = "NAME",
         subcommands = {
+            AddressesCommand.class,
             ColocationCommand.class,
             ConsoleBenchmark.class,
             CronCommand.class,

@@ -44,6 +44,12 @@ class BenchVerbTest {
     }
 
     @Test
+    void shouldRefuseToMeasureAddressesWithoutAgents() {
+        assertThat(moor("bench", "addresses", "--agents", "0")).isEqualTo(2);
+        assertThat(err.toString(StandardCharsets.UTF_8)).contains("Specify 1 to 1000 agents");
+    }
+
+    @Test
     void shouldSayHowOneBenchmarkIsCalled() {
         // when
         int helped = moor("bench", "wire", "--help");

@@ -31,7 +31,9 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SortedSet;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -55,6 +57,14 @@ public final class LinkedAgent implements AutoCloseable, WebSocket.Listener {
         default boolean goOn() {
             return false;
         }
+
+        /** Returns what the agent advertises; by default nothing, like an agent of the first release. */
+        default SortedSet<String> capabilities() {
+            return new TreeSet<>();
+        }
+
+        /** Sees each message before the agent handles it. */
+        default void received(ToAgent message) {}
     }
 
     private final String hostname;
@@ -141,12 +151,21 @@ public final class LinkedAgent implements AutoCloseable, WebSocket.Listener {
                 named,
                 Optional.empty(),
                 "bench",
-                new AgentInfo(hostname, "127.0.0.1", 1, resources, new TreeMap<>(), "bench"),
+                new AgentInfo(
+                        hostname,
+                        "127.0.0.1",
+                        1,
+                        resources,
+                        new TreeMap<>(),
+                        "bench",
+                        Optional.empty(),
+                        watcher.capabilities()),
                 1,
                 had));
     }
 
     private void answer(ToAgent message, Instant at) {
+        watcher.received(message);
         switch (message) {
             case ToAgent.Leading leading -> list(knownId);
             case ToAgent.Named named -> list(Optional.of(named.agentId()));
@@ -193,6 +212,12 @@ public final class LinkedAgent implements AutoCloseable, WebSocket.Listener {
         }
     }
 
+    /** Reports the result of a running task's health check. */
+    public void reportHealth(FrameworkId frameworkId, TaskId id, boolean healthy) {
+        var status = status(id, TaskState.TASK_RUNNING, Optional.of(healthy));
+        say(new ToMaster.StatusUpdates(List.of(new ToMaster.StatusUpdate(frameworkId, status, status.state()))));
+    }
+
     private void kill(ToAgent.Kill kill) {
         if (tasks.get(kill.taskId()) == TaskState.TASK_RUNNING) {
             tell(kill.frameworkId(), List.of(kill.taskId()), TaskState.TASK_KILLED);
@@ -220,12 +245,12 @@ public final class LinkedAgent implements AutoCloseable, WebSocket.Listener {
             var some = ids.subList(from, Math.min(ids.size(), from + LinkProtocol.UPDATES_MAX));
             some.forEach(id -> tasks.put(id, state));
             say(new ToMaster.StatusUpdates(some.stream()
-                    .map(id -> new ToMaster.StatusUpdate(frameworkId, status(id, state), state))
+                    .map(id -> new ToMaster.StatusUpdate(frameworkId, status(id, state, Optional.empty()), state))
                     .toList()));
         }
     }
 
-    private TaskStatus status(TaskId id, TaskState state) {
+    private TaskStatus status(TaskId id, TaskState state, Optional<Boolean> healthy) {
         return new TaskStatus(
                 id,
                 state,
@@ -235,7 +260,7 @@ public final class LinkedAgent implements AutoCloseable, WebSocket.Listener {
                 Optional.of(registered.join()),
                 Instant.now(),
                 Optional.of(new StatusUuid(UUID.randomUUID().toString())),
-                Optional.empty(),
+                healthy,
                 state.terminal() ? Optional.of(new ExitStatus.Exited(0)) : Optional.empty());
     }
 
