@@ -57,6 +57,7 @@ import io.moorage.master.state.StateRoute;
 import io.moorage.master.status.Readiness;
 import io.moorage.master.status.StatusRoutes;
 import io.moorage.master.tokens.AccessRoute;
+import io.moorage.master.tokens.RightsRoute;
 import io.moorage.master.tokens.TokenIssuer;
 import io.moorage.master.tokens.TokenRoutes;
 import io.moorage.master.usage.history.UsageHistory;
@@ -225,6 +226,7 @@ final class MasterFeatures {
                 new SecretRoutes(context, secrets),
                 new TokenRoutes(new TokenIssuer(resources.tokens(), Clock.systemUTC())),
                 new AccessRoute(loop, authority, context.gate()),
+                new RightsRoute(plugins.host()),
                 new MembershipRoutes(membership, loop, secrets.exchange()),
                 new BackupRoutes(context, resources.data().plugins(), workloads, volumes),
                 new UsageReportRoutes(context, links.usage(), chronicle.evictions(), usage.store(), usageReports),

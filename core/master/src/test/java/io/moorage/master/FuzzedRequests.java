@@ -26,6 +26,7 @@ final class FuzzedRequests {
             "GET /moorage/v1/agents/none",
             "GET /moorage/v1/quota",
             "GET /moorage/v1/access",
+            "GET /moorage/v1/access/rights?role=a/b&framework=f&task=t",
             "GET /moorage/v1/explain/frameworks/none",
             "GET /moorage/v1/explain/roles/a/b",
             "GET /moorage/v1/explain/workloads/service/a/b",

@@ -1,11 +1,9 @@
 package io.moorage.master.exec;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.moorage.api.ExecutorInfo;
 import io.moorage.api.FrameworkId;
 import io.moorage.api.Role;
 import io.moorage.api.TaskId;
-import io.moorage.api.TaskInfo;
 import io.moorage.api.TaskKey;
 import io.moorage.api.TerminalSize;
 import io.moorage.api.containerizer.ExecRequest;
@@ -95,22 +93,16 @@ public final class ExecRoutes implements Feature {
                     404,
                     "Task '%s' is not running.".formatted(key.taskId().value()));
         } else if (authorize(
-                context, key, Optional.of(task.get().role()), user(task.get().info()))) {
+                context,
+                key,
+                Optional.of(task.get().role()),
+                ExecPolicy.user(task.get().info()))) {
             reserve(context, agent.orElseThrow(), key, request);
         }
     }
 
     private static TaskKey task(RoutingContext context) {
         return new TaskKey(new FrameworkId(context.pathParam("frameworkId")), new TaskId(context.pathParam("taskId")));
-    }
-
-    private static String user(TaskInfo task) {
-        return task.executor()
-                .filter(ExecutorInfo::custom)
-                .map(ExecutorInfo::command)
-                .orElse(task.command())
-                .user()
-                .orElse("");
     }
 
     private void reserve(RoutingContext context, LiveAgent agent, TaskKey task, ExecRequest request) {

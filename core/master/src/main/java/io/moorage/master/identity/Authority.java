@@ -45,6 +45,10 @@ public final class Authority {
         this.loop = loop;
     }
 
+    Acls acls() {
+        return acls;
+    }
+
     /** Of something that no role has: a caller who is confined to roles has no part in it. */
     public boolean allows(Caller caller, Action action, Optional<String> object) {
         return caller.owner() || (!caller.confined() && acls.allow(action, caller.principal(), object));
@@ -257,7 +261,7 @@ public final class Authority {
         return switch (command) {
             case Command.TearDownFramework c ->
                 framework(c.frameworkId())
-                        .map(info -> allowsOf(caller, Action.TEARDOWN_FRAMEWORK, info, info.principal()))
+                        .map(info -> tearsDown(caller, info))
                         .orElse(true); // what is not there is refused as such
             case Command.SetQuotas c ->
                 c.quotas().entrySet().stream()
@@ -333,19 +337,19 @@ public final class Authority {
         };
     }
 
+    boolean tearsDown(Caller caller, FrameworkInfo framework) {
+        return allowsOf(caller, Action.TEARDOWN_FRAMEWORK, framework, framework.principal());
+    }
+
     /** A plugin's task is killed through the plugin's routes, and any other task by a teardown of its framework. */
-    private boolean mayKill(Caller caller, ClusterState state, TaskKey task) {
+    boolean mayKill(Caller caller, ClusterState state, TaskKey task) {
         return state.decided()
                 .framework(task.frameworkId())
                 .map(framework -> sight(caller).task(state, task)
                         && framework
                                 .plugin()
                                 .map(plugin -> mayUse(caller, plugin, false))
-                                .orElseGet(() -> allowsOf(
-                                        caller,
-                                        Action.TEARDOWN_FRAMEWORK,
-                                        framework.info(),
-                                        framework.info().principal())))
+                                .orElseGet(() -> tearsDown(caller, framework.info())))
                 .orElse(seesAll(caller));
     }
 
@@ -364,7 +368,7 @@ public final class Authority {
      *
      * @param withinParent whether the change can take nothing from roles outside the role's parent
      */
-    private boolean changesShare(Caller caller, Action action, Role role, boolean withinParent) {
+    boolean changesShare(Caller caller, Action action, Role role, boolean withinParent) {
         return allows(caller, action, role)
                 && (!caller.confined()
                         || (withinParent && !caller.roles().contains(role))

@@ -22,6 +22,9 @@ public record Caller(
     /** Anybody, where nobody is asked who they are. */
     public static final Caller ANYBODY = new Caller(Optional.empty(), List.of(), false, false, Optional.empty());
 
+    /** A caller without credentials, where only changes are authenticated. */
+    public static final Caller VISITOR = new Caller(Optional.empty(), List.of(), true, false, Optional.empty());
+
     /** Whoever can read the key of a master on its own host. */
     static final Caller OWNER = new Caller(Optional.of("owner"), List.of(), false, true, Optional.empty());
 

@@ -1,8 +1,10 @@
 package io.moorage.master.identity;
 
+import io.moorage.api.ExecutorInfo;
 import io.moorage.api.FrameworkInfo;
 import io.moorage.api.PluginId;
 import io.moorage.api.Role;
+import io.moorage.api.TaskInfo;
 import io.moorage.api.TaskKey;
 import io.moorage.api.tenancy.LaunchPolicy;
 import io.moorage.api.tenancy.Requester;
@@ -30,6 +32,16 @@ public final class ExecPolicy {
      * @param user the user that its command specifies; empty counts as root
      */
     public record Container(FrameworkInfo framework, Optional<PluginId> plugin, Optional<Role> role, String user) {}
+
+    /** Returns the user of a task's container; empty if the task names none. */
+    public static String user(TaskInfo task) {
+        return task.executor()
+                .filter(ExecutorInfo::custom)
+                .map(ExecutorInfo::command)
+                .orElse(task.command())
+                .user()
+                .orElse("");
+    }
 
     /** Returns why the caller is denied. Besides {@code exec_tasks}, it must be able to view and launch such a task. */
     static Optional<String> denial(Acls acls, Caller caller, Container container) {

@@ -165,6 +165,13 @@ public final class Gate {
         return Optional.empty();
     }
 
+    /** Returns who a change with this read's credentials would be from. Responds and returns nothing if they are invalid. */
+    public Optional<Caller> identifyWriter(RoutingContext context) {
+        return config.readwrite() && context.request().getHeader(HttpHeaders.AUTHORIZATION) == null
+                ? Optional.of(Caller.VISITOR)
+                : identify(context, Realm.NATIVE_READWRITE);
+    }
+
     /** Whether somebody who came in where one only looks may change something as well. */
     public boolean mayChange(Caller caller) {
         return !caller.readOnly() && (!config.readwrite() || caller.principal().isPresent());

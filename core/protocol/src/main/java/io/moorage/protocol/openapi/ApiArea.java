@@ -12,6 +12,7 @@ import io.moorage.protocol.api.MembershipApi;
 import io.moorage.protocol.api.MetricsApi;
 import io.moorage.protocol.api.PeerApi;
 import io.moorage.protocol.api.PluginApi;
+import io.moorage.protocol.api.RightsApi;
 import io.moorage.protocol.api.RoleApi;
 import io.moorage.protocol.api.SecretApi;
 import io.moorage.protocol.api.SharingApi;
@@ -46,7 +47,8 @@ public record ApiArea(String tag, String description, List<Class<?>> declaration
             new ApiArea("tasks", "Sandbox files, exec and measured usage", List.of(TaskApi.class)),
             new ApiArea("explanations", "Why work is waiting", List.of(ExplainApi.class)),
             new ApiArea("plugins", "Plugins of the master and agents", List.of(PluginApi.class)),
-            new ApiArea("security", "Access tokens and secrets", List.of(TokenApi.class, SecretApi.class)),
+            new ApiArea(
+                    "security", "Access tokens and secrets", List.of(TokenApi.class, RightsApi.class, SecretApi.class)),
             new ApiArea("backup", "Backup and restore", List.of(BackupApi.class)),
             new ApiArea("workloads", "Workloads of every kind", List.of(WorkloadApi.class)),
             new ApiArea("batch", "Batch jobs and workflows", List.of()),
