@@ -5,6 +5,8 @@ set -euo pipefail
 cd "$(dirname "$0")/../../.."
 
 NODE_MIN=18
+# The editor reads YAML with the CLI's table of field types.
+FIELDS=../cli/src/main/resources/io/moorage/cli/workload/definition/fields.json
 mkdir -p "$1/classes"
 target=$(cd "$1" && pwd)
 out=$target/classes/META-INF/resources/moorage-ui
@@ -21,7 +23,7 @@ plain_page() {
 
 is_up_to_date() {
   [ -f "$stamp" ] && [ -f "$out/files.txt" ] &&
-    [ -z "$(find src/main package.json package-lock.json ! -name schema.d.ts -newer "$stamp" -print | head -n 1)" ]
+    [ -z "$(find src/main package.json package-lock.json "$FIELDS" ! -name schema.d.ts -newer "$stamp" -print | head -n 1)" ]
 }
 
 if [ -z "${MOOR_CHECK_TYPES:-}" ] && is_up_to_date; then exit 0; fi

@@ -1,5 +1,6 @@
 import { ActionButton, DialogButton, Field, FormDialog, Notice, toast } from '../components';
 import { apiPath, call } from '../data/http';
+import { useRights } from '../data/rights';
 import { plural, shortTaskId } from '../format';
 import type { AgentDetail, DrainRequest } from '../schema';
 
@@ -33,9 +34,11 @@ function DrainDialog({ agent, onClose }: { agent: AgentDetail; onClose: () => vo
 }
 
 export function AgentActions({ agent }: { agent: AgentDetail }) {
+  const { may } = useRights();
   if (agent.status === 'gone') return null;
   const post = (command: string) => () => call('POST', apiPath('agents', agent.id, command));
   const toggle = agent.deactivatedAt || agent.drain ? 'Reactivate' : 'Deactivate';
+  const mayToggle = may(toggle === 'Reactivate' ? 'reactivateAgents' : 'deactivateAgents');
   const markGone = {
     title: `Mark ${agent.hostname} as gone?`,
     text: "This cannot be undone. The agent's tasks, reservations and volumes are lost, and it cannot register again.",
@@ -43,9 +46,9 @@ export function AgentActions({ agent }: { agent: AgentDetail }) {
   };
   return (
     <>
-      {agent.drain?.state !== 'DRAINING' && <ActionButton label={toggle} run={post(toggle.toLowerCase())} />}
-      {agent.drain?.state !== 'DRAINED' && <DialogButton text="Drain">{(close) => <DrainDialog agent={agent} onClose={close} />}</DialogButton>}
-      {(!agent.connected || agent.drain?.state === 'DRAINED') && <ActionButton class="danger" label="Mark gone" question={markGone} run={post('gone')} />}
+      {mayToggle && agent.drain?.state !== 'DRAINING' && <ActionButton label={toggle} run={post(toggle.toLowerCase())} />}
+      {may('drainAgents') && agent.drain?.state !== 'DRAINED' && <DialogButton text="Drain">{(close) => <DrainDialog agent={agent} onClose={close} />}</DialogButton>}
+      {may('markAgentsGone') && (!agent.connected || agent.drain?.state === 'DRAINED') && <ActionButton class="danger" label="Mark gone" question={markGone} run={post('gone')} />}
     </>
   );
 }

@@ -1,5 +1,6 @@
 import { AllocationTiles, Badge, Card, type Fact, Facts, Loaded, Notice, PageHeader, StatusBadge, Tabs, Time } from '../components';
 import { apiPath } from '../data/http';
+import { useRights } from '../data/rights';
 import { useData } from '../data/use-data';
 import { EventTable } from '../events/list';
 import { formatDuration, formatTime, plural } from '../format';
@@ -34,6 +35,7 @@ function Conditions({ agent: { drain, maintenance, whyNotOffered, tasks } }: { a
 }
 
 function Overview({ agent }: { agent: AgentDetail }) {
+  const { may } = useRights();
   const runtimes = (agent.runtimes ?? []).map(({ name, available, warning }): Fact => [
     name,
     <>
@@ -45,7 +47,7 @@ function Overview({ agent }: { agent: AgentDetail }) {
   return (
     <>
       <AllocationTiles allocated={agent.allocated} total={agent.total} reclaimed={agent.reclaim?.reclaimed} revocableInUse={agent.reclaim?.revocableInUse} />
-      <UsagePlots agent={agent.id} />
+      {may('viewAgentUsage') && <UsagePlots agent={agent.id} />}
       <div class="columns">
         <Card title="Host">
           <Facts

@@ -1,24 +1,16 @@
-import { type Column, PageHeader, ServerTable, roleColumn, statusColumn, timeColumn } from '../components';
-import type { WorkloadRow } from '../schema';
-import { CreateLink, nameColumn, readyColumn, workloadList } from '../workloads/columns';
-
-const COLUMNS: Column<WorkloadRow>[] = [
-  nameColumn,
-  statusColumn,
-  { ...readyColumn, title: 'Succeeded' },
-  { id: 'running', title: 'Running', sortable: true, numeric: true, value: (row) => row.details.running },
-  { id: 'failed', title: 'Failed', sortable: true, numeric: true, value: (row) => row.details.failed },
-  roleColumn,
-  timeColumn('submittedAt', 'Submitted', (row) => row.details.submittedAt),
-];
+import { PageHeader } from '../components';
+import { CreateLink } from '../workloads/columns';
+import { StoredList } from './stored';
+import { BatchTable } from './table';
 
 export function BatchesPage() {
   return (
     <>
-      <PageHeader title="Batches" description="Task arrays and workflows that run to completion.">
-        <CreateLink kind="batch" noun="batch" />
+      <PageHeader title="Batch and workflows" description="Task arrays and workflows that run to completion.">
+        <CreateLink kind="batch" noun="batch job" />
       </PageHeader>
-      <ServerTable {...workloadList} title="Batches" defaultSort="-submittedAt" filter={{ kind: 'batch' }} columns={COLUMNS} empty="No batches yet." />
+      <BatchTable title="Batch jobs" empty="No batch jobs or workflows yet." />
+      <StoredList />
     </>
   );
 }

@@ -1,16 +1,16 @@
 /** The page of a batch job, a workflow or one of its steps. */
-import { ActionButton, Card, type Fact, Loaded, PageHeader, StatusBadge, type Tab, Tabs, Time } from '../components';
+import { ActionButton, Card, Loaded, MayChange, PageHeader, StatusBadge, type Tab, Tabs, Time } from '../components';
 import { call } from '../data/http';
 import { useData } from '../data/use-data';
 import { KINDS } from '../editor/definitions';
-import { DefinitionView, code, describeResources, pairs } from '../editor/view';
-import { formatDuration } from '../format';
+import { DefinitionView } from '../editor/view';
 import { Explain } from '../frameworks/explain';
-import type { Batch, BatchDefinition, BatchStatus } from '../schema';
+import type { Batch, BatchStatus } from '../schema';
 import { href, navigate } from '../shell/router';
 import { UsagePlots } from '../usage/plots';
 import { Reasons, useCauses } from '../workloads/status';
 import { batchPath, retry } from './api';
+import { batchFacts } from './facts';
 import { Progress } from './progress';
 import { Dependencies, Steps } from './steps';
 import { BatchTasks, BatchTimeline } from './tasks';
@@ -35,7 +35,11 @@ export function BatchPage({ id }: { id: string }) {
           ]
         }
       >
-        {job && <Controls job={job} />}
+        {job && (
+          <MayChange kind="batch">
+            <Controls job={job} />
+          </MayChange>
+        )}
       </PageHeader>
       <Loaded result={result}>
         {(status) => (
@@ -54,12 +58,17 @@ export function BatchPage({ id }: { id: string }) {
   );
 }
 
-function Controls({ job: { id, state, failed, endedAt, workflow } }: { job: Batch }) {
+function Controls({ job: { id, state, failed, endedAt, workflow, steps } }: { job: Batch }) {
   const verb = endedAt ? 'Remove' : 'Cancel';
   const text = `${endedAt ? '' : 'Running tasks will be killed. '}The job and its results will be deleted.`;
   return (
     <>
       {failed > 0 && <ActionButton label="Retry failed tasks" class="primary" run={() => retry(id, { failed: true })} />}
+      {(steps || workflow) && state !== 'succeeded' && state !== 'removing' && (
+        <a class="button" href={href(['batches', workflow ?? id, 'edit'])}>
+          Correct steps
+        </a>
+      )}
       <a class="button" href={href(['create'], { kind: 'batch', from: workflow ?? id })}>
         Edit a copy
       </a>
@@ -86,17 +95,6 @@ function tabs(status: BatchStatus): Tab[] {
       ? [{ id: 'dependencies', title: 'Dependencies', render: () => <Dependencies {...status} /> }]
       : []),
     { id: 'usage', title: 'Usage', render: () => <UsagePlots kind="batch" workload={id} /> },
-    { id: 'definition', title: 'Definition', render: () => <DefinitionView key={job.createdAt} kind="batch" id={id} facts={facts} /> },
+    { id: 'definition', title: 'Definition', render: () => <DefinitionView key={job.createdAt} kind="batch" id={id} facts={batchFacts} /> },
   ];
 }
-
-const facts = (job: BatchDefinition): Fact[] => [
-  ['Role', job.role ?? '*'],
-  ['Command', code(job.command)],
-  ['Per task', describeResources(job)],
-  ['Concurrency', job.concurrency],
-  ['Attempts', job.retry?.attempts],
-  ['Time limit', job.timeoutSeconds && formatDuration(job.timeoutSeconds)],
-  ['Environment', pairs(job.env)],
-  ...(job.steps ?? []).map((step): Fact => [`Step ${step.name}`, [code(step.command), <small>{describeResources(step)}</small>]]),
-];

@@ -1,5 +1,6 @@
 /** The dependencies between the steps of a workflow, and between batch jobs. */
-import { ActionButton, ClientTable, type Column, StatusBadge } from '../components';
+import { ActionButton, ClientTable, type Column, StatusBadge, withActions } from '../components';
+import { useRights } from '../data/rights';
 import { Graph, type GraphNode } from '../diagrams';
 import { formatNumber } from '../format';
 import type { Batch, BatchStatus, BatchStep } from '../schema';
@@ -31,6 +32,7 @@ const conditionOf = ({ after, afterFailure, afterAlways }: BatchStep): string =>
     .join('; ');
 
 export function Steps({ workflow, steps }: { workflow: string; steps: BatchStep[] }) {
+  const mayChange = useRights().changesKind('batch');
   const rerun = ({ name, state }: BatchStep) =>
     (state === 'succeeded' || state === 'failed') && (
       <ActionButton
@@ -57,7 +59,7 @@ export function Steps({ workflow, steps }: { workflow: string; steps: BatchStep[
   return (
     <>
       <Graph nodes={steps.map((step) => node(step, parentsOf(step)))} />
-      <ClientTable title="Steps" prefix="steps." columns={columns} rows={steps} rowKey={(step) => step.id} />
+      <ClientTable title="Steps" prefix="steps." columns={withActions(mayChange, columns)} rows={steps} rowKey={(step) => step.id} />
     </>
   );
 }

@@ -1,6 +1,7 @@
 /** The tasks of a batch job or workflow. */
 import { ActionButton, type Column, Empty, ServerTable, StatusBadge } from '../components';
 import { withQuery } from '../data/http';
+import { useRights } from '../data/rights';
 import { useData } from '../data/use-data';
 import { type Span, Timeline } from '../diagrams';
 import { pairs } from '../editor/view';
@@ -15,12 +16,13 @@ const TIMELINE_TASKS_MAX = 25;
 const nameOf = ({ step = 'Task', index }: Result): string => `${step} ${index}`;
 
 export function BatchTasks({ job, frameworkId }: { job: Batch; frameworkId?: string }) {
+  const mayChange = useRights().changesKind('batch');
   const actions = (task: Result) => {
     const jobId = job.steps?.find((step) => step.name === task.step)?.id ?? job.id;
     return (
       <>
         {task.state === 'live' && task.taskId && <KillButton small kind="batch" workload={jobId} taskId={task.taskId} />}
-        {task.state === 'failed' && (
+        {mayChange && task.state === 'failed' && (
           <ActionButton label={`Retry ${nameOf(task)}`} class="small" run={() => retry(jobId, { indices: `${task.index}-${task.index}` })}>
             Retry
           </ActionButton>

@@ -6,6 +6,7 @@ export * from './icon';
 export * from './inline';
 export * from './layout';
 export * from './lazy';
+export * from './may-change';
 export * from './meter';
 export * from './notice';
 export * from './paged-table';

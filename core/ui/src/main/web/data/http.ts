@@ -1,4 +1,5 @@
 /** JSON requests to the master and its plugins. */
+import { parseResponse } from './exact-number';
 import { request } from './identity';
 
 export type Query = Record<string, string | number | boolean | undefined>;
@@ -39,7 +40,7 @@ export async function fetchText(path: string, init: RequestInit): Promise<string
 
 export async function call<T>(method: string, path: string, body?: unknown): Promise<T> {
   const content = body === undefined ? {} : { headers: { 'content-type': 'application/json' }, body: JSON.stringify(body) };
-  return JSON.parse((await fetchText(path, { method, ...content })) || '{}') as T;
+  return parseResponse((await fetchText(path, { method, ...content })) || '{}') as T;
 }
 
 /** A path of the native API. Slashes in a segment are encoded, so that an ID with dot segments cannot address another route. */

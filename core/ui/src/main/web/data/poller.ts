@@ -1,3 +1,4 @@
+import { parseResponse } from './exact-number';
 import { ApiError, fetchText } from './http';
 import { Store } from './store';
 
@@ -48,7 +49,7 @@ export class Poller {
     try {
       const text = await fetchText(this.path, { signal: AbortSignal.any([signal, AbortSignal.timeout(TIMEOUT_MILLIS)]) });
       if (signal.aborted) return;
-      if (text !== this.text) this.result.set({ data: JSON.parse(text), loading: false });
+      if (text !== this.text) this.result.set({ data: parseResponse(text), loading: false });
       this.text = text;
       this.reachable.set(true);
       delay = Math.max(this.delayMillis, text.length / BYTES_PER_MILLI_MAX);

@@ -1,6 +1,6 @@
-/** CodeMirror views of JSON. Tab is left unbound, so it moves the focus. */
+/** CodeMirror views of definitions. Tab is left unbound, so it moves the focus. */
 import { defaultKeymap, history, historyKeymap } from '@codemirror/commands';
-import { json } from '@codemirror/lang-json';
+import { yaml } from '@codemirror/lang-yaml';
 import { bracketMatching, indentOnInput, syntaxHighlighting } from '@codemirror/language';
 import { lintGutter, lintKeymap, setDiagnostics } from '@codemirror/lint';
 import { unifiedMergeView } from '@codemirror/merge';
@@ -8,10 +8,11 @@ import { searchKeymap } from '@codemirror/search';
 import { EditorState, type Extension } from '@codemirror/state';
 import { EditorView, highlightActiveLine, keymap, lineNumbers } from '@codemirror/view';
 import { classHighlighter } from '@lezer/highlight';
-import { useLayoutEffect, useRef } from 'preact/hooks';
+import { useLayoutEffect, useMemo, useRef } from 'preact/hooks';
+import type { Problem } from '../definitions/syntax';
+import { toYaml } from '../definitions/writer';
 import { styleNonce } from '../shell/nonce';
 import './editor.css';
-import type { Problem } from './problems';
 
 function createView(parent: Element, label: string, doc: string, more: Extension): EditorView {
   const extensions = [
@@ -19,7 +20,7 @@ function createView(parent: Element, label: string, doc: string, more: Extension
     EditorView.contentAttributes.of({ 'aria-label': label }),
     EditorView.lineWrapping,
     lineNumbers(),
-    json(),
+    yaml(), // It also covers JSON.
     syntaxHighlighting(classHighlighter),
     keymap.of([...defaultKeymap, ...searchKeymap]),
     more,
@@ -27,8 +28,10 @@ function createView(parent: Element, label: string, doc: string, more: Extension
   return new EditorView({ parent, doc, extensions });
 }
 
-/** Read-only text, shown as a diff if there is an original. */
-export function CodeView({ label, text, original }: { label: string; text: string; original?: string }) {
+/** A definition as read-only YAML, shown as a diff if there is an earlier one. */
+export function CodeView({ label, value, before }: { label: string; value: unknown; before?: unknown }) {
+  const text = useMemo(() => toYaml(value).replace(/\n$/, ''), [value]);
+  const original = useMemo(() => (before === undefined ? undefined : toYaml(before).replace(/\n$/, '')), [before]);
   const parent = useRef<HTMLDivElement>(null);
   useLayoutEffect(() => {
     const diff = original === undefined ? [] : unifiedMergeView({ original, mergeControls: false, collapseUnchanged: { margin: 3 } });

@@ -1,9 +1,11 @@
 import { Notice } from '../components';
 import { useData } from '../data/use-data';
+import { readText } from '../definitions/reader';
+import { toEditableText } from '../definitions/writer';
 import { CodeView } from './code';
 import type { DefinitionKind, Stored } from './definitions';
 import type { Draft } from './drafts';
-import { merge, pretty } from './json';
+import { merge } from './json';
 
 interface Props {
   kind: DefinitionKind;
@@ -25,7 +27,7 @@ export function Conflict({ kind, base, text, onResolve }: Props) {
       </Notice>
     ) : null;
   }
-  const continueWith = (definition: unknown) => onResolve({ base: latest, text: pretty(definition) });
+  const continueWith = (definition: unknown) => onResolve({ base: latest, text: toEditableText(definition, kind.format) });
   return (
     <Notice tone="warn">
       <div class="section">
@@ -33,9 +35,9 @@ export function Conflict({ kind, base, text, onResolve }: Props) {
           <strong>This definition was changed while you were editing it.</strong> Your edit has not been applied. Merging keeps the changes
           below, except in fields and lists that you also changed. You can review the result.
         </p>
-        <CodeView label="Concurrent changes" original={pretty(base.definition)} text={pretty(latest.definition)} />
+        <CodeView label="Concurrent changes" before={base.definition} value={latest.definition} />
         <div class="row">
-          <button type="button" class="primary" onClick={() => continueWith(merge(base.definition, JSON.parse(text), latest.definition))}>
+          <button type="button" class="primary" onClick={() => continueWith(merge(base.definition, readText(text, kind.format).definition, latest.definition))}>
             Merge with my edit
           </button>
           <button type="button" onClick={() => continueWith(latest.definition)}>

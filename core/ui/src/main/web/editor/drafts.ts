@@ -14,8 +14,8 @@ addEventListener('beforeunload', (event) => {
   if (drafts.size > 0) event.preventDefault();
 });
 
-export function useDraft(key: string, initial: Draft) {
-  const [draft, setDraft] = useState(drafts.get(key) ?? initial);
+export function useDraft(key: string, initial: () => Draft) {
+  const [draft, setDraft] = useState(() => drafts.get(key) ?? initial());
   return {
     draft,
     edited: drafts.has(key),

@@ -1,16 +1,17 @@
 /** The editor of a definition, with its validation results. */
 import { useState } from 'preact/hooks';
 import { Badge, Card, type Tone, confirm, toast } from '../components';
+import type { Problem } from '../definitions/syntax';
+import { toEditableText } from '../definitions/writer';
 import { NextRuns } from '../jobs/next-runs';
 import { navigate } from '../shell/router';
 import { CodeEditor } from './code';
 import { Conflict } from './conflict';
-import type { DefinitionKind, Stored } from './definitions';
-import { type Draft, useDraft } from './drafts';
+import type { Definition, DefinitionKind, Stored } from './definitions';
+import { useDraft } from './drafts';
 import { pretty } from './json';
-import type { Problem } from './problems';
 import { ReviewDialog } from './review';
-import { type Validation, useValidation } from './validation';
+import { type Accepted, type Validation, useValidation } from './validation';
 
 const STATES: Record<Validation['state'], [Tone, string]> = {
   checking: ['neutral', 'Checking the definition…'],
@@ -23,16 +24,19 @@ const STATES: Record<Validation['state'], [Tone, string]> = {
 interface Props {
   kind: DefinitionKind;
   draftKey: string;
-  initial: Draft;
+  initial: Definition;
+  /** The stored definition, unless the workload is new. */
+  base?: Stored;
   /** Where Cancel leads. */
   back: string;
 }
 
-export function DefinitionForm({ kind, draftKey, initial, back }: Props) {
-  const { draft, edited, update, discard } = useDraft(draftKey, initial);
-  const { state, problems, preview } = useValidation(kind, draft);
+export function DefinitionForm({ kind, draftKey, initial, base, back }: Props) {
+  const { draft, edited, update, discard } = useDraft(draftKey, () => ({ base, text: toEditableText(initial, kind.format) }));
+  const { state, problems, accepted } = useValidation(kind, draft);
   const [selection, select] = useState<Problem>();
-  const [reviewed, review] = useState<Stored>();
+  const [reviewed, review] = useState<Accepted>();
+  const preview = accepted?.preview;
   const unchanged = preview && pretty(preview.definition) === pretty(draft.base?.definition);
   const [tone, advice] = STATES[state];
 
@@ -42,10 +46,10 @@ export function DefinitionForm({ kind, draftKey, initial, back }: Props) {
     discard();
     location.hash = back;
   };
-  const applied = (id: string) => {
+  const applied = (page: string, id: string) => {
     discard();
     toast(`${draft.base ? 'Updated' : 'Created'} ${id}.`);
-    navigate([kind.page, id]);
+    navigate([page, id]);
   };
   return (
     <>
@@ -67,7 +71,7 @@ export function DefinitionForm({ kind, draftKey, initial, back }: Props) {
               </button>
             ))}
             <div class="row">
-              <button type="button" class="primary" disabled={!preview || unchanged} onClick={() => review(preview)}>
+              <button type="button" class="primary" disabled={!preview || unchanged} onClick={() => review(accepted)}>
                 Review
               </button>
               <button type="button" onClick={cancel}>
@@ -81,8 +85,8 @@ export function DefinitionForm({ kind, draftKey, initial, back }: Props) {
       {reviewed && (
         <ReviewDialog
           kind={kind}
-          draft={draft}
-          preview={reviewed}
+          base={draft.base}
+          accepted={reviewed}
           onApplied={applied}
           onConflict={() => update({ ...draft })}
           onClose={() => review(undefined)}

@@ -1,12 +1,22 @@
 /** The pages that create, clone and edit workloads. */
+import type { ComponentProps } from 'preact';
 import { useRef } from 'preact/hooks';
-import { Loaded, PageHeader, lazy } from '../components';
+import { Loaded, Loading, Notice, PageHeader, lazy } from '../components';
+import { useIdentity, useRights } from '../data/rights';
 import { type Result, useData } from '../data/use-data';
 import { href, useQuery } from '../shell/router';
-import { type DefinitionKind, KINDS, type Stored } from './definitions';
-import { pretty } from './json';
+import { type Definition, type DefinitionKind, KINDS, type Stored } from './definitions';
+import { isObject } from './json';
 
-const DefinitionForm = lazy(() => import('./form').then((module) => module.DefinitionForm));
+const LazyForm = lazy(() => import('./form').then((module) => module.DefinitionForm));
+
+function DefinitionForm(props: ComponentProps<typeof LazyForm>) {
+  const { loading } = useIdentity();
+  if (useRights().changesKind(props.kind.format)) return <LazyForm {...props} />;
+  return loading ? <Loading /> : <Notice tone="info">You may not create or change workloads of this kind.</Notice>;
+}
+
+const CORRECTION = 'You can add steps, and change or remove those that have failed or not started. The other steps keep their results.';
 
 /** Keeps the first successful response, so that a later error cannot close the editor. */
 function useOriginal(kind: DefinitionKind, id: string): Result<Stored> {
@@ -20,29 +30,36 @@ export function EditPage({ kind, id }: { kind: DefinitionKind; id: string }) {
   const back = href([kind.page, id]);
   return (
     <>
-      <PageHeader title={`Edit ${id}`} parent={[id, back]} />
+      <PageHeader title={`Edit ${id}`} parent={[id, back]} description={kind === KINDS.workflow && CORRECTION} />
       <Loaded result={useOriginal(kind, id)}>
         {(base) => (
-          <DefinitionForm kind={kind} draftKey={kind.readPath(id)} initial={{ base, text: pretty(base.definition) }} back={back} />
+          <DefinitionForm kind={kind} draftKey={kind.readPath(id)} initial={base.definition} base={base} back={back} />
         )}
       </Loaded>
     </>
   );
 }
 
+const SERVICE_PORTS = new Map(Object.entries({ portDefinitions: 'port', portMappings: 'servicePort' }));
+
+/** Two services cannot share a service port; 0 requests a new one. */
+function withFreePorts(definition: Definition): Definition {
+  const entries = Object.entries(definition).map(([field, value]) => {
+    const port = SERVICE_PORTS.get(field);
+    if (port && Array.isArray(value)) return [field, value.map((entry: object) => ({ ...entry, [port]: 0 }))];
+    return [field, isObject(value) ? withFreePorts(value) : value];
+  });
+  return Object.fromEntries(entries);
+}
+
 function ClonePage({ kind, id }: { kind: DefinitionKind; id: string }) {
   const back = href([kind.page, id]);
-  // Two services cannot share a service port; 0 requests a new one.
-  const freePorts = (field: string, value: unknown) => {
-    const port = field === 'portDefinitions' ? 'port' : field === 'portMappings' && 'servicePort';
-    return port && Array.isArray(value) ? value.map((entry: object) => ({ ...entry, [port]: 0 })) : value;
-  };
-  const copy = ({ definition }: Stored) => JSON.stringify({ ...definition, [kind.idField]: `${id}-copy` }, freePorts, 2);
+  const copy = ({ definition }: Stored) => withFreePorts({ ...definition, [kind.idField]: `${id}-copy` });
   return (
     <>
       <PageHeader title={`Clone ${id}`} parent={[id, back]} />
       <Loaded result={useOriginal(kind, id)}>
-        {(original) => <DefinitionForm kind={kind} draftKey={`copy of ${back}`} initial={{ text: copy(original) }} back={back} />}
+        {(original) => <DefinitionForm kind={kind} draftKey={`copy of ${back}`} initial={copy(original)} back={back} />}
       </Loaded>
     </>
   );
@@ -52,19 +69,21 @@ export function CreatePage() {
   const [name, setName] = useQuery('kind', 'service');
   const [source] = useQuery('from');
   const kind = new Map(Object.entries(KINDS)).get(name) ?? KINDS.service;
+  const { changesKind } = useRights();
+  const offered = Object.entries(KINDS).filter(([, { format }]) => changesKind(format));
   if (source) return <ClonePage key={name + source} kind={kind} id={source} />;
   return (
     <>
       <PageHeader title={`Create a ${kind.title.toLowerCase()}`} parent={kind.list}>
         <div class="segmented" role="group" aria-label="Kind">
-          {Object.entries(KINDS).map(([option, { title }]) => (
+          {offered.map(([option, { title }]) => (
             <button type="button" aria-pressed={title === kind.title} onClick={() => setName(option)}>
               {title}
             </button>
           ))}
         </div>
       </PageHeader>
-      <DefinitionForm key={name} kind={kind} draftKey={name} initial={{ text: pretty(kind.template) }} back={kind.list[1]} />
+      <DefinitionForm key={name} kind={kind} draftKey={name} initial={kind.template} back={kind.list[1]} />
     </>
   );
 }

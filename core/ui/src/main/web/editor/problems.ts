@@ -1,43 +1,48 @@
-/** Locates syntax errors and the master's errors in the text of a definition. */
-import { type Node, type ParseError, findNodeAtLocation, parseTree, printParseErrorCode } from 'jsonc-parser';
+/** Locates the master's errors in the text of a definition. */
 import type { ApiError } from '../data/http';
+import { type Problem, type Span, type Tree, lineAt } from '../definitions/syntax';
 
-export interface Problem {
-  severity: 'error' | 'warning';
-  message: string;
-  /** A field's path or a line number; empty for the whole definition. */
-  where: string;
-  from: number;
-  to: number;
+export interface Source {
+  text: string;
+  tree: Tree;
 }
 
-export function syntaxProblem(text: string): Problem | undefined {
-  const errors: ParseError[] = [];
-  const root = parseTree(text, errors, { disallowComments: true });
-  if (!errors[0]) return root?.type === 'object' ? undefined : fieldProblem(text, '', 'The definition must be a JSON object.');
-  const { error, offset, length } = errors[0];
-  const words = printParseErrorCode(error)
-    .replace(/\B[A-Z]/g, ' $&')
-    .toLowerCase();
-  const where = `Line ${text.slice(0, offset).split('\n').length}`;
-  return { severity: 'error', message: `Invalid JSON: ${words}.`, where, from: offset, to: offset + length };
+/** The child that a path starts with, and the rest of the path. A key can contain slashes, so the longest one wins. */
+function step(tree: Tree, path: string): [place: Span, child: Tree, rest: string] | undefined {
+  if (tree.type === 'list') {
+    const [matched, index] = /^[/(](\d+)\)?/.exec(path) ?? [''];
+    const item = tree.items[Number(index)];
+    return item && [{ from: item.from, to: item.from + 1 }, item, path.slice(matched.length)];
+  }
+  if (tree.type !== 'mapping') return undefined;
+  const [found] = [...tree.entries]
+    .filter(([name]) => path.startsWith(`/${name}`) && /^($|[/(])/.test(path.slice(name.length + 1)))
+    .sort(([a], [b]) => b.length - a.length);
+  return found && [found[1].key, found[1].value, path.slice(found[0].length + 1)];
+}
+
+/** Narrows a file's block to the line that an error in its template names. */
+function templateLine(text: string, file: Tree, message: string): Span | undefined {
+  const block = file.type === 'mapping' ? file.entries.get('text')?.value : file;
+  const number = Number(/Line (\d+) of the template/.exec(message)?.[1]);
+  if (block?.type !== 'literal' || !block.block || !number) return undefined;
+  const lines = text.slice(block.from, block.to).split('\n', number + 1);
+  const to = block.from + lines.join('\n').length;
+  return { from: to - lines.at(-1)!.trimStart().length, to };
 }
 
 /** Finds a path such as /steps/0/name or /healthChecks(0)/path, or else the deepest part of it that exists. */
-function locate(root: Node, path: string): Node {
-  let node = root;
-  for (const part of path.split(/[/()]/).filter(Boolean)) {
-    const child = findNodeAtLocation(node, [node.type === 'array' ? Number(part) : part]);
-    if (!child) break;
-    node = child;
-  }
-  return node;
+function locate(tree: Tree, path: string, place?: Span): [node: Tree, span: Span | undefined] {
+  const next = step(tree, path);
+  if (next) return locate(next[1], next[2], next[0]);
+  return [tree, tree.type === 'mapping' || tree.type === 'list' || tree.from === tree.to ? place : tree];
 }
 
-export function fieldProblem(text: string, path: string, message: string, severity: Problem['severity'] = 'error'): Problem {
-  const root = parseTree(text);
-  const { offset = 0, length = 0, children } = root ? locate(root, path) : {};
-  return { severity, message, where: path === '/' ? '' : path, from: offset, to: offset + (children ? 1 : length) };
+export function fieldProblem({ text, tree }: Source, path: string, message: string, severity: Problem['severity'] = 'error'): Problem {
+  const [node, place] = locate(tree, path);
+  const span = templateLine(text, node, message) ?? place;
+  const where = [span && `Line ${lineAt(text, span.from)}`, path !== '/' && path].filter(Boolean).join(', ');
+  return { severity, message, where, from: span?.from ?? 0, to: span?.to ?? 0 };
 }
 
 /** Spells out Marathon's error codes. */
@@ -46,11 +51,12 @@ const readable = (message: string): string =>
     .replace(/^error\.expected\.(?:js)?(\w+)$/, 'Wrong type: expected $1.')
     .replace(/^error\.path\.missing$/, 'This field is required.');
 
-export function serverProblems(text: string, { body, message }: ApiError): Problem[] {
+export function serverProblems(source: Source, { body, message }: ApiError): Problem[] {
   if (Array.isArray(body.details) && body.details.length > 0) {
-    return body.details.map(({ path = '', errors = [] }) => fieldProblem(text, path, errors.map(readable).join(' ')));
+    return body.details.map(({ path = '', errors = [] }) => fieldProblem(source, path, errors.map(readable).join(' ')));
   }
   // Chronos' errors name the field in the message.
-  const [, field = '', path = `/${field}`] = /^Field '([^']+)'(?: \(at (\S+)\))?/.exec(message) ?? [];
-  return [fieldProblem(text, path, message)];
+  const unnamed = message.startsWith('Invalid schedule') ? 'schedule' : '';
+  const [, field = unnamed, path = `/${field}`] = /^Field '([^']+)'(?: \(at (\S+)\))?/.exec(message) ?? [];
+  return [fieldProblem(source, path, message)];
 }

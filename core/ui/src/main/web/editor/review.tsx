@@ -2,27 +2,26 @@ import { FormDialog } from '../components';
 import { ApiError } from '../data/http';
 import { useOverride } from '../services/override';
 import { CodeView } from './code';
-import { type DefinitionKind, type Stored, writeDefinition } from './definitions';
-import type { Draft } from './drafts';
-import { pretty } from './json';
+import { type DefinitionKind, type Stored, actualKind, writeDefinition } from './definitions';
+import type { Accepted } from './validation';
 
 interface Props {
   kind: DefinitionKind;
-  draft: Draft;
-  preview: Stored;
-  onApplied: (id: string) => void;
+  base?: Stored;
+  accepted: Accepted;
+  onApplied: (page: string, id: string) => void;
   onConflict: () => void;
   onClose: () => void;
 }
 
 /** Shows what a draft changes, and applies it. */
-export function ReviewDialog({ kind, draft: { text, base }, preview, onApplied, onConflict, onClose }: Props) {
+export function ReviewDialog({ kind, base, accepted: { definition, preview }, onApplied, onConflict, onClose }: Props) {
   const override = useOverride();
   const id = String(preview.definition[kind.idField]);
   const apply = async () => {
     try {
-      await override.attempt((force) => writeDefinition(kind, JSON.parse(text), { revision: base?.revision, force }));
-      onApplied(id);
+      await override.attempt((force) => writeDefinition(kind, definition, { base, force }));
+      onApplied(actualKind(kind, definition, base).page, id);
     } catch (error) {
       if (error instanceof ApiError && error.status === 412) onConflict();
       else throw error;
@@ -39,7 +38,8 @@ export function ReviewDialog({ kind, draft: { text, base }, preview, onApplied, 
       <p class="muted">
         {base ? 'These are the differences from the current definition.' : 'This is the complete definition, including defaults.'}
       </p>
-      <CodeView label="Changes" text={pretty(preview.definition)} original={base && pretty(base.definition)} />
+      <CodeView label="Changes" value={preview.definition} before={base?.definition} />
+      {!!preview.corrected?.length && <p>Corrected steps: {preview.corrected.join(', ')}. The steps that depend on them lose their results.</p>}
       {override.checkbox}
     </FormDialog>
   );

@@ -1,42 +1,48 @@
 /** Validates a draft while it is typed: first its syntax, then with a dry run on the master. */
 import { useEffect, useState } from 'preact/hooks';
 import { ApiError } from '../data/http';
-import { type Definition, type DefinitionKind, KINDS, type Stored, writeDefinition } from './definitions';
+import { readText } from '../definitions/reader';
+import type { Problem } from '../definitions/syntax';
+import { type Definition, type DefinitionKind, type Stored, writeDefinition } from './definitions';
 import type { Draft } from './drafts';
 import { missingFields } from './json';
-import { type Problem, fieldProblem, serverProblems, syntaxProblem } from './problems';
+import { fieldProblem, serverProblems } from './problems';
 
 const TYPING_PAUSE_MILLIS = 400;
 const RETRY_MILLIS = 1_500;
 const NOT_STORED = 'This field will not be stored as written. It is misspelled, deprecated or set to its default.';
 
+export interface Accepted {
+  definition: Definition;
+  /** What the master would store. */
+  preview: Stored;
+}
+
 export interface Validation {
   state: 'checking' | 'valid' | 'invalid' | 'conflict' | 'offline';
   problems: Problem[];
-  /** What the master would store. */
-  preview?: Stored;
+  accepted?: Accepted;
 }
 
 const CHECKING: Validation = { state: 'checking', problems: [] };
 
 async function validate(kind: DefinitionKind, { text, base }: Draft): Promise<Validation> {
-  const syntax = syntaxProblem(text);
-  if (syntax) return { state: 'invalid', problems: [syntax] };
-  const definition = JSON.parse(text) as Definition;
+  const { definition, tree, problems } = readText(text, kind.format);
+  if (!definition || !tree) return { state: 'invalid', problems };
+  const source = { text, tree };
   if (base && definition[kind.idField] !== base.definition[kind.idField]) {
-    return {
-      state: 'invalid',
-      problems: [fieldProblem(text, `/${kind.idField}`, 'This field cannot be changed. Use Clone to create a copy.')],
-    };
+    return { state: 'invalid', problems: [fieldProblem(source, `/${kind.idField}`, 'This field cannot be changed. Use Clone to create a copy.')] };
   }
   try {
-    const preview = await writeDefinition(kind, definition, { revision: base?.revision, dryRun: true, force: true });
+    const preview = await writeDefinition(kind, definition, { base, dryRun: true, force: true });
     // Only the batch framework rejects unknown fields.
-    const ignored = kind.page === KINDS.batch.page ? [] : missingFields(definition, preview.definition);
-    return { state: 'valid', preview, problems: ignored.map((path) => fieldProblem(text, path, NOT_STORED, 'warning')) };
+    const ignored = kind.format === 'batch' ? [] : missingFields(definition, preview.definition);
+    const warnings = ignored.map((path) => fieldProblem(source, path, NOT_STORED, 'warning'));
+    return { state: 'valid', accepted: { definition, preview }, problems: [...problems, ...warnings] };
   } catch (error) {
     if (!(error instanceof ApiError) || error.status > 500 || error.status === 429) return { state: 'offline', problems: [] };
-    return error.status === 412 && base ? { state: 'conflict', problems: [] } : { state: 'invalid', problems: serverProblems(text, error) };
+    if (error.status === 412 && base) return { state: 'conflict', problems: [] };
+    return { state: 'invalid', problems: [...serverProblems(source, error), ...problems] };
   }
 }
 

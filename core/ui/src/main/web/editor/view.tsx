@@ -1,10 +1,9 @@
 /** Read-only views of definitions. */
-import { Card, type Fact, Facts, Loaded, lazy } from '../components';
+import { Card, type Fact, Facts, Loaded, MayChange, lazy } from '../components';
 import { useData } from '../data/use-data';
 import { formatResource } from '../format';
 import { href } from '../shell/router';
 import { KINDS, type Stored } from './definitions';
-import { pretty } from './json';
 
 export const CodeView = lazy(() => import('./code').then((module) => module.CodeView));
 
@@ -38,9 +37,11 @@ export function pairs(values: Record<string, unknown> = {}) {
 export function DefinitionView<D>({ kind, id, facts }: { kind: keyof typeof KINDS; id: string; facts: (definition: D) => Fact[] }) {
   const result = useData<Stored<D>>(KINDS[kind].readPath(id), { intervalMillis: Infinity });
   const clone = (
-    <a class="button small" href={href(['create'], { kind, from: id })}>
-      Clone
-    </a>
+    <MayChange kind={KINDS[kind].format}>
+      <a class="button small" href={href(['create'], { kind, from: id })}>
+        Clone
+      </a>
+    </MayChange>
   );
   return (
     <Loaded result={result}>
@@ -49,7 +50,7 @@ export function DefinitionView<D>({ kind, id, facts }: { kind: keyof typeof KIND
           <Card title="Summary" actions={clone}>
             <Facts items={facts(definition)} />
           </Card>
-          <CodeView label="Current definition" text={pretty(definition)} />
+          <CodeView label="Current definition" value={definition} />
         </div>
       )}
     </Loaded>

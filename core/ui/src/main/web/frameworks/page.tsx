@@ -1,5 +1,6 @@
 import { ActionButton, Card, Empty, ExternalLink, Facts, Loaded, PageHeader, Section, StatusBadge, Time, describeAmounts } from '../components';
 import { apiPath, call, listPath } from '../data/http';
+import { useFrameworkRights } from '../data/rights';
 import { useData } from '../data/use-data';
 import { formatPercent, plural } from '../format';
 import type { FrameworkPage as FrameworkList, FrameworkRow } from '../schema';
@@ -43,6 +44,7 @@ function Details({ framework }: { framework: FrameworkRow }) {
 }
 
 function Actions({ framework: { id, name, plugin, tasks } }: { framework: FrameworkRow }) {
+  const may = useFrameworkRights(id);
   const question = {
     title: `Tear down ${name}?`,
     text: `This kills its ${plural(tasks, 'task')}. The framework cannot subscribe with this ID again.`,
@@ -51,7 +53,7 @@ function Actions({ framework: { id, name, plugin, tasks } }: { framework: Framew
   return (
     <>
       <Explain id={id} />
-      {!plugin && <ActionButton class="danger" label="Tear down" question={question} run={() => call('DELETE', apiPath('frameworks', id))} />}
+      {!plugin && may('tearDown') && <ActionButton class="danger" label="Tear down" question={question} run={() => call('DELETE', apiPath('frameworks', id))} />}
     </>
   );
 }

@@ -5,6 +5,6 @@ import { jobPath } from './api';
 export const runNow = (name: string) => call('PUT', jobPath('job', name));
 
 export async function setDisabled(name: string, disabled: boolean): Promise<void> {
-  const { definition, revision } = await readDefinition(KINDS.cron, name);
-  await writeDefinition(KINDS.cron, { ...definition, disabled }, { revision });
+  const base = await readDefinition(KINDS.cron, name);
+  await writeDefinition(KINDS.cron, { ...base.definition, disabled }, { base });
 }

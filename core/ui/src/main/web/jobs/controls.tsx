@@ -1,5 +1,6 @@
 import { ActionButton, DialogButton, Field, FormDialog, toast } from '../components';
 import { call } from '../data/http';
+import { useRights } from '../data/rights';
 import { Explain } from '../frameworks/explain';
 import { href, navigate } from '../shell/router';
 import { runNow, setDisabled } from './actions';
@@ -31,11 +32,12 @@ export function JobControls({ job: { name, disabled, finished, scheduled } }: { 
 
 /** The actions on runs that are active or waiting. */
 export function ActivityControls({ job: { name, active, queued, backfills } }: { job: CronJob }) {
+  const mayChange = useRights().changesKind('cron');
   return (
     <>
       {queued > 0 && <Explain plugin="cron" id={name} />}
-      {backfills.length > 0 && <ActionButton label="Cancel backfill" run={() => call('DELETE', jobPath('backfill', name))} />}
-      {active + queued > 0 && (
+      {mayChange && backfills.length > 0 && <ActionButton label="Cancel backfill" run={() => call('DELETE', jobPath('backfill', name))} />}
+      {mayChange && active + queued > 0 && (
         <ActionButton
           label="Cancel runs"
           class="danger"

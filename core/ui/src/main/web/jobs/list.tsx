@@ -1,5 +1,6 @@
-import { ActionButton, type Column, PageHeader, ServerTable, StatusBadge, Time, roleColumn, statusColumn, timeColumn } from '../components';
+import { ActionButton, type Column, PageHeader, ServerTable, StatusBadge, Time, roleColumn, statusColumn, timeColumn, withActions } from '../components';
 import { call } from '../data/http';
+import { useRights } from '../data/rights';
 import type { WorkloadRow } from '../schema';
 import { CreateLink, nameColumn, workloadList } from '../workloads/columns';
 
@@ -34,12 +35,13 @@ const COLUMNS: Column<WorkloadRow>[] = [
 ];
 
 export function JobsPage() {
+  const columns = withActions(useRights().changesKind('cron'), COLUMNS);
   return (
     <>
-      <PageHeader title="Jobs" description="Commands that run on a schedule or after other jobs.">
-        <CreateLink kind="cron" noun="job" />
+      <PageHeader title="Cron jobs" description="Commands that run on a schedule or after other jobs.">
+        <CreateLink kind="cron" noun="cron job" />
       </PageHeader>
-      <ServerTable {...workloadList} title="Jobs" filter={{ kind: 'cron' }} columns={COLUMNS} empty="No jobs yet." />
+      <ServerTable {...workloadList} title="Cron jobs" filter={{ kind: 'cron' }} columns={columns} empty="No cron jobs yet." />
     </>
   );
 }

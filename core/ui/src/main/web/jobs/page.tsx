@@ -1,5 +1,5 @@
 /** The page of a cron job. */
-import { Card, Empty, type Fact, Facts, Loaded, PageHeader, type Tab, Tabs } from '../components';
+import { Card, Empty, type Fact, Facts, Loaded, MayChange, PageHeader, type Tab, Tabs } from '../components';
 import { withQuery } from '../data/http';
 import { useData } from '../data/use-data';
 import { Graph } from '../diagrams';
@@ -43,7 +43,11 @@ export function JobPage({ name }: { name: string }) {
         status={<WorkloadStatus kind="cron" id={name} />}
         description={definition?.description}
       >
-        {result.data && <JobControls job={result.data} />}
+        {result.data && (
+          <MayChange kind="cron">
+            <JobControls job={result.data} />
+          </MayChange>
+        )}
       </PageHeader>
       <Loaded result={result}>
         {(job) => (

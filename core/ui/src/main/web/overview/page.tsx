@@ -1,6 +1,7 @@
 import './overview.css';
 import { AllocationTiles, Card, Empty, Loaded, Meter, PageHeader, Stat, Time, statusTone } from '../components';
 import { listPath } from '../data/http';
+import { useRights } from '../data/rights';
 import { totalCount, useSummary } from '../data/summary';
 import { useData } from '../data/use-data';
 import { EventLink, eventKey } from '../events/list';
@@ -12,11 +13,11 @@ import { TopProblems } from './problems';
 
 const RECENT_CHANGES = 7;
 
-function CountTile({ label, counts = {} }: { label: string; counts?: StatusCounts }) {
+function CountTile({ label, area, counts = {} }: { label: string; area: string; counts?: StatusCounts }) {
   const entries = Object.entries(counts).sort(([, a], [, b]) => b - a);
   const total = totalCount(counts);
   return (
-    <Stat label={label} value={formatNumber(total)} href={`#/${label.toLowerCase()}`}>
+    <Stat label={label} value={formatNumber(total)} href={`#/${area}`}>
       <Meter total={total} segments={entries.map(([status, value]) => ({ value, tone: statusTone(status) }))} />
       {entries.map(([status, count]) => `${formatNumber(count)}\u00a0${status}`).join(', ') || 'None'}
     </Stat>
@@ -24,16 +25,17 @@ function CountTile({ label, counts = {} }: { label: string; counts?: StatusCount
 }
 
 function Totals({ agents, tasks, workloads, allocated, total, reclaimed, revocableInUse }: ClusterSummary) {
+  const { viewsKind } = useRights();
   const services = { ...workloads.service };
   for (const [status, count] of Object.entries(workloads.pod ?? {})) services[status] = (services[status] ?? 0) + count;
   return (
     <>
       <div class="stats">
-        <CountTile label="Agents" counts={agents} />
-        <CountTile label="Services" counts={services} />
-        <CountTile label="Jobs" counts={workloads.cron} />
-        <CountTile label="Batches" counts={workloads.batch} />
-        <CountTile label="Tasks" counts={tasks} />
+        <CountTile label="Agents" area="agents" counts={agents} />
+        {viewsKind('service') && <CountTile label="Services" area="services" counts={services} />}
+        {viewsKind('cron') && <CountTile label="Cron jobs" area="jobs" counts={workloads.cron} />}
+        {viewsKind('batch') && <CountTile label="Batch and workflows" area="batches" counts={workloads.batch} />}
+        <CountTile label="Tasks" area="tasks" counts={tasks} />
       </div>
       <AllocationTiles allocated={allocated} total={total} reclaimed={reclaimed} revocableInUse={revocableInUse} />
     </>

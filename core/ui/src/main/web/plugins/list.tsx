@@ -1,5 +1,6 @@
-import { ActionButton, Badge, ClientTable, type Column, Loaded, PageHeader, Section, ServerTable, statusTone } from '../components';
+import { ActionButton, Badge, ClientTable, type Column, Loaded, PageHeader, Section, ServerTable, statusTone, withActions } from '../components';
 import { apiPath, call, withQuery } from '../data/http';
+import { useRights } from '../data/rights';
 import { useData } from '../data/use-data';
 import { humanize } from '../format';
 import type { AgentPluginRow, Plugin, PluginList } from '../schema';
@@ -17,11 +18,11 @@ export function PluginStatus({ status, reason }: { status: string; reason: strin
 
 function RestartButton({ id }: { id: string }) {
   const question = { title: `Restart ${id}?`, text: 'The plugin is reloaded. Its tasks keep running.', action: 'Restart plugin' };
-  return (
+  return useRights().managesPlugin(id) ? (
     <ActionButton class="small" label={`Restart ${id}`} question={question} run={() => call('POST', apiPath('plugins', id, 'restart'), {})}>
       Restart
     </ActionButton>
-  );
+  ) : null;
 }
 
 const versionColumn: Column<Plugin | AgentPluginRow> = {
@@ -53,11 +54,13 @@ const AGENT_COLUMNS: Column<AgentPluginRow>[] = [
 ];
 
 export function PluginsPage() {
+  const { managesPlugin } = useRights();
+  const columns = (plugins: Plugin[]) => withActions(plugins.some(({ id }) => managesPlugin(id)), MASTER_COLUMNS);
   return (
     <>
       <PageHeader title="Plugins" description={['Install and remove plugins with ', <code>moor plugin</code>, '.']} />
       <Loaded result={useData<PluginList>(withQuery(apiPath('plugins'), { agents: false }))}>
-        {({ plugins }) => <ClientTable title="Plugins" defaultSort="id" columns={MASTER_COLUMNS} rows={plugins} rowKey={nameOf} empty="No plugins are installed." />}
+        {({ plugins }) => <ClientTable title="Plugins" defaultSort="id" columns={columns(plugins)} rows={plugins} rowKey={nameOf} empty="No plugins are installed." />}
       </Loaded>
       <Section title="On agents">
         <ServerTable

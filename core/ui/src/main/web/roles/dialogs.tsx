@@ -1,6 +1,7 @@
 /** Forms for a role's settings. An empty form removes the setting. */
 import { Field, FormDialog, Table, resourceNames, resourceTitle, toast } from '../components';
 import { apiPath, call } from '../data/http';
+import { useRoleRights } from '../data/rights';
 import { useSummary } from '../data/summary';
 import type { RoleRow } from '../schema';
 
@@ -29,11 +30,13 @@ export function QuotaDialog({ role, onClose }: Props) {
       <input name={`${id}.${name}`} aria-label={`${title} of ${name}`} type="number" min={0} step="any" placeholder="None" defaultValue={role[id][name]?.toString()} />
     ),
   });
+  // Saving replaces the whole quota, so existing guarantees stay in view.
+  const guarantees = useRoleRights(role.role)('setGuarantees') || Object.keys(role.guarantees).length > 0 ? [column('guarantees', 'Guarantee')] : [];
   const label = (name: string) => resourceTitle(name) + (name === 'mem' || name === 'disk' ? ' (MiB)' : '');
   return (
     <FormDialog title={`Quota of ${role.role}`} submit="Save quota" onSubmit={submit} onClose={onClose}>
       <p class="muted">A guarantee is held back for the role, and a limit caps its allocation. Clear every field to remove the quota.</p>
-      <Table title="Quota" rows={names} rowKey={String} columns={[{ id: 'name', title: 'Resource', value: label }, column('guarantees', 'Guarantee'), column('limits', 'Limit')]} />
+      <Table title="Quota" rows={names} rowKey={String} columns={[{ id: 'name', title: 'Resource', value: label }, ...guarantees, column('limits', 'Limit')]} />
       <label class="row">
         <input name="force" type="checkbox" /> Skip the checks against capacity and current use
       </label>

@@ -1,5 +1,6 @@
 import { DialogButton, Loaded, PageHeader, Ratio, Stat, StatusBadge, Table, Tabs, resourceNames, resourceTitle } from '../components';
 import { listPath } from '../data/http';
+import { useRoleRights } from '../data/rights';
 import { useSummary } from '../data/summary';
 import { useData } from '../data/use-data';
 import { formatNumber, formatPercent, formatResource } from '../format';
@@ -53,6 +54,7 @@ export function RolePage({ name }: { name: string }) {
   // A role sorts before its children.
   const result = useData<RoleList>(listPath('roles', { role: name, limit: 1 }));
   const role = result.data?.items.find((row) => row.role === name) ?? { ...UNUSED, role: name };
+  const may = useRoleRights(name);
   const tabs = [
     { id: 'overview', title: 'Overview', render: () => <Overview role={role} /> },
     { id: 'workloads', title: 'Workloads', render: () => <WorkloadTable role={name} /> },
@@ -65,9 +67,9 @@ export function RolePage({ name }: { name: string }) {
       <PageHeader title={name} parent={['Roles', '#/roles']} status={result.data && <StatusBadge status={role.status} />} description={name === '*' && 'The default role.'}>
         {result.data && (
           <>
-            {name !== '*' && <DialogButton text="Edit quota">{(close) => <QuotaDialog role={role} onClose={close} />}</DialogButton>}
-            <DialogButton text="Edit weight">{(close) => <WeightDialog role={role} onClose={close} />}</DialogButton>
-            <DialogButton text="Edit priority">{(close) => <PriorityDialog role={role} onClose={close} />}</DialogButton>
+            {name !== '*' && may('setLimits') && <DialogButton text="Edit quota">{(close) => <QuotaDialog role={role} onClose={close} />}</DialogButton>}
+            {may('setWeight') && <DialogButton text="Edit weight">{(close) => <WeightDialog role={role} onClose={close} />}</DialogButton>}
+            {may('setPriority') && <DialogButton text="Edit priority">{(close) => <PriorityDialog role={role} onClose={close} />}</DialogButton>}
           </>
         )}
       </PageHeader>

@@ -12,6 +12,7 @@ export interface Service {
   version: string;
   instances: number;
   persistent: boolean;
+  everyAgent: boolean;
   current: InstanceCounts;
   outdated: InstanceCounts;
   waiting: number;

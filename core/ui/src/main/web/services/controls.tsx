@@ -7,14 +7,14 @@ import { RollbackDialog } from './history';
 import { useOverride } from './override';
 
 export function ServiceControls({ service }: { service: Service }) {
-  const { id, kind, persistent } = service;
+  const { id, kind, persistent, everyAgent } = service;
   const removal = `The ${kind} will be deleted and its tasks killed.${persistent ? ' Its persistent volumes are kept for a limited time; see the Volumes page.' : ''}`;
   return (
     <>
       <a class="button primary" href={href([KINDS[kind].page, id, 'edit'])}>
         Edit
       </a>
-      <DialogButton text="Scale">{(close) => <ScaleDialog service={service} onClose={close} />}</DialogButton>
+      {!everyAgent && <DialogButton text="Scale">{(close) => <ScaleDialog service={service} onClose={close} />}</DialogButton>}
       <DialogButton text="Restart">{(close) => <RestartDialog service={service} onClose={close} />}</DialogButton>
       <DialogButton text="Roll back">{(close) => <RollbackDialog service={service} onClose={close} />}</DialogButton>
       <ActionButton

@@ -1,15 +1,22 @@
 import type { Fact } from '../components';
+import { useData } from '../data/use-data';
+import type { Stored } from '../editor/definitions';
 import { DefinitionView, type Requested, code, describeResources, pairs } from '../editor/view';
-import type { Service } from './api';
+import { type Service, servicePath } from './api';
+
+export type Files = Record<string, string | { text: string; template?: boolean }>;
 
 interface Container {
   name: string;
+  kind?: 'init' | 'main' | 'sidecar';
+  files?: Files;
   image?: { id: string };
   exec?: { command: { shell?: string; argv?: string[] } };
   resources: Requested;
 }
 
-interface AppOrPod extends Requested {
+export interface AppOrPod extends Requested {
+  files?: Files;
   cmd?: string;
   args?: string[];
   container?: { docker?: { image: string } };
@@ -20,8 +27,14 @@ interface AppOrPod extends Requested {
   labels?: Record<string, string>;
 }
 
-const containerFact = ({ name, image, exec, resources }: Container): Fact => [
-  `Container ${name}`,
+/** The definition of the current version. It is fetched again only when the version changes. */
+export const useDefinition = (service: Service | undefined) =>
+  useData<Stored<AppOrPod>>(service && servicePath('definition', service.id, { version: service.version }), { intervalMillis: Infinity, keepPrevious: true });
+
+const CONTAINER_TITLES = { init: 'Init container', main: 'Container', sidecar: 'Sidecar' };
+
+const containerFact = ({ name, kind = 'main', image, exec, resources }: Container): Fact => [
+  `${CONTAINER_TITLES[kind]} ${name}`,
   <>
     {image?.id} {code(exec?.command.shell ?? exec?.command.argv?.join(' '))}
     <small>{describeResources(resources)}</small>

@@ -1,5 +1,5 @@
 /** The progress and controls of a deployment. */
-import { ActionButton, Badge, Card, Meter, Time, type Tone, statusTone } from '../components';
+import { ActionButton, Badge, Card, MayChange, Meter, Time, type Tone, statusTone } from '../components';
 import { call } from '../data/http';
 import { formatNumber } from '../format';
 import { Reasons } from '../workloads/status';
@@ -19,10 +19,10 @@ export function DeploymentCard({ service, deployment }: { service: Service; depl
   const send = (command: string) => () => call('POST', `/v2/deployments/${id}/${command}`);
   const halted = state === 'paused' || state === 'failed';
   const controls = (
-    <>
+    <MayChange kind={service.kind}>
       {state === 'awaiting-promotion' && <ActionButton label="Promote" class="primary" run={send('promote')} />}
       <ActionButton label={halted ? 'Resume' : 'Pause'} run={send(halted ? 'resume' : 'pause')} />
-    </>
+    </MayChange>
   );
   return (
     <Card title="Deployment" actions={controls}>

@@ -2,6 +2,7 @@
 import { useRef, useState } from 'preact/hooks';
 import { Badge, ClientTable, type Column, Dialog, DialogButton, Empty, Field, FormDialog, Loaded, StatusBadge, toast } from '../components';
 import { call } from '../data/http';
+import { useRights } from '../data/rights';
 import { useData } from '../data/use-data';
 import type { Stored } from '../editor/definitions';
 import { pretty } from '../editor/json';
@@ -17,13 +18,9 @@ function VersionDiff({ id, from, to, keepCount }: { id: string; from: string; to
   const before = useVersion(id, from);
   const after = useVersion(id, to);
   const compare = ({ definition: old }: Stored, { definition }: Stored) => {
-    const text = pretty(keepCount ? { ...definition, instances: old.instances, scaling: old.scaling } : definition);
-    if (from === to) return <CodeView label="Changes" text={text} />;
-    return text === pretty(old) ? (
-      <Empty>The configurations are identical.</Empty>
-    ) : (
-      <CodeView label="Changes" original={pretty(old)} text={text} />
-    );
+    const value = keepCount ? { ...definition, instances: old.instances, scaling: old.scaling } : definition;
+    if (from === to) return <CodeView label="Changes" value={value} />;
+    return pretty(value) === pretty(old) ? <Empty>The configurations are identical.</Empty> : <CodeView label="Changes" before={old} value={value} />;
   };
   return <Loaded result={before}>{(old) => <Loaded result={after}>{(next) => compare(old, next)}</Loaded>}</Loaded>;
 }
@@ -72,6 +69,7 @@ export function RollbackDialog({ service, version, onClose }: { service: Service
 export function VersionHistory({ service }: { service: Service }) {
   const result = useData<History>(historyPath(service.id), { intervalMillis: 5_000 });
   const versions = result.data?.versions.map(({ version }) => version) ?? [];
+  const mayChange = useRights().changesKind(service.kind);
   const columns: Column<Version>[] = [
     {
       id: 'version',
@@ -105,7 +103,7 @@ export function VersionHistory({ service }: { service: Service }) {
       numeric: true,
       cell: ({ version }) => (
         <>
-          {version !== service.version && (
+          {mayChange && version !== service.version && (
             <DialogButton text="Roll back" label={`Roll back to ${version}`} class="small">
               {(close) => <RollbackDialog service={service} version={version} onClose={close} />}
             </DialogButton>

@@ -6,6 +6,7 @@ import { href } from '../shell/router';
 import { KillButton } from '../tasks/kill';
 import { OutputButton, OutputPanel, TaskLink } from '../tasks/output';
 import { type Exit, type Instance, type Service, servicePath } from './api';
+import type { AppOrPod } from './definition';
 import './instances.css';
 
 function Addresses({ instance: { ip, host, ports, status } }: { instance: Instance }) {
@@ -21,25 +22,45 @@ function Addresses({ instance: { ip, host, ports, status } }: { instance: Instan
   );
 }
 
-function Containers({ instance: { id, agentId, tasks }, frameworkId }: { instance: Instance; frameworkId?: string }) {
+/** The tasks of an instance in the order of the pod's containers. An old instance can have others, which come first. */
+function containersOf({ id, tasks }: Instance, { containers = [] }: AppOrPod) {
+  return tasks
+    .map((task) => {
+      const name = task.id.slice(id.length + 1).replace(/\.\d+$/, '');
+      const position = containers.findIndex((container) => container.name === name);
+      return { ...task, name, position, kind: containers[position]?.kind ?? 'main' };
+    })
+    .sort((a, b) => a.position - b.position);
+}
+
+function Containers({ instance, definition, frameworkId }: { instance: Instance; definition: AppOrPod; frameworkId?: string }) {
+  const { agentId } = instance;
   return (
     <div class="containers">
-      {tasks.map((task) => (
+      {containersOf(instance, definition).map(({ id, name, kind, state }) => (
         <>
-          <TaskLink frameworkId={frameworkId} taskId={task.id} agentId={agentId}>
-            {task.id.slice(id.length + 1).replace(/\.\d+$/, '')}
-          </TaskLink>
-          <StatusBadge status={task.state} />
-          <OutputButton taskId={task.id} agentId={agentId} />
+          <span>
+            <TaskLink frameworkId={frameworkId} taskId={id} agentId={agentId}>
+              {name}
+            </TaskLink>{' '}
+            {kind !== 'main' && <span class="count">{kind}</span>}
+          </span>
+          <StatusBadge status={state} />
+          <span>
+            <OutputButton taskId={id} agentId={agentId} />
+          </span>
         </>
       ))}
     </div>
   );
 }
 
-export function Instances({ service: { id, kind, frameworkId, lastExits } }: { service: Service }) {
+export function Instances({ service: { id, kind, frameworkId, lastExits }, definition }: { service: Service; definition: AppOrPod }) {
   const oldest = useData<{ items: Instance[] }>(servicePath('instances', id, { limit: 1 })).data?.items;
-  const firstTask = ({ tasks, agentId }: Instance) => ({ taskId: tasks[0]!.id, agentId });
+  const firstTask = (instance: Instance) => {
+    const main = containersOf(instance, definition).find((container) => container.kind === 'main') ?? instance.tasks[0]!;
+    return { taskId: main.id, agentId: instance.agentId };
+  };
   const pod = kind === 'pod';
   const columns: Column<Instance>[] = [
     {
@@ -55,7 +76,7 @@ export function Instances({ service: { id, kind, frameworkId, lastExits } }: { s
     },
     { id: 'status', title: 'Status', sortable: true, cell: (row) => <StatusBadge status={row.status} /> },
     ...(pod
-      ? [{ id: 'containers', title: 'Containers', cell: (row: Instance) => <Containers instance={row} frameworkId={frameworkId} /> }]
+      ? [{ id: 'containers', title: 'Containers', cell: (row: Instance) => <Containers instance={row} definition={definition} frameworkId={frameworkId} /> }]
       : []),
     {
       id: 'version',

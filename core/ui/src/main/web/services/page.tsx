@@ -1,5 +1,5 @@
 /** The page of an app or pod. */
-import { ActionButton, Card, Facts, Loaded, PageHeader, type Tab, Tabs, Time, useNow } from '../components';
+import { ActionButton, Card, Facts, Loaded, MayChange, PageHeader, type Tab, Tabs, Time, useNow } from '../components';
 import { call } from '../data/http';
 import { useData } from '../data/use-data';
 import { KINDS } from '../editor/definitions';
@@ -11,14 +11,16 @@ import { Reasons, WorkloadStatus, useCauses } from '../workloads/status';
 import { type Service, servicePath } from './api';
 import { Autoscaling } from './autoscaling';
 import { ServiceControls } from './controls';
-import { ServiceDefinition } from './definition';
+import { type AppOrPod, ServiceDefinition, useDefinition } from './definition';
 import { DeploymentCard } from './deployment';
+import { ConfigFiles, configFiles } from './files';
 import { VersionHistory } from './history';
 import { Exits, Instances } from './instances';
 
 export function ServicePage({ id }: { id: string }) {
   const result = useData<Service>(servicePath('status', id));
   const { data } = result;
+  const definition = useDefinition(data).data?.definition ?? {};
   return (
     <>
       <PageHeader
@@ -27,7 +29,11 @@ export function ServicePage({ id }: { id: string }) {
         status={data && <WorkloadStatus kind={data.kind} id={data.id} />}
         description={data && <Summary service={data} />}
       >
-        {data && <ServiceControls service={data} />}
+        {data && (
+          <MayChange kind={data.kind}>
+            <ServiceControls service={data} />
+          </MayChange>
+        )}
       </PageHeader>
       <Loaded result={result}>
         {(service) => (
@@ -35,7 +41,7 @@ export function ServicePage({ id }: { id: string }) {
             <Problems service={service} />
             {service.deployment && <DeploymentCard service={service} deployment={service.deployment} />}
             <Addresses key={service.version} id={service.id} />
-            <Tabs label="Service details" tabs={tabs(service)} />
+            <Tabs label="Service details" tabs={tabs(service, definition)} />
           </>
         )}
       </Loaded>
@@ -43,7 +49,7 @@ export function ServicePage({ id }: { id: string }) {
   );
 }
 
-function Summary({ service: { kind, current, outdated, instances, role, version } }: { service: Service }) {
+function Summary({ service: { kind, current, outdated, instances, role, version, everyAgent } }: { service: Service }) {
   const ready = [current, outdated].reduce((sum, { running = 0, healthy = 0 }) => sum + running + healthy, 0);
   const count =
     ready > instances
@@ -51,7 +57,8 @@ function Summary({ service: { kind, current, outdated, instances, role, version 
       : `${formatNumber(ready)} of ${plural(instances, 'instance')} ready`;
   return (
     <>
-      {KINDS[kind].title} · {count} · <a href={href(['roles', role])}>role {role}</a> · changed <Time iso={version} />
+      {KINDS[kind].title} · {everyAgent && 'one instance on every matching agent · '}
+      {count} · <a href={href(['roles', role])}>role {role}</a> · changed <Time iso={version} />
     </>
   );
 }
@@ -95,20 +102,26 @@ function Problems({ service }: { service: Service }) {
     <>
       {failure && <Reasons tone="bad" sentences={[`The deployment of version ${failure.version} failed: ${failure.message}`]} />}
       <Reasons tone="warn" sentences={[...causes, ...retry]}>
-        {nextTryAt && <ActionButton label="Retry now" run={() => call('DELETE', `${servicePath('queue', id)}/delay`)} />}
+        {nextTryAt && (
+          <MayChange kind={kind}>
+            <ActionButton label="Retry now" run={() => call('DELETE', `${servicePath('queue', id)}/delay`)} />
+          </MayChange>
+        )}
         {waiting > 0 && <Explain plugin="service" id={id} />}
       </Reasons>
     </>
   );
 }
 
-function tabs(service: Service): Tab[] {
+function tabs(service: Service, definition: AppOrPod): Tab[] {
   const { id, autoscale, lastExits } = service;
+  const files = configFiles(definition);
   return [
-    { id: 'instances', title: 'Instances', render: () => <Instances service={service} /> },
+    { id: 'instances', title: 'Instances', render: () => <Instances service={service} definition={definition} /> },
     { id: 'exits', title: 'Recent exits', count: lastExits.length || undefined, render: () => <Exits service={service} /> },
     { id: 'usage', title: 'Usage', render: () => <UsagePlots kind="service" workload={id} /> },
     ...(autoscale ? [{ id: 'autoscaling', title: 'Autoscaling', render: () => <Autoscaling id={id} settings={autoscale} /> }] : []),
+    ...(files.length > 0 ? [{ id: 'configuration', title: 'Configuration files', count: files.length, render: () => <ConfigFiles files={files} /> }] : []),
     { id: 'history', title: 'History', render: () => <VersionHistory service={service} /> },
     { id: 'definition', title: 'Definition', render: () => <ServiceDefinition key={service.version} service={service} /> },
   ];

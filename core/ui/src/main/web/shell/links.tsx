@@ -9,6 +9,9 @@ export function workloadHref(kind: string, id: string): string {
   return href(area ? [area, id] : ['workloads', kind, id]);
 }
 
+/** The list of a kind that has no page of its own. */
+export const listOfKind = (kind: string): [title: string, href: string] => (kind === 'engine' ? ['Engines', '#/engines'] : ['All workloads', '#/workloads']);
+
 /** With the agent's ID, the page can show the files of a task that the master no longer has. */
 export const taskHref = (task: Pick<TaskRow, 'id' | 'frameworkId' | 'agentId'>): string =>
   href(['tasks', task.frameworkId, task.id], { agent: task.agentId });

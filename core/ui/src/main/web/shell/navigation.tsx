@@ -5,6 +5,7 @@ import {
   Boxes,
   CalendarClock,
   ChartColumn,
+  Cpu,
   Globe,
   HardDrive,
   type IconNode,
@@ -20,33 +21,52 @@ import {
   Users,
 } from 'lucide';
 import { Icon } from '../components';
+import { type UserRights, useRights } from '../data/rights';
 import { totalCount, useSummary } from '../data/summary';
 import { formatNumber } from '../format';
 import { useCatalog } from '../workloads/catalog';
 import { href, useRoute } from './router';
 
-/** An entry with a heading starts a group. */
-const AREAS: { area: string; title: string; icon: IconNode; heading?: string }[] = [
+interface Area {
+  area: string;
+  title: string;
+  icon: IconNode;
+  /** Starts a group. */
+  heading?: string;
+  /** Whether the page has anything that the user may view. */
+  shown?: (rights: UserRights) => boolean;
+}
+
+const ofKind = (kind: string) => (rights: UserRights) => rights.viewsKind(kind);
+const ofRoles = (rights: UserRights) => rights.may('viewRoles');
+
+const AREAS: Area[] = [
   { area: 'cluster', title: 'Overview', icon: LayoutDashboard },
   { area: 'problems', title: 'Problems', icon: TriangleAlert },
   { area: 'events', title: 'Events', icon: Activity },
   { area: 'usage', title: 'Usage', icon: ChartColumn },
-  { area: 'services', title: 'Services', icon: Globe, heading: 'Work' },
-  { area: 'deployments', title: 'Deployments', icon: Rocket },
-  { area: 'jobs', title: 'Jobs', icon: CalendarClock },
-  { area: 'batches', title: 'Batches', icon: Layers },
-  { area: 'workloads', title: 'Workloads', icon: Boxes },
+  { area: 'services', title: 'Services', icon: Globe, heading: 'Work', shown: ofKind('service') },
+  { area: 'deployments', title: 'Deployments', icon: Rocket, shown: ofKind('service') },
+  { area: 'jobs', title: 'Cron jobs', icon: CalendarClock, shown: ofKind('cron') },
+  { area: 'batches', title: 'Batch and workflows', icon: Layers, shown: ofKind('batch') },
+  { area: 'engines', title: 'Engines', icon: Cpu, shown: ofKind('engine') },
+  { area: 'workloads', title: 'All workloads', icon: Boxes },
   { area: 'tasks', title: 'Tasks', icon: Box },
   { area: 'agents', title: 'Agents', icon: Server, heading: 'Cluster' },
-  { area: 'roles', title: 'Roles', icon: Users },
-  { area: 'shares', title: 'Shares', icon: Scale },
+  { area: 'roles', title: 'Roles', icon: Users, shown: ofRoles },
+  { area: 'shares', title: 'Shares', icon: Scale, shown: ofRoles },
   { area: 'frameworks', title: 'Frameworks', icon: Blocks },
-  { area: 'volumes', title: 'Volumes', icon: HardDrive },
-  { area: 'secrets', title: 'Secrets', icon: KeyRound },
+  { area: 'volumes', title: 'Volumes', icon: HardDrive, shown: ofRoles },
+  { area: 'secrets', title: 'Secrets', icon: KeyRound, shown: ofRoles },
   { area: 'plugins', title: 'Plugins', icon: Plug },
 ];
 
 export const areaTitle = (name: string | undefined): string => AREAS.find(({ area }) => area === name)?.title ?? 'Console';
+
+function currentArea(first?: string, second?: string): string | undefined {
+  if (first === 'workloads' && second === 'engine') return 'engines';
+  return first === 'pods' ? 'services' : first === 'stored' ? 'batches' : first;
+}
 
 function ProblemCount() {
   const problems = useSummary().data?.problems;
@@ -56,17 +76,20 @@ function ProblemCount() {
 
 export function Navigation() {
   const [first, id] = useRoute().parts;
-  const current = first === 'pods' ? 'services' : first;
+  const current = currentArea(first, id);
+  const rights = useRights();
   return (
     <nav aria-label="Pages">
-      {AREAS.map(({ area, title, icon, heading }) => (
+      {AREAS.map(({ area, title, icon, heading, shown }) => (
         <>
           {heading && <small>{heading}</small>}
-          <a href={href([area])} aria-current={area === current ? 'page' : undefined}>
-            <Icon icon={icon} />
-            <span class="spacer">{title}</span>
-            {area === 'problems' && <ProblemCount />}
-          </a>
+          {(shown?.(rights) ?? true) && (
+            <a href={href([area])} aria-current={area === current ? 'page' : undefined}>
+              <Icon icon={icon} />
+              <span class="spacer">{title}</span>
+              {area === 'problems' && <ProblemCount />}
+            </a>
+          )}
         </>
       ))}
       {useCatalog().data?.pages.map(({ plugin, title }) => (

@@ -2,6 +2,7 @@ import { AgentsPage } from '../agents/list';
 import { AgentPage } from '../agents/page';
 import { BatchesPage } from '../batches/list';
 import { BatchPage } from '../batches/page';
+import { StoredPage } from '../batches/stored';
 import { PageHeader } from '../components';
 import { DeploymentsPage } from '../deployments/list';
 import { KINDS } from '../editor/definitions';
@@ -26,7 +27,7 @@ import { TaskPage } from '../tasks/page';
 import { UsagePage } from '../usage/page';
 import { SavingsPage } from '../usage/savings';
 import { VolumesPage } from '../volumes/list';
-import { WorkloadsPage } from '../workloads/list';
+import { EnginesPage, WorkloadsPage } from '../workloads/list';
 import { WorkloadPage } from '../workloads/page';
 
 /** The page for a route. It is mounted again whenever the path changes. */
@@ -52,7 +53,13 @@ export function Page({ parts: [area, id, child] }: { parts: string[] }) {
       if (id && child === 'edit') return <EditPage kind={KINDS.cron} id={id} />;
       return id ? <JobPage name={id} /> : <JobsPage />;
     case 'batches':
+      if (id && child === 'edit') return <EditPage kind={KINDS.workflow} id={id} />;
       return id ? <BatchPage id={id} /> : <BatchesPage />;
+    case 'stored':
+      if (id && child === 'edit') return <EditPage kind={KINDS.stored} id={id} />;
+      return id ? <StoredPage id={id} /> : <BatchesPage />;
+    case 'engines':
+      return <EnginesPage />;
     case 'workloads':
       return id && child ? <WorkloadPage kind={id} id={child} /> : <WorkloadsPage />;
     case 'tasks':

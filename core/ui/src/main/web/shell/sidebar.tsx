@@ -1,9 +1,8 @@
-import { Anchor, LogOut, Monitor, Moon, Sun } from 'lucide';
+import { Anchor, Monitor, Moon, Sun } from 'lucide';
 import { Badge, Icon } from '../components';
-import { accessToken, signOut } from '../data/identity';
 import { useStore } from '../data/store';
 import { useConnection } from '../data/summary';
-import { useData } from '../data/use-data';
+import { Account } from './account';
 import { GlobalSearch } from './global-search';
 import { Navigation } from './navigation';
 import { chooseTheme, themeChoice } from './theme';
@@ -30,22 +29,6 @@ function Connection() {
   );
 }
 
-function SignedIn() {
-  const principal = useData<{ principal?: string }>('/moorage/v1/access', { intervalMillis: 60_000 }).data?.principal;
-  return (
-    <div class="signed-in">
-      {principal && (
-        <small data-testid="principal">
-          Signed in as <strong>{principal}</strong>
-        </small>
-      )}
-      <button type="button" class="small" onClick={signOut}>
-        <Icon icon={LogOut} /> Sign out
-      </button>
-    </div>
-  );
-}
-
 export function Sidebar() {
   return (
     <aside class="sidebar">
@@ -55,7 +38,7 @@ export function Sidebar() {
         </a>
         <GlobalSearch />
         <Navigation />
-        {accessToken() && <SignedIn />}
+        <Account />
         <footer class="row">
           <Connection />
           <ThemeSwitch />

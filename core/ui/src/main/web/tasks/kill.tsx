@@ -2,6 +2,7 @@
 import { batchPath } from '../batches/api';
 import { ActionButton } from '../components';
 import { call } from '../data/http';
+import { useRights } from '../data/rights';
 import { shortTaskId } from '../format';
 import { jobPath } from '../jobs/api';
 import type { TaskRow } from '../schema';
@@ -29,7 +30,7 @@ function killRoute(kind: string, workload: string, task: string): [path: string,
 
 export function KillButton({ kind = '', workload, taskId, small }: { kind?: string; workload?: string; taskId: string; small?: boolean }) {
   const route = workload && killRoute(kind, workload, encodeURIComponent(taskId));
-  return route ? (
+  return useRights().changesKind(kind) && route ? (
     <ActionButton
       label={small ? `Kill ${taskId}` : 'Kill'}
       class={small ? 'small danger' : 'danger'}

@@ -1,6 +1,7 @@
 /** Links to tasks, and the panel that shows one task's sandbox below a table. The chosen task is kept in the URL. */
 import type { ComponentChildren } from 'preact';
 import { Card } from '../components';
+import { useRights } from '../data/rights';
 import { shortTaskId } from '../format';
 import { href, setQuery, useRoute } from '../shell/router';
 import type { Place } from './api';
@@ -33,7 +34,7 @@ export function OutputButton({ taskId, agentId }: Partial<Place>) {
       panel?.scrollIntoView({ block: 'nearest' });
     });
   };
-  return taskId && agentId ? (
+  return useRights().may('readFiles') && taskId && agentId ? (
     <button type="button" class="small" aria-label={`Logs of ${taskId}`} onClick={show}>
       Logs
     </button>
@@ -44,7 +45,7 @@ export function OutputPanel({ frameworkId, fallback }: { frameworkId?: string; f
   const { query } = useRoute();
   const taskId = query.get('task') ?? fallback?.taskId;
   const agentId = query.get('agent') ?? fallback?.agentId;
-  if (!frameworkId || !taskId || !agentId) return null;
+  if (!useRights().may('readFiles') || !frameworkId || !taskId || !agentId) return null;
   const place = { frameworkId, taskId, agentId };
   return (
     <div id={PANEL_ID} tabIndex={-1}>

@@ -4,6 +4,7 @@ import {
   Card,
   ClientTable,
   type Column,
+  DialogButton,
   Empty,
   Facts,
   Loaded,
@@ -15,6 +16,7 @@ import {
   Time,
   lazy,
 } from '../components';
+import { useIdentity, useTaskRights } from '../data/rights';
 import { useData } from '../data/use-data';
 import { code, describeResources, pairs } from '../editor/view';
 import { formatTime, humanize, shortTaskId } from '../format';
@@ -25,6 +27,7 @@ import { TaskUsage } from '../usage/task';
 import { taskPath } from './api';
 import { KillButton, isActive } from './kill';
 import { sandboxTabs } from './sandbox';
+import { SignalDialog } from './signal';
 
 const TaskTerminal = lazy(() => import('../terminal/view').then((module) => module.TaskTerminal));
 
@@ -34,8 +37,10 @@ export function TaskPage({ frameworkId, taskId }: { frameworkId: string; taskId:
   const knownAgent = useRef(useQuery('agent')[0]);
   const agentId = (knownAgent.current = task?.agentId ?? knownAgent.current);
   const active = task !== undefined && isActive(task);
+  const may = useTaskRights(frameworkId, taskId);
+  const { loading } = useIdentity({ framework: frameworkId, task: taskId });
   const tabs: Tab[] = [
-    ...sandboxTabs({ frameworkId, taskId, agentId }),
+    ...(may('readFiles') ? sandboxTabs({ frameworkId, taskId, agentId }) : []),
     { id: 'events', title: 'Events', render: () => <Events events={task?.events ?? []} /> },
     {
       id: 'usage',
@@ -43,8 +48,8 @@ export function TaskPage({ frameworkId, taskId }: { frameworkId: string; taskId:
       render: () =>
         active ? <TaskUsage frameworkId={frameworkId} taskId={taskId} /> : <Empty>Usage is measured only while a task runs.</Empty>,
     },
-    { id: 'terminal', title: 'Terminal', render: () => <TaskTerminal path={taskPath(frameworkId, taskId)} available={active} /> },
   ];
+  if (may('exec')) tabs.push({ id: 'terminal', title: 'Terminal', render: () => <TaskTerminal path={taskPath(frameworkId, taskId)} available={active} /> });
   return (
     <>
       <PageHeader
@@ -53,6 +58,9 @@ export function TaskPage({ frameworkId, taskId }: { frameworkId: string; taskId:
         status={task && <StatusBadge status={task.status} />}
         description={task?.message}
       >
+        {active && may('signal') && (
+          <DialogButton text="Signal">{(close) => <SignalDialog frameworkId={frameworkId} taskId={taskId} onClose={close} />}</DialogButton>
+        )}
         {active && <KillButton kind={task.kind} workload={task.workload} taskId={taskId} />}
       </PageHeader>
       {agentId && result.error?.status === 404 ? (
@@ -60,7 +68,7 @@ export function TaskPage({ frameworkId, taskId }: { frameworkId: string; taskId:
       ) : (
         <Loaded result={result}>{(loaded) => <Details task={loaded} />}</Loaded>
       )}
-      {agentId && <Tabs label="Task details" tabs={tabs} />}
+      {agentId && !loading && <Tabs label="Task details" tabs={tabs} />}
     </>
   );
 }

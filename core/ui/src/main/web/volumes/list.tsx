@@ -1,6 +1,7 @@
 /** All persistent volumes. Those without a workload can be restored or deleted. */
 import { ActionButton, type Column, DialogButton, Field, FormDialog, PageHeader, ServerTable, roleColumn, statusColumn, timeColumn, toast } from '../components';
 import { apiPath, call, listPath } from '../data/http';
+import { useRights } from '../data/rights';
 import { formatResource } from '../format';
 import type { VolumePage, VolumeRow } from '../schema';
 
@@ -13,7 +14,8 @@ async function change(action: string, volume: VolumeRow, fields: object = {}) {
 }
 
 function Actions({ volume }: { volume: VolumeRow }) {
-  if (!volume.plugin || (volume.status !== 'kept' && volume.status !== 'unowned')) return null;
+  const { usesPlugin } = useRights();
+  if (!volume.plugin || !usesPlugin(volume.plugin) || (volume.status !== 'kept' && volume.status !== 'unowned')) return null;
   const restore = (values: FormData) => change('restore', volume, { workload: String(values.get('workload')).trim() }).then(() => toast('Restored.'));
   return (
     <>

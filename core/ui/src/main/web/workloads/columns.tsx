@@ -1,6 +1,7 @@
 /** What the lists of all workload kinds share. */
 import { Plus } from 'lucide';
 import { type Column, Icon, Ratio } from '../components';
+import { useRights } from '../data/rights';
 import type { WorkloadRow } from '../schema';
 import { workloadHref } from '../shell/links';
 import { href } from '../shell/router';
@@ -28,9 +29,9 @@ export const readyColumn: Column<WorkloadRow> = {
 };
 
 export function CreateLink({ kind, noun }: { kind: string; noun: string }) {
-  return (
+  return useRights().changesKind(kind) ? (
     <a class="button primary" href={href(['create'], { kind })}>
       <Icon icon={Plus} /> Create a {noun}
     </a>
-  );
+  ) : null;
 }

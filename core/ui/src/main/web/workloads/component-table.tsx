@@ -23,7 +23,8 @@ function ScaleForm({ path, component: { name, desired } }: { path: string; compo
   );
 }
 
-export function ComponentTable({ components, path }: { components: WorkloadComponent[]; path: string }) {
+export function ComponentTable({ components, path, editable }: { components: WorkloadComponent[]; path: string; editable: boolean }) {
+  const count = (row: WorkloadComponent) => (row.scalable ? <ScaleForm path={path} component={row} /> : <span class="muted">Not scalable</span>);
   return (
     <ClientTable
       title="Components"
@@ -33,7 +34,7 @@ export function ComponentTable({ components, path }: { components: WorkloadCompo
       columns={[
         { id: 'name', title: 'Component', value: (row) => row.name },
         { id: 'ready', title: 'Ready', value: (row) => row.ready, cell: (row) => <Ratio value={row.ready} total={row.desired} tone="good" /> },
-        { id: 'count', title: 'Count', value: (row) => row.desired, cell: (row) => (row.scalable ? <ScaleForm path={path} component={row} /> : <span class="muted">Not scalable</span>) },
+        { id: 'count', title: 'Count', value: (row) => row.desired, cell: editable ? count : undefined },
       ]}
     />
   );

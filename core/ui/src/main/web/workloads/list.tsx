@@ -22,10 +22,20 @@ export function WorkloadTable({ role }: { role?: string }) {
   );
 }
 
+export function EnginesPage() {
+  const columns = COLUMNS.filter(({ id }) => id !== 'kind');
+  return (
+    <>
+      <PageHeader title="Engines" description="Clusters of engines such as Flink, Ray and Hadoop." />
+      <ServerTable {...workloadList} title="Engines" filter={{ kind: 'engine' }} columns={columns} empty="No engine clusters. Start one with “moor run FILE”." />
+    </>
+  );
+}
+
 export function WorkloadsPage() {
   return (
     <>
-      <PageHeader title="Workloads" description="Work of every kind, including engine clusters and the kinds that plugins add." />
+      <PageHeader title="All workloads" description="Work of every kind, including the kinds that plugins add." />
       <WorkloadTable />
     </>
   );

@@ -1,11 +1,13 @@
 /** The page for a workload of any kind, built on the generic workload API. */
-import { Card, CopyButton, ExternalLink, type Fact, Facts, Loaded, Notice, PageHeader, StatusBadge, type Tab, Tabs } from '../components';
+import { Card, CopyButton, ExternalLink, type Fact, Facts, Loaded, MayChange, Notice, PageHeader, StatusBadge, type Tab, Tabs } from '../components';
 import { apiPath } from '../data/http';
+import { useRights } from '../data/rights';
 import { useData } from '../data/use-data';
+import { CodeView } from '../editor/view';
 import { EventTable } from '../events/list';
 import { Explain } from '../frameworks/explain';
 import type { WaitingWork, WorkloadDetail } from '../schema';
-import { RoleLink } from '../shell/links';
+import { RoleLink, listOfKind } from '../shell/links';
 import { UsagePlots } from '../usage/plots';
 import { useCatalog } from './catalog';
 import { ComponentTable } from './component-table';
@@ -46,20 +48,21 @@ function Details({ workload, path }: { workload: WorkloadDetail; path: string })
   const tasks = frameworkId ? workload.tasks.map((task) => ({ ...task, frameworkId })) : [];
   const repeated = workload.waiting.some((work) => work.waiting > 0 && work.sentences.includes(workload.message));
   const { blocked, lines } = useCauses(kind, id);
+  const { changesKind, may } = useRights();
   const overview = () => (
     <>
       <Access workload={workload} />
-      {workload.components.length > 0 && <ComponentTable components={workload.components} path={path} />}
+      {workload.components.length > 0 && <ComponentTable components={workload.components} path={path} editable={changesKind(kind)} />}
       {plugin && <UsagePlots kind={plugin} workload={id} />}
     </>
   );
   const tabs: Tab[] = [
     { id: 'overview', title: 'Overview', render: overview },
     { id: 'tasks', title: 'Tasks', count: tasks.length, render: () => <WorkloadTasks tasks={tasks} /> },
-    { id: 'logs', title: 'Logs', render: () => <WorkloadLogs tasks={tasks} /> },
+    ...(may('readFiles') ? [{ id: 'logs', title: 'Logs', render: () => <WorkloadLogs tasks={tasks} /> }] : []),
     { id: 'events', title: 'Events', render: () => <EventTable prefix="events." filter={{ kind, workload: id }} /> },
   ];
-  if (definition) tabs.push({ id: 'definition', title: 'Definition', render: () => <pre class="code">{JSON.stringify(definition, null, 2)}</pre> });
+  if (definition) tabs.push({ id: 'definition', title: 'Definition', render: () => <CodeView label="Current definition" value={definition} /> });
   return (
     <>
       {blocked && <Reasons tone="warn" sentences={lines} />}
@@ -78,11 +81,15 @@ export function WorkloadPage({ kind, id }: { kind: string; id: string }) {
     <>
       <PageHeader
         title={id}
-        parent={['Workloads', '#/workloads']}
+        parent={listOfKind(kind)}
         status={data && <StatusBadge status={data.state} />}
         description={data && [`Kind ${kind}, role `, <RoleLink role={data.role} />]}
       >
-        {data && <RemovalButtons workload={data} path={path} />}
+        {data && (
+          <MayChange kind={kind}>
+            <RemovalButtons workload={data} path={path} />
+          </MayChange>
+        )}
       </PageHeader>
       {result.error?.status === 404 ? (
         <Notice tone="bad">{`There is no workload '${id}' of kind '${kind}'.`}</Notice>

@@ -1,12 +1,12 @@
 import { ActionButton } from '../components';
 import { call, withQuery } from '../data/http';
 import type { WorkloadDetail } from '../schema';
-import { navigate } from '../shell/router';
+import { listOfKind } from '../shell/links';
 
 /** Remove keeps persistent volumes. A workload that stays listed because of them can only have its data deleted. */
-export function RemovalButtons({ workload: { id, state, components }, path }: { workload: WorkloadDetail; path: string }) {
+export function RemovalButtons({ workload: { id, kind, state, components }, path }: { workload: WorkloadDetail; path: string }) {
   const removed = components.length === 0 && (state === 'STOPPING' || state === 'SUCCEEDED');
-  const remove = (purge: boolean) => call('DELETE', withQuery(path, { purge })).then(() => navigate(['workloads']));
+  const remove = (purge: boolean) => call('DELETE', withQuery(path, { purge })).then(() => location.assign(listOfKind(kind)[1]));
   return (
     <>
       {!removed && (

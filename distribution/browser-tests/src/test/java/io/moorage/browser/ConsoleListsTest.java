@@ -95,7 +95,7 @@ class ConsoleListsTest extends PageTest {
         up.api().post("/moorage/v1/batch", """
                 {"id": "marked", "array": 1, "cpus": 0.1, "mem": 16, "command": "true # %s"}""".formatted(MARKUP));
 
-        for (var title : List.of("Services", "Deployments", "Jobs", "Batches", "Workloads")) {
+        for (var title : List.of("Services", "Deployments", "Cron jobs", "Batch and workflows", "All workloads")) {
             visit("/cluster");
             link(title).click();
             assertThat(heading(title)).isVisible();

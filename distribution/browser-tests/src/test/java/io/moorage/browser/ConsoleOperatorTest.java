@@ -177,7 +177,7 @@ class ConsoleOperatorTest extends PageTest {
 
         activate(button("Remove"));
         activate(button("Remove workload"));
-        assertThat(heading("Workloads")).isVisible();
+        assertThat(heading("Engines")).isVisible();
         up.await("the cluster is removed", () -> up.api().get(path).isEmpty());
     }
 

@@ -124,6 +124,7 @@ class ConsoleTourTest extends PageTest {
         pages.put("job", "/jobs/transform");
         pages.put("batch", "/batches/thumbnails");
         pages.put("workflow", "/batches/release");
+        pages.put("stored", "/stored/report");
         pages.put("step", "/batches/release--test");
         pages.put("engine", "/workloads/engine/training");
         pages.put("task", "/tasks/" + frameworkId + "/" + task.path("id").asText());
@@ -134,7 +135,7 @@ class ConsoleTourTest extends PageTest {
         pages.put("pod-edit", "/pods/%2Fshop%2Fcache/edit");
         pages.put("job-edit", "/jobs/extract/edit");
         pages.put("clone", "/create?kind=service&from=%2Fshop%2Fsearch");
-        for (var kind : List.of("service", "pod", "cron", "batch", "workflow")) {
+        for (var kind : List.of("service", "pod", "cron", "batch", "workflow", "stored")) {
             pages.put("create-" + kind, "/create?kind=" + kind);
         }
         pages.put("not-found", "/nowhere");

@@ -68,7 +68,8 @@ class EditorPageTest extends DetailPageTest {
         "Pod,/hello-pod,Instances",
         "Cron job,nightly,Runs",
         "Batch job,sweep,Tasks",
-        "Workflow,pipeline,Steps"
+        "Workflow,pipeline,Steps",
+        "Stored workflow,report,Runs"
     })
     void shouldCreateEachKindFromItsTemplateAndCloneIt(String kind, String id, String firstTab) {
         visit("/create");

@@ -105,7 +105,7 @@ class JobsAndBatchesTest extends DetailPageTest {
         button("Remove job").click();
 
         // then
-        assertThat(heading("Jobs")).isVisible();
+        assertThat(heading("Cron jobs")).isVisible();
         assertThat(job("frequent").has("name")).isFalse();
     }
 
@@ -212,7 +212,7 @@ class JobsAndBatchesTest extends DetailPageTest {
 
         // then
         up.await("it is gone", () -> !batch("endless").has("id"));
-        assertThat(heading("Batches")).isVisible();
+        assertThat(heading("Batch and workflows")).isVisible();
     }
 
     private static void createJob(String name, String rest) throws IOException {

@@ -13,6 +13,7 @@ import io.moorage.testing.LocalCluster;
 import io.moorage.trust.ClusterSecret;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
 import java.util.stream.Stream;
@@ -103,6 +104,11 @@ abstract class PageTest {
     void activate(Locator target) {
         tabTo(target);
         page.keyboard().press("Enter");
+    }
+
+    /** Saves the visible part of the page to {@code target/screenshots}. */
+    void screenshot(String name) {
+        page.screenshot(new Page.ScreenshotOptions().setPath(Path.of("target/screenshots", name + ".png")));
     }
 
     void assertNoMarkupRendered() {

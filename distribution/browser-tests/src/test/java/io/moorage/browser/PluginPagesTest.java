@@ -70,7 +70,7 @@ class PluginPagesTest extends PageTest {
         up.await("the kind is served", () -> client.get(crews).ok());
         var crew = Json.object().put("id", "demo").put("head", "sleep 600").put("worker", "sleep 600");
         client.post(crews, Optional.of(crew)).orFail("Cannot create the crew.", "");
-        page.locator("nav").getByText("Workloads").click();
+        page.locator("nav").getByText("All workloads").click();
         link("demo").click();
         assertThat(pageStatus()).hasText("ready");
 

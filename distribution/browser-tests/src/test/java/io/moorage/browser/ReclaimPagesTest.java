@@ -3,7 +3,6 @@ package io.moorage.browser;
 import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.microsoft.playwright.Page;
 import io.moorage.master.usage.AgentUsage;
 import io.moorage.master.usage.Quantities;
 import io.moorage.master.usage.Usage;
@@ -16,7 +15,6 @@ import io.moorage.master.usage.history.UsageStore;
 import io.moorage.testing.MoorProcess;
 import java.io.IOException;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -133,9 +131,5 @@ class ReclaimPagesTest extends PageTest {
                 new MoorProcess(Files.createTempDirectory(up.home(), "command"), "moor", line.toArray(String[]::new));
         assertThat(command.exitCode()).as(command::output).isZero();
         return command.output();
-    }
-
-    private void screenshot(String name) {
-        page.screenshot(new Page.ScreenshotOptions().setPath(Path.of("target", name + ".png")));
     }
 }

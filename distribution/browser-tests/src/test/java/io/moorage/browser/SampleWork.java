@@ -66,6 +66,7 @@ record SampleWork(LocalCluster up) {
         up.services().create(json("""
                 {'id':'/shop/web','role':'shop','cmd':'%s','cpus':0.2,'mem':64,'instances':3,
                  'secrets':{'db':{'source':'db/password'}},'env':{'RELEASE':'1.4','DB_PASSWORD':{'secret':'db'}},
+                 'files':{'etc/web.conf':'listen {{PORT0}}\\nrelease {{RELEASE}}\\n'},
                  'healthChecks':[{'protocol':'COMMAND','command':{'value':'true'},'delaySeconds':0,
                    'intervalSeconds':2,'timeoutSeconds':1,'maxConsecutiveFailures':0}]}""".formatted(SERVER)));
         up.services().create(json("""
@@ -96,6 +97,9 @@ record SampleWork(LocalCluster up) {
     }
 
     private void batches() throws IOException {
+        up.api().put("/moorage/v1/batch/_stored/report", json("""
+                {'id':'report','role':'shop','parameters':[{'name':'DAY'}],'array':1,'command':'echo $DAY'}"""));
+        up.api().post("/moorage/v1/batch/_stored/report/runs", json("{'parameters':{'DAY':'2026-03-01'}}"));
         up.api().post("/moorage/v1/batch", json("""
                 {'id':'thumbnails','role':'ml','array':400,'concurrency':2,'cpus':0.1,'mem':32,
                  'command':'sleep 3; test $MOORAGE_INDEX -ne 3'}"""));

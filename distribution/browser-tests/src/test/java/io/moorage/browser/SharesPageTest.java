@@ -49,7 +49,7 @@ class SharesPageTest extends PageTest {
         visit("/batches/old");
         button("Cancel").click();
         button("Cancel job").click();
-        assertThat(heading("Batches")).isVisible();
+        assertThat(heading("Batch and workflows")).isVisible();
         visit("/shares");
         assertThat(page.locator("main")).containsText("No resources are held.");
         assertThat(button("ml 100%")).isVisible();

@@ -17,7 +17,6 @@ import io.moorage.master.usage.history.Resolution;
 import io.moorage.master.usage.history.UsageStore;
 import java.io.IOException;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -162,9 +161,5 @@ class UsagePageTest extends PageTest {
 
     private Locator field(String name) {
         return page.locator("dialog input[name=%s]".formatted(name));
-    }
-
-    private void screenshot(String name) {
-        page.screenshot(new Page.ScreenshotOptions().setPath(Path.of("target", name + ".png")));
     }
 }

@@ -37,7 +37,7 @@ class WorkloadPageTest extends DetailPageTest {
         assertThat(volumes()).isOne();
 
         submit("Delete data", "Delete workload and data");
-        assertThat(heading("Workloads")).isVisible();
+        assertThat(heading("Engines")).isVisible();
         up.await("the data is deleted", () -> up.api().get(ENGINES + "/store").isEmpty() && volumes() == 0);
     }
 

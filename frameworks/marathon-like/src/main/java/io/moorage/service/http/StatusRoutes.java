@@ -50,6 +50,7 @@ record StatusRoutes(ServiceEngine engine) {
                 .put("role", definition.roles().role().value())
                 .put("version", Timestamps.print(app.version()))
                 .put("instances", engine.desired(app))
+                .put("everyAgent", definition.everyAgent())
                 .put("persistent", definition.resident());
         engine.frameworkId().ifPresent(id -> json.put("frameworkId", id.value()));
         definition.autoscale().ifPresent(autoscale -> autoscale.write(json));

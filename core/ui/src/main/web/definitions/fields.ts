@@ -1,0 +1,53 @@
+/** Gives unquoted values their types as the CLI's FieldCatalog does, from the same table. */
+import catalog from '../../../../../cli/src/main/resources/io/moorage/cli/workload/definition/fields.json';
+import { ExactNumber } from '../data/exact-number';
+import type { Tree } from './syntax';
+
+export type Format = keyof typeof catalog;
+
+/** Nested keys, or a type for every value below the key. */
+type Fields = string | { [key: string]: Fields } | undefined;
+
+// A workflow's step also has the fields of a job.
+const { kind: _kind, steps, parameters: _parameters, ...job } = catalog.batch;
+const FORMATS: Record<Format, Fields> = { ...catalog, batch: { ...catalog.batch, steps: { ...steps, ...job } } };
+
+/** Excludes leading zeros: 010 is eight in YAML 1.1 and ten in YAML 1.2. */
+export const NUMBER = /^[-+]?((0|[1-9]\d{0,30})(\.\d{0,30})?|\.\d{1,30})([eE][-+]?\d{1,3})?$/;
+
+const fieldsOf = (fields: Fields, key: string): Fields => (typeof fields !== 'object' ? fields : Object.hasOwn(fields, key) ? fields[key] : undefined);
+
+function toNumber(text: string): unknown {
+  const json = text.replace(/^\+/, '').replace(/^(-?)\./, '$10.').replace(/\.(?!\d)/, '');
+  return String(Number(json)) === json ? Number(json) : new ExactNumber(json);
+}
+
+function typed(text: string, type: Fields): unknown {
+  if (type === 'text') return text;
+  if (type === 'boolean') return /^(true|yes|on)$/i.test(text) ? true : /^(false|no|off)$/i.test(text) ? false : text;
+  if (type !== 'number' && /^(true|false)$/.test(text)) return text === 'true';
+  return NUMBER.test(text) ? toNumber(text) : text;
+}
+
+/** With `spelled`, a JSON number in a text field becomes text, because the API would shorten 1.10 to 1.1. */
+function convert(tree: Tree, fields: Fields, spelled: boolean): unknown {
+  switch (tree.type) {
+    case 'mapping':
+      return Object.fromEntries([...tree.entries].map(([key, { value }]) => [key, convert(value, fieldsOf(fields, key), spelled || key === 'matrix')]));
+    case 'list':
+      return tree.items.map((item) => convert(item, fields, spelled));
+    case 'plain':
+      return typed(tree.text, fields);
+    case 'number':
+      return spelled && fields === 'text' ? tree.text : toNumber(tree.text);
+    case 'literal':
+      return tree.value;
+  }
+}
+
+/** Leaves out the fields that only the API writes, and the keys reserved for anchors and editor settings. */
+export function toDefinition(root: Tree & { type: 'mapping' }, format: Format): Record<string, unknown> {
+  const fields = FORMATS[format];
+  const entries = [...root.entries].filter(([key]) => !key.startsWith('x-') && key !== '$schema' && fieldsOf(fields, key) !== 'output');
+  return convert({ ...root, entries: new Map(entries) }, fields, format === 'cron') as Record<string, unknown>;
+}

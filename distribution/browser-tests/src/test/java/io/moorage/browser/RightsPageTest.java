@@ -1,0 +1,185 @@
+package io.moorage.browser;
+
+import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.microsoft.playwright.options.AriaRole;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.assertj.core.api.Assertions;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The console offers each user only the pages and actions that the master allows. */
+@Tag("full")
+@Tag("console")
+class RightsPageTest extends DetailPageTest {
+    private static final String ACLS = json("""
+            {'use_plugins':[{'principals':{'values':['carl']},'plugins':{'values':['cron']}},
+                            {'principals':{'values':['carl']},'plugins':{'type':'NONE'}}],
+             'access_sandboxes':[{'principals':{'values':['carl']},'users':{'type':'NONE'}}],
+             'drain_agents':[{'principals':{'values':['carl']},'agents':{'type':'NONE'}}],
+             'view_roles':[{'principals':{'values':['carl','dora']},'roles':{'type':'NONE'}}],
+             'view_tasks':[{'principals':{'values':['dora']},'users':{'type':'NONE'}}]}""");
+
+    private static final String POLICY =
+            json("{'roles':{'red':{'default_user':'%1$s','exec':false},'blue':{'default_user':'%1$s'}}}")
+                    .formatted(System.getProperty("user.name"));
+
+    @BeforeAll
+    static void startUp(@TempDir Path directory) throws Exception {
+        var policy = Files.writeString(directory.resolve("policy.json"), POLICY);
+        start(List.of("--authenticate", "--acls", ACLS, "--launch-policy", policy.toString()));
+        for (var role : List.of("red", "blue")) {
+            asOwner("POST", "/v2/apps", app(role, "sleep 3600", ",'role':'%s'".formatted(role)));
+            up.await(role + " runs", () -> task(role).has("id"));
+        }
+        asOwner("POST", "/v1/scheduler/iso8601", json("{'name':'nightly','schedule':'0 3 1 1 *','command':'true'}"));
+        asOwner("PUT", "/moorage/v1/batch/_stored/report", json("{'id':'report','parameters':[],'tasks':['true']}"));
+    }
+
+    @Test
+    void shouldOfferAnOperatorEverything() throws Exception {
+        signIn("olga", "", "Operator");
+
+        assertActions("/services/%2Fblue", "Edit", "Scale", "Restart", "Roll back", "Remove");
+        assertActions(agentRoute(), "Deactivate", "Drain");
+        assertActions("/roles/red", "Edit quota", "Edit weight", "Edit priority");
+        assertActions(taskRoute("blue"), "Signal", "Kill");
+        assertTabs("Logs", "Files", "Events", "Usage", "Terminal");
+        visit("/plugins");
+        assertThat(button("Restart cron")).isVisible();
+    }
+
+    @Test
+    void shouldOfferAReadOnlyTokenNoChange() throws Exception {
+        signIn("rita", ",'readOnly':true", "Read-only");
+
+        for (var route : List.of("/services", "/jobs", "/batches", "/roles", "/plugins")) {
+            visit(route);
+            assertThat(page.locator("main tbody tr").first()).isVisible();
+            assertThat(page.locator("main .page-header .button, main .page-header button, main td button"))
+                    .hasCount(0);
+        }
+        for (var route : List.of("/jobs/nightly", "/stored/report", "/roles/red", agentRoute(), taskRoute("blue"))) {
+            assertActions(route);
+        }
+        assertTabs("Logs", "Files", "Events", "Usage");
+        assertActions("/services/%2Fblue");
+        assertThat(page.locator("td button")).hasText(new String[] {"Logs"});
+        tab("Definition").click();
+        assertThat(page.getByLabel("Current definition")).containsText("cmd: sleep 3600");
+        assertThat(link("Clone")).hasCount(0);
+        visit("/services/%2Fblue/edit");
+        assertThat(page.locator("main")).containsText("You may not create or change");
+    }
+
+    @Test
+    void shouldOfferATeamItsOwnWorkAndNoTerminalThatThePolicyDenies() throws Exception {
+        signIn("ann", ",'roles':['red','blue']", "Roles red, blue");
+
+        assertActions(agentRoute());
+        assertThat(region("Resource usage")).hasCount(0);
+        assertActions("/roles/red%2Fci", "Edit quota", "Edit weight");
+        assertActions("/roles/red");
+        assertActions(taskRoute("blue"), "Signal", "Kill");
+        assertTabs("Logs", "Files", "Events", "Usage", "Terminal");
+        assertActions(taskRoute("red"), "Signal", "Kill");
+        assertTabs("Logs", "Files", "Events", "Usage");
+        screenshot("team-task");
+
+        visit("/create");
+        type("id: made\nrole: red\ninstances: 0\ncmd: |\n  echo no\n");
+        submit("Review", "Create");
+        assertThat(heading("/made")).isVisible();
+
+        activate(button("Sign out"));
+        assertThat(heading("Authentication required")).isVisible();
+    }
+
+    @Test
+    void shouldFollowTheAcls() throws Exception {
+        signIn("carl", "", "Limited by ACLs");
+
+        assertThat(link("Services")).isVisible();
+        assertThat(link("Roles")).hasCount(0);
+        assertActions("/services/%2Fblue");
+        assertThat(row("blue").first()).isVisible();
+        assertThat(page.locator("td button")).hasCount(0);
+        assertActions("/jobs/nightly", "Run now", "Run with parameters", "Backfill", "Edit", "Suspend", "Remove");
+        assertActions(agentRoute(), "Deactivate");
+        assertActions(taskRoute("blue"));
+        assertTabs("Events", "Usage");
+    }
+
+    @Test
+    void shouldLeaveOutThePagesThatAUserMayNotView() throws Exception {
+        signIn("dora", "", "Limited by ACLs");
+
+        assertThat(page.locator("nav[aria-label=Pages] a .spacer")).hasText(new String[] {
+            "Overview", "Problems", "Events", "Usage", "All workloads", "Tasks", "Agents", "Frameworks", "Plugins"
+        });
+    }
+
+    private void signIn(String principal, String fields, String access) throws Exception {
+        var request = json("{'principal':'%s','ttlSeconds':600%s}".formatted(principal, fields));
+        var token = asOwner("POST", "/moorage/v1/tokens", request).path("token").asText();
+        visit("/cluster");
+        page.getByTestId("token").fill(token);
+        button("Sign in").click();
+        assertThat(page.getByTestId("principal")).hasText("Signed in as " + principal);
+        assertThat(page.getByTestId("access")).hasText(access);
+    }
+
+    /** Waits for the rights and the content first, because a page that is still loading has no actions either. */
+    private void assertActions(String route, String... actions) {
+        page.navigate("about:blank");
+        var ofSubject = route.startsWith("/roles/") || route.startsWith("/tasks/");
+        page.waitForResponse(
+                        response -> response.url().contains(ofSubject ? "/access/rights?" : "/access/rights"),
+                        () -> visit(route))
+                .finished();
+        assertThat(page.getByTestId("access")).isVisible();
+        assertThat(page.getByRole(AriaRole.TABLIST).first()).isVisible();
+        assertThat(page.locator(".page-header :is(button, .button)")).hasText(actions);
+    }
+
+    private void assertTabs(String... titles) {
+        assertThat(page.getByRole(AriaRole.TAB)).hasText(titles);
+    }
+
+    private static JsonNode asOwner(String method, String path, String body) throws Exception {
+        var request = HttpRequest.newBuilder(URI.create(up.url() + path))
+                .header("authorization", "Bearer " + ownerToken())
+                .header("content-type", "application/json")
+                .method(method, HttpRequest.BodyPublishers.ofString(body));
+        try (var client = HttpClient.newHttpClient()) {
+            var response = client.send(request.build(), HttpResponse.BodyHandlers.ofString());
+            Assertions.assertThat(response.statusCode()).as(response.body()).isLessThan(300);
+            return new ObjectMapper().readTree(response.body().isEmpty() ? "{}" : response.body());
+        }
+    }
+
+    private static JsonNode task(String role) throws Exception {
+        return asOwner("GET", "/moorage/v1/lists/tasks?status=running&role=" + role, "")
+                .at("/items/0");
+    }
+
+    private static String taskRoute(String role) throws Exception {
+        var task = task(role);
+        return "/tasks/%s/%s"
+                .formatted(task.path("frameworkId").asText(), task.path("id").asText());
+    }
+
+    private static String agentRoute() throws Exception {
+        return "/agents/" + task("blue").path("agentId").asText();
+    }
+}
