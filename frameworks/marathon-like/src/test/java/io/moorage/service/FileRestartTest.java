@@ -144,9 +144,12 @@ class FileRestartTest {
     }
 
     @Test
-    void shouldNotRevealAHiddenServiceThroughACycle() {
+    void shouldCountOnlyVisibleServicesInACycle() {
         assertThat(app("a", "'role':'red'," + follows("/b", "restart"))).isEmpty();
         assertThat(app("b", "'role':'blue'," + follows("/a", "restart"))).isEmpty();
+        assertThat(app("a", "'visibleTo':'*'")).isEmpty();
+
+        assertThat(app("b", "'visibleTo':['red']")).contains("would restart forever");
     }
 
     @Test

@@ -310,8 +310,9 @@ final class JointChange {
             refuse(tooMuch("%d characters of app definitions".formatted(chars), DEFINITIONS_CHARS_MAX));
         }
         var restarts = new RestartCycles(id -> changes.app(id).map(App::definition));
+        // Also when scaling, because a change of visibleTo counts as that.
         steps.stream()
-                .filter(step -> refusal.isEmpty() && step.action() != Action.ScaleApplication)
+                .filter(step -> refusal.isEmpty())
                 .forEach(step -> changes.app(step.appId())
                         .map(App::definition)
                         .flatMap(restarts::check)

@@ -5,10 +5,12 @@ import io.moorage.api.ContainerId;
 import io.moorage.api.Role;
 import io.moorage.api.discovery.ServiceAddresses;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
 import java.util.function.BiPredicate;
 import java.util.function.Function;
 
@@ -46,8 +48,9 @@ public final class FileUpdates {
         }
     }
 
-    public boolean isReady() {
-        return ready.getCount() == 0;
+    /** Returns whether the agent has addresses, or gets them in time. */
+    public boolean awaitReady(Duration timeout) throws InterruptedException {
+        return ready.await(timeout.toNanos(), TimeUnit.NANOSECONDS);
     }
 
     /** Waits until the agent has addresses, and returns the services that a container may see. */

@@ -153,7 +153,8 @@ final class SecretContainerizer extends ForwardingContainerizer {
         if (!ContainerFiles.hasUpdatable(config)) {
             return name -> Optional.empty();
         }
-        if (!updates.isReady()) {
+        // Repeated, because the engine passes on only some of the messages of a launch.
+        for (var wait = Duration.ZERO; !updates.awaitReady(wait); wait = RETRY_INTERVAL) {
             report(new ContainerEvent.Progress(
                     config.containerId(), "Waiting for the master to send the addresses of services."));
         }

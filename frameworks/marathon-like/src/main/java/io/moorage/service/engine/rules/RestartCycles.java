@@ -55,7 +55,10 @@ public record RestartCycles(Function<AppId, Optional<AppDefinition>> apps) {
                 .distinct()
                 .flatMap(name -> AppId.parse(name).flatMap(apps).stream())
                 .filter(other -> new ServiceAddresses(
-                                other.id().value(), other.roles().role(), List.of(), List.of())
+                                other.id().value(),
+                                other.roles().role(),
+                                other.options().visibleTo(),
+                                List.of())
                         .isVisibleTo(app.roles().role()))
                 .toList();
     }
