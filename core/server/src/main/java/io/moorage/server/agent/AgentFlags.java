@@ -20,6 +20,7 @@ import java.util.Optional;
  * @param switchUser whether processes run as the users that their commands name, where the agent is root
  * @param capCpus whether tasks have no more processors than they ask for
  * @param reclaim whether the unused requests of tasks are offered as revocable resources
+ * @param serviceNames whether tasks reach services by name
  * @param ip where tasks' host ports are reached; loopback when nothing was said
  */
 public record AgentFlags(
@@ -39,6 +40,7 @@ public record AgentFlags(
         boolean switchUser,
         boolean capCpus,
         boolean reclaim,
+        boolean serviceNames,
         Map<PluginId, Map<String, String>> pluginSettings) {
     /** Returns the hostname of one of the agents on this host. Several agents get their number as a suffix. */
     public String hostnameOf(int number, int agents) {

@@ -104,6 +104,16 @@ public final class AgentOptions {
     private boolean capCpus;
 
     @Option(
+            names = "--service-names",
+            negatable = true,
+            arity = "0..1",
+            defaultValue = "true",
+            fallbackValue = "true",
+            description =
+                    "let tasks reach services by names such as db.shop.moorage; needs root (default: ${DEFAULT-VALUE})")
+    private boolean serviceNames;
+
+    @Option(
             names = "--reclaim",
             negatable = true,
             arity = "0..1",
@@ -156,6 +166,7 @@ public final class AgentOptions {
                 switchUser,
                 capCpus,
                 reclaim,
+                serviceNames,
                 pluginSettings);
     }
 

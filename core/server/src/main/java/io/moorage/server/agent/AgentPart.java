@@ -14,6 +14,7 @@ import io.moorage.agent.runtime.extension.PluginIsolation;
 import io.moorage.agent.runtime.fetch.Fetcher;
 import io.moorage.agent.runtime.fetch.FetchingContainerizer;
 import io.moorage.agent.runtime.files.FileUpdates;
+import io.moorage.agent.runtime.health.SandboxCommands;
 import io.moorage.agent.runtime.isolation.CgroupIsolator;
 import io.moorage.agent.runtime.isolation.PortsIsolator;
 import io.moorage.agent.runtime.process.ProcessConfig;
@@ -88,13 +89,16 @@ public final class AgentPart {
         var addresses = new AddressBook();
         var fileUpdates = new FileUpdates(addresses);
         var secrets = new TaskSecrets(data, users, fileUpdates);
+        var names = new NamesPart(flags.serviceNames(), data, addresses);
         var host = new HostRuntimes(
                 flags.runtime() == RuntimeChoice.docker
                         ? Optional.empty()
                         : Optional.of(CgroupIsolator.detect(isolation(data), data.resolve("keeper"))),
-                DockerPart.runtime(flags, data, flags.ip().orElse(LOOPBACK), plugins.prepared(), secrets),
+                DockerPart.runtime(
+                        flags, data, flags.ip().orElse(LOOPBACK), plugins.prepared(), secrets, names.source()),
                 extensions,
-                plugins);
+                plugins,
+                names);
         var shipped = flags.reclaim() ? HostReclaim.shippedPlugin(surroundings) : Optional.<PluginZip>empty();
         ReclaimHost reclaim = new HostReclaim(
                 new ReclaimSupport(host.cgroups(), host.docker()), extensions.reclaim(), shipped.isPresent());
@@ -102,7 +106,7 @@ public final class AgentPart {
             var agent = Agent.start(
                     settings,
                     runtimes(host, flags, data, users, fetcher, secrets),
-                    new ProbedHealth(settings, plugins.probes()),
+                    new ProbedHealth(settings, plugins.probes(new SandboxCommands(users, names::hostsFile))),
                     new HostView(
                             host::usage,
                             fetcher::metrics,
@@ -111,6 +115,7 @@ public final class AgentPart {
                             Optional.of(new AgentPlugins(
                                     data, flags.pluginSettings(), shipped, new RuntimeExtensions(extensions))),
                             flags.reclaim() ? Optional.of(reclaim) : Optional.empty()));
+            names.connect(agent);
             secrets.connect(agent::resolveSecrets);
             fileUpdates.connect(id -> agent.image().roleOf(id), agent::filesChanged);
             fetcher.inputs().connect(agent::readInput);
@@ -137,11 +142,14 @@ public final class AgentPart {
         if (host.cgroups().isPresent()) {
             // The cgroup goes last: what the others put before the command then runs inside it too.
             var isolators = List.of(new PortsIsolator(), host.cgroups().get());
-            var config = ProcessConfig.in(data.resolve("keeper")).with(users);
+            var config = ProcessConfig.in(data.resolve("keeper"))
+                    .with(users)
+                    .with(host.names().source());
             runtimes.add(new ProcessContainerizer(
                     config, isolators, secrets.addVariables(host.plugins().prepared())));
         }
         host.docker().ifPresent(runtimes::add);
+        runtimes.replaceAll(host.names()::attach);
         runtimes.replaceAll(host.plugins()::attach);
         if (flags.capCpus()) {
             runtimes.replaceAll(CappedContainerizer::new);

@@ -7,6 +7,7 @@ import io.moorage.agent.runtime.docker.DockerEngine;
 import io.moorage.agent.runtime.docker.EngineUnavailableException;
 import io.moorage.agent.runtime.docker.LeftContainers;
 import io.moorage.agent.runtime.isolation.PortsIsolator;
+import io.moorage.agent.runtime.names.TaskNames;
 import io.moorage.agent.runtime.secret.TaskSecrets;
 import io.moorage.api.isolation.Isolator;
 import io.moorage.cli.client.FailedException;
@@ -32,14 +33,14 @@ public final class DockerPart {
 
     /** Returns the runtime, unless --runtime disables it. */
     static Optional<DockerDiscovery> runtime(
-            AgentFlags flags, Path data, String ip, Isolator plugins, TaskSecrets secrets) {
+            AgentFlags flags, Path data, String ip, Isolator plugins, TaskSecrets secrets, TaskNames.Source names) {
         var choice = flags.runtime();
         if (choice == RuntimeChoice.process) {
             return Optional.empty();
         }
         var docker = new DockerDiscovery(
                 () -> probe(choice, data),
-                () -> start(data, ip, flags.stalls().pull(), plugins, secrets),
+                () -> start(data, ip, flags.stalls().pull(), plugins, secrets, names),
                 usedBefore(data));
         if (choice == RuntimeChoice.docker && !docker.status().available() && !usedBefore(data)) {
             docker.close();
@@ -64,10 +65,10 @@ public final class DockerPart {
     }
 
     private static DockerContainerizer start(
-            Path data, String ip, Duration pullStall, Isolator plugins, TaskSecrets secrets) {
+            Path data, String ip, Duration pullStall, Isolator plugins, TaskSecrets secrets, TaskNames.Source names) {
         var config = DockerConfig.of(owner(data), data.resolve("docker").toAbsolutePath(), ip, pullStall);
         return new DockerContainerizer(
-                config, List.of(new PortsIsolator(), secrets.addVariables(plugins)), secrets::pullConfig);
+                config, List.of(new PortsIsolator(), secrets.addVariables(plugins)), secrets::pullConfig, names);
     }
 
     private static boolean usedBefore(Path data) {

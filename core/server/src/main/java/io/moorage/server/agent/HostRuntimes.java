@@ -26,10 +26,12 @@ record HostRuntimes(
         Optional<CgroupIsolator> cgroups,
         Optional<DockerDiscovery> docker,
         AgentExtensions extensions,
-        PluginIsolation plugins)
+        PluginIsolation plugins,
+        NamesPart names)
         implements RuntimeReports {
     @Override
-    public void subscribe(Consumer<List<RuntimeStatus>> listener) {
+    public void subscribe(Consumer<List<RuntimeStatus>> advertised) {
+        var listener = names.withWarning(advertised);
         var process = cgroups.map(isolator -> new RuntimeStatus(RuntimeStatus.PROCESS, true, isolator.shortfall()))
                 .orElseGet(() -> new RuntimeStatus(
                         RuntimeStatus.PROCESS, false, "The process runtime is disabled by --runtime docker."));

@@ -50,6 +50,7 @@ public final class LeftTasks {
      */
     public int end() throws InterruptedException {
         int stopped = stopProcesses();
+        NamesPart.stopForwarder(agentData);
         new SecretFiles(agentData).retain(List.of());
         return stopped;
     }

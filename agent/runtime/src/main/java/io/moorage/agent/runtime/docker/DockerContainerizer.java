@@ -7,6 +7,7 @@ import io.moorage.agent.runtime.Turns;
 import io.moorage.agent.runtime.account.ImageUsers;
 import io.moorage.agent.runtime.account.UserIds;
 import io.moorage.agent.runtime.docker.DockerContainer.Stage;
+import io.moorage.agent.runtime.names.TaskNames;
 import io.moorage.agent.runtime.process.ExecMarker;
 import io.moorage.api.Blob;
 import io.moorage.api.ContainerId;
@@ -63,18 +64,22 @@ public final class DockerContainerizer implements Containerizer, ImageUsers {
 
     /** @param isolators in the order in which they are asked; none that works on processes of the host, such as cgroups: the engine has its own */
     public DockerContainerizer(DockerConfig config, List<Isolator> isolators) {
-        this(config, isolators, id -> Optional.empty());
+        this(config, isolators, id -> Optional.empty(), TaskNames.Source.NONE);
     }
 
     /** Creates a runtime that pulls with the Docker configuration of a container, if it has one. */
     public DockerContainerizer(
-            DockerConfig config, List<Isolator> isolators, Function<ContainerId, Optional<Blob>> pullConfigs) {
+            DockerConfig config,
+            List<Isolator> isolators,
+            Function<ContainerId, Optional<Blob>> pullConfigs,
+            TaskNames.Source names) {
         this.config = config;
         this.engine = new DockerEngine(config.host(), config.callDeadline());
         this.isolators = new IsolatorChain(isolators);
         this.groups = new GroupNetworks(engine, config);
         this.idle = new IdlePriority(engine, config.owner());
-        this.work = new EngineWork(engine, this.isolators, config, groups, idle, pullConfigs);
+        this.work = new EngineWork(
+                engine, this.isolators, config, groups, idle, pullConfigs, new DockerNames(engine, config, names));
     }
 
     @Override

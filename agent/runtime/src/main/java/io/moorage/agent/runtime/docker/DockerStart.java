@@ -45,6 +45,7 @@ final class DockerStart {
     private final GroupNetworks groups;
     private final IdlePriority idle;
     private final ContainerUser user;
+    private final DockerNames names;
 
     DockerStart(
             DockerEngine engine,
@@ -53,8 +54,10 @@ final class DockerStart {
             GroupNetworks groups,
             Images images,
             IdlePriority idle,
-            ContainerUser user) {
+            ContainerUser user,
+            DockerNames names) {
         this.user = user;
+        this.names = names;
         this.idle = idle;
         this.images = images;
         this.groups = groups;
@@ -115,6 +118,7 @@ final class DockerStart {
                 .createContainerCmd(container.task().container().orElseThrow().image());
         creation.describe(container, isolation, LogDrivers.of(engine.info()), create);
         user.addAccount(container, create);
+        names.describe(container, Objects.requireNonNull(create.getHostConfig()));
         idle.apply(container, Objects.requireNonNull(create.getHostConfig()));
         if (!SigtermScope.sessionOnly(container)) {
             ShellTermination.install(create);
@@ -153,7 +157,11 @@ final class DockerStart {
             return new Outcome.Cancelled();
         }
         try {
-            engine.call(docker -> docker.startContainerCmd(name).exec());
+            names.start(
+                    container,
+                    name,
+                    uid.orElse(0),
+                    () -> engine.call(docker -> docker.startContainerCmd(name).exec()));
         } catch (NotModifiedException e) {
             return new Outcome.Started(EngineState.ask(engine, name));
         }

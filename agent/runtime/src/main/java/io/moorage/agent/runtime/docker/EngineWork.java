@@ -75,7 +75,8 @@ final class EngineWork implements AutoCloseable {
             DockerConfig config,
             GroupNetworks groups,
             IdlePriority idle,
-            Function<ContainerId, Optional<Blob>> pullConfigs) {
+            Function<ContainerId, Optional<Blob>> pullConfigs,
+            DockerNames names) {
         this.pullConfigs = pullConfigs;
         this.groups = groups;
         this.idle = idle;
@@ -84,7 +85,7 @@ final class EngineWork implements AutoCloseable {
         this.config = config;
         images = new Images(engine, config.pullStallTimeout(), new RegistryCredentials(System.getenv()));
         user = new ContainerUser(engine, config);
-        starting = new DockerStart(engine, isolators, config, groups, images, idle, user);
+        starting = new DockerStart(engine, isolators, config, groups, images, idle, user, names);
         starters = threads("docker-start-", config.startsMax());
         idleStarters = threads("docker-start-idle-", config.startsMax());
     }

@@ -72,7 +72,11 @@ public final class PluginIsolation {
 
     /** Returns probes that run inside isolated and revocable containers, and in the sandbox on the host for all others. */
     public CommandProbes probes() {
-        var onHost = new SandboxCommands(users);
+        return probes(new SandboxCommands(users));
+    }
+
+    /** Like {@link #probes()}, with other probes for the sandbox on the host. */
+    public CommandProbes probes(CommandProbes onHost) {
         return (config, command, timeout) -> {
             var container = containers.get(config.containerId());
             boolean plain = container != null

@@ -10,21 +10,39 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 
 /**
  * Commands of checks as processes of the agent, in the sandbox and with the environment of the task, overlaid by the command's own. Output
  * is dropped. Whatever a command leaves behind is ended with it, found by a token in its environment.
  */
 public final class SandboxCommands implements CommandProbes {
+    private static final List<String> WITH_HOSTS_FILE = List.of(
+            "unshare",
+            "--mount",
+            "--propagation",
+            "slave",
+            "/bin/sh",
+            "-c",
+            "mount -n --bind \"$0\" /etc/hosts && exec \"$@\"");
+
     private final HostUsers users;
+    private final Function<ContainerConfig, Optional<Path>> hostsFiles;
 
     /** @param users as whom tasks run, and with them what is asked of them */
     public SandboxCommands(HostUsers users) {
+        this(users, container -> Optional.empty());
+    }
+
+    /** Creates probes whose commands see the same hosts file as their task. */
+    public SandboxCommands(HostUsers users, Function<ContainerConfig, Optional<Path>> hostsFiles) {
         this.users = users;
+        this.hostsFiles = hostsFiles;
     }
 
     static final String TOKEN_VARIABLE = "MOORAGE_PROBE_TOKEN";
@@ -35,13 +53,24 @@ public final class SandboxCommands implements CommandProbes {
         environment.putAll(command.environment());
         try {
             var argv = argv(command);
+            var hosts = hostsFiles.apply(container);
             var start = users.of(container.task())
                     .map(user -> user.asking(argv, environment))
-                    .orElse(new HandedOver(argv, environment));
-            return run(start, Path.of(container.sandbox()), timeout);
+                    .orElse(
+                            hosts.isPresent()
+                                    ? HandedOver.of("", argv, environment)
+                                    : new HandedOver(argv, environment));
+            return run(hosts.map(file -> mounting(file, start)).orElse(start), Path.of(container.sandbox()), timeout);
         } catch (IOException | IllegalArgumentException e) {
             return ProbeResult.noExit("Command cannot be started: %s".formatted(e.getMessage()));
         }
+    }
+
+    private static HandedOver mounting(Path hostsFile, HandedOver start) {
+        var argv = new ArrayList<>(WITH_HOSTS_FILE);
+        argv.add(hostsFile.toString());
+        argv.addAll(start.argv());
+        return new HandedOver(argv, start.environment());
     }
 
     private static ProbeResult run(HandedOver start, Path sandbox, Duration timeout) throws IOException {

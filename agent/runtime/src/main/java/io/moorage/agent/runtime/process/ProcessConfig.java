@@ -3,6 +3,7 @@ package io.moorage.agent.runtime.process;
 import com.sun.jna.Native;
 import io.moorage.agent.keeper.KeeperMain;
 import io.moorage.agent.runtime.HostUsers;
+import io.moorage.agent.runtime.names.TaskNames;
 import java.net.URISyntaxException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -19,6 +20,7 @@ import java.util.OptionalLong;
  * @param keeperDeadline for one answer of the keeper, and for a new one to listen
  * @param pidsMax processes and threads of one container; absent for no bound
  * @param users as whom tasks run
+ * @param names the service names that tasks get
  */
 public record ProcessConfig(
         Path keeperDirectory,
@@ -27,7 +29,8 @@ public record ProcessConfig(
         int startsMax,
         Duration keeperDeadline,
         OptionalLong pidsMax,
-        HostUsers users) {
+        HostUsers users,
+        TaskNames.Source names) {
     public ProcessConfig {
         keeperClasspath = List.copyOf(keeperClasspath);
         if (startsMax < 1) {
@@ -45,13 +48,20 @@ public record ProcessConfig(
                 4,
                 Duration.ofSeconds(20),
                 OptionalLong.of(32_768),
-                HostUsers.agentAlone());
+                HostUsers.agentAlone(),
+                TaskNames.Source.NONE);
     }
 
     /** The same, but for as whom tasks run. */
     public ProcessConfig with(HostUsers others) {
         return new ProcessConfig(
-                keeperDirectory, javaHome, keeperClasspath, startsMax, keeperDeadline, pidsMax, others);
+                keeperDirectory, javaHome, keeperClasspath, startsMax, keeperDeadline, pidsMax, others, names);
+    }
+
+    /** Returns this configuration with service names. */
+    public ProcessConfig with(TaskNames.Source source) {
+        return new ProcessConfig(
+                keeperDirectory, javaHome, keeperClasspath, startsMax, keeperDeadline, pidsMax, users, source);
     }
 
     private static Path whereIs(Class<?> type) {

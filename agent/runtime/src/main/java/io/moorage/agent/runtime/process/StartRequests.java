@@ -76,7 +76,8 @@ final class StartRequests {
             inner = inner.plus(Isolation.execPrefix(
                     List.of(user.orElseThrow().setpriv().toString(), "--no-new-privs", "--"), limits));
         }
-        inner = inner.plus(mount(container, user, mounts, limits));
+        inner = inner.plus(ProcessNames.mounting(
+                config.names().of(container), user, inner, mounts, all -> mount(container, user, all, limits)));
         boolean wrapped = !inner.execPrefix().isEmpty();
         // Exec prefixes have more privileges than the task, so variables such as LD_PRELOAD must not reach them.
         boolean handedOver = user.isPresent() || wrapped;

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.moorage.agent.keeper.KeeperUnavailableException;
 import io.moorage.agent.runtime.HostUsers;
+import io.moorage.agent.runtime.names.TaskNames;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -52,7 +53,8 @@ class KeeperLinkTest {
                 1,
                 Duration.ofMillis(50),
                 OptionalLong.empty(),
-                HostUsers.agentAlone());
+                HostUsers.agentAlone(),
+                TaskNames.Source.NONE);
         var before = ProcessHandle.current().children().toList();
 
         try (var link = new KeeperLink(config, task -> {}, task -> {}, () -> {})) {

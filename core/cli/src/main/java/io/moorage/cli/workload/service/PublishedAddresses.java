@@ -1,6 +1,7 @@
 package io.moorage.cli.workload.service;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.moorage.api.discovery.ServiceHostName;
 import io.moorage.cli.client.Json;
 import java.util.function.BiConsumer;
 import java.util.stream.Collectors;
@@ -14,6 +15,13 @@ final class PublishedAddresses {
     /** Prints labelled lines for a response of {@code /v2/discovery/apps/ID}. */
     static void print(JsonNode discovery, BiConsumer<String, String> field) {
         var published = discovery.path("published");
+        if (published
+                .path("ports")
+                .valueStream()
+                .anyMatch(port -> !port.path("stablePorts").isEmpty())) {
+            field.accept(
+                    "name", ServiceHostName.of(discovery.path("id").asText()).orElse("none; the ID is too long"));
+        }
         for (var port : published.path("ports")) {
             var stable = String.join(", ", Json.texts(port.path("stablePorts")));
             var name = "%s %s".formatted(port.path("name").asText(), stable).strip();

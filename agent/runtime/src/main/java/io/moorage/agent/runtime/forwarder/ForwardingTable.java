@@ -1,0 +1,140 @@
+package io.moorage.agent.runtime.forwarder;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/**
+ * What the forwarder serves, and to whom. The file has one entry per line. A forwarder skips unknown entries, so a newer
+ * agent may add some without a new version.
+ *
+ * @param listen the loopback address of the forwarder's own sockets
+ * @param agentPid the forwarder exits when this process and all tasks have exited
+ * @param routes the healthy instances behind each virtual address and port
+ * @param views the virtual addresses that each role may use
+ */
+public record ForwardingTable(
+        String listen,
+        long agentPid,
+        Map<Endpoint, List<Endpoint>> routes,
+        Map<String, Set<String>> views,
+        Set<Grant> grants) {
+    private static final String HEADER = "moorage-forwarding-table 1";
+
+    /** A host without white space, and a TCP port. */
+    public record Endpoint(String host, int port) {
+        @Override
+        public String toString() {
+            return host + ":" + port;
+        }
+
+        private static Endpoint parse(String text) {
+            int colon = text.lastIndexOf(':');
+            return new Endpoint(text.substring(0, colon), Integer.parseInt(text.substring(colon + 1)));
+        }
+    }
+
+    /** The origin of a connection, as the kernel reports it. */
+    public sealed interface Caller {}
+
+    /** A user in the host's network. */
+    public record User(int uid) implements Caller {}
+
+    /** All processes in a network namespace. The inode guards against a path whose PID was reused. */
+    public record Network(long inode, String path) implements Caller {
+        /** Returns the namespace that a path such as {@code /proc/PID/ns/net} refers to now. */
+        public static Network at(Path path) throws IOException {
+            return new Network((Long) Files.getAttribute(path, "unix:ino"), path.toString());
+        }
+    }
+
+    /** Gives a caller the view of a role. */
+    public record Grant(Caller caller, String role) {}
+
+    public ForwardingTable {
+        routes = Map.copyOf(routes);
+        views = Map.copyOf(views);
+        grants = Set.copyOf(grants);
+    }
+
+    /** A task that starts as root may switch to any user, so a user without tasks counts as root. */
+    boolean allows(Caller caller, String address) {
+        var effective = caller instanceof User && roles(caller).findAny().isEmpty() ? new User(0) : caller;
+        return roles(effective).anyMatch(role -> sees(role, address));
+    }
+
+    /** Returns whether the address is open to a caller in the host's network whose user is unknown. */
+    boolean allowsEveryUser(String address) {
+        var users =
+                grants.stream().filter(grant -> grant.caller() instanceof User).toList();
+        return !users.isEmpty() && users.stream().allMatch(grant -> allows(grant.caller(), address));
+    }
+
+    private Stream<String> roles(Caller caller) {
+        return grants.stream().filter(grant -> grant.caller().equals(caller)).map(Grant::role);
+    }
+
+    private boolean sees(String role, String address) {
+        return views.getOrDefault(role, Set.of()).contains(address);
+    }
+
+    String format() {
+        var lines = new ArrayList<>(List.of(HEADER, "listen " + listen, "agent " + agentPid));
+        routes.forEach((virtual, instances) -> lines.add(line("route " + virtual, instances)));
+        views.forEach((role, addresses) -> lines.add(line("view " + role, addresses)));
+        for (var grant : grants) {
+            lines.add(
+                    switch (grant.caller()) {
+                        case User user -> "user " + grant.role() + " " + user.uid();
+                        case Network network ->
+                            "network " + grant.role() + " " + network.inode() + " " + network.path();
+                    });
+        }
+        return String.join("\n", lines) + "\n";
+    }
+
+    private static String line(String start, Iterable<?> words) {
+        var line = new StringBuilder(start);
+        words.forEach(word -> line.append(' ').append(word));
+        return line.toString();
+    }
+
+    static ForwardingTable parse(String text) throws IOException {
+        if (!text.startsWith(HEADER + "\n")) {
+            throw new IOException("the forwarding table is damaged or from a newer version");
+        }
+        var listen = "";
+        long agentPid = 0;
+        var routes = new HashMap<Endpoint, List<Endpoint>>();
+        var views = new HashMap<String, Set<String>>();
+        var grants = new HashSet<Grant>();
+        for (var line : text.split("\n", -1)) {
+            var words = List.of(line.split(" ", line.startsWith("network ") ? 4 : -1));
+            try {
+                switch (words.getFirst()) {
+                    case "listen" -> listen = words.get(1);
+                    case "agent" -> agentPid = Long.parseLong(words.get(1));
+                    case "route" ->
+                        routes.put(
+                                Endpoint.parse(words.get(1)),
+                                words.stream().skip(2).map(Endpoint::parse).toList());
+                    case "view" -> views.put(words.get(1), Set.copyOf(words.subList(2, words.size())));
+                    case "user" -> grants.add(new Grant(new User(Integer.parseInt(words.get(2))), words.get(1)));
+                    case "network" ->
+                        grants.add(new Grant(new Network(Long.parseLong(words.get(2)), words.get(3)), words.get(1)));
+                    default -> {}
+                }
+            } catch (IndexOutOfBoundsException | NumberFormatException e) {
+                throw new IOException("the forwarding table has a damaged line: " + line, e);
+            }
+        }
+        return new ForwardingTable(listen, agentPid, routes, views, grants);
+    }
+}

@@ -1,0 +1,75 @@
+package io.moorage.agent.runtime.forwarder;
+
+import io.moorage.agent.runtime.forwarder.ForwardingTable.Endpoint;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.nio.channels.SocketChannel;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.atomic.AtomicInteger;
+
+/** Connects to the instances behind one virtual port, in round robin. Thread-safe. */
+final class Instances {
+    private static final int ATTEMPTS_MAX = 5;
+    private static final int CONNECT_TIMEOUT_MILLIS = 2000;
+    private static final Duration AVOIDED = Duration.ofSeconds(5);
+
+    private final List<Endpoint> all;
+    private final Map<Endpoint, Long> failedAtNanos = new ConcurrentHashMap<>();
+
+    /** Starts at random, so that the hosts do not all choose the first instance after a change. */
+    private final AtomicInteger next =
+            new AtomicInteger(ThreadLocalRandom.current().nextInt());
+
+    Instances(List<Endpoint> all) {
+        this.all = all;
+    }
+
+    List<Endpoint> all() {
+        return all;
+    }
+
+    SocketChannel connect() throws IOException {
+        var failure = new IOException("the service has no healthy instance");
+        for (var instance : candidates()) {
+            var socket = SocketChannel.open();
+            try {
+                socket.socket().connect(resolve(instance), CONNECT_TIMEOUT_MILLIS);
+                return socket;
+            } catch (IOException e) {
+                socket.close();
+                failedAtNanos.put(instance, System.nanoTime());
+                failure = new IOException(instance + ": " + e.getMessage(), e);
+            }
+        }
+        throw failure;
+    }
+
+    /** Instances that failed recently come last. */
+    private List<Endpoint> candidates() {
+        failedAtNanos.values().removeIf(at -> System.nanoTime() - at > AVOIDED.toNanos());
+        var preferred = new ArrayList<Endpoint>();
+        var avoided = new ArrayList<Endpoint>();
+        all.forEach(instance -> (failedAtNanos.containsKey(instance) ? avoided : preferred).add(instance));
+        int turn = next.getAndIncrement();
+        Collections.rotate(preferred, turn);
+        Collections.rotate(avoided, turn);
+        preferred.addAll(avoided);
+        return preferred.subList(0, Math.min(ATTEMPTS_MAX, preferred.size()));
+    }
+
+    /** A connection to a virtual address would come back with the forwarder's own user, and bypass the caller's view. */
+    private static InetSocketAddress resolve(Endpoint instance) throws IOException {
+        var address = InetAddress.getByName(instance.host());
+        if (address.isLoopbackAddress() && Byte.toUnsignedInt(address.getAddress()[1]) >= 128) {
+            throw new IOException("addresses in 127.128.0.0/9 are reserved for service names");
+        }
+        return new InetSocketAddress(address, instance.port());
+    }
+}

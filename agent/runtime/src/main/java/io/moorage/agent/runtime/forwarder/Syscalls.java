@@ -1,0 +1,55 @@
+package io.moorage.agent.runtime.forwarder;
+
+import com.sun.jna.Native;
+import com.sun.jna.NativeLibrary;
+import com.sun.jna.Pointer;
+import java.io.IOException;
+import java.nio.channels.Channel;
+
+/** The Linux system calls that the JDK lacks. Each returns -1 after an error. */
+final class Syscalls {
+    static {
+        Native.register(Syscalls.class, NativeLibrary.getProcess());
+    }
+
+    private Syscalls() {}
+
+    static native long syscall(long number, long command, Pointer attributes, long size);
+
+    static native int open(String path, int flags);
+
+    static native int close(int fd);
+
+    static native int setns(int fd, int type);
+
+    static native int setrlimit(int resource, long[] limits);
+
+    static native int socket(int domain, int type, int protocol);
+
+    static native int setsockopt(int fd, int level, int option, int[] value, int length);
+
+    static native long send(int fd, byte[] buffer, long length, int flags);
+
+    static native long recv(int fd, byte[] buffer, long length, int flags);
+
+    static native String strerror(int error);
+
+    /** Returns the result of a call, or throws its error. */
+    static int checked(long result, String action) throws IOException {
+        if (result < 0) {
+            int error = Native.getLastError();
+            throw new IOException("failed to " + action + " (" + strerror(error) + ")");
+        }
+        return (int) result;
+    }
+
+    /** Needs {@code --add-exports java.base/sun.nio.ch}. */
+    static int descriptor(Channel channel) throws IOException {
+        try {
+            return (Integer)
+                    Class.forName("sun.nio.ch.SelChImpl").getMethod("getFDVal").invoke(channel);
+        } catch (ReflectiveOperationException e) {
+            throw new IOException("this Java runtime hides the descriptors of sockets", e);
+        }
+    }
+}

@@ -1,0 +1,81 @@
+package io.moorage.agent.runtime.names;
+
+import io.moorage.agent.runtime.forwarder.ForwarderProcess;
+import io.moorage.agent.runtime.forwarder.ForwardingTable;
+import io.moorage.agent.runtime.forwarder.ForwardingTable.Grant;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/** Decides when the forwarder starts, reloads and stops. Changed by one thread, which it blocks. */
+final class ForwarderControl {
+    private static final Duration RETRY_INTERVAL = Duration.ofSeconds(30);
+
+    /** Longer than the pause between a service's failing instances, each of which would start a new forwarder. */
+    private static final Duration IDLE_MAX = Duration.ofMinutes(5);
+
+    private final ForwarderProcess process;
+    private final Consumer<String> problems;
+    private volatile Optional<ForwardingTable> served = Optional.empty();
+    private boolean failing;
+    private long failedAtNanos;
+    private long usedAtNanos = System.nanoTime();
+
+    /** @param problems receives the cause of a failure, and an empty text when the forwarder works again */
+    ForwarderControl(ForwarderProcess process, Consumer<String> problems) {
+        this.process = process;
+        this.problems = problems;
+    }
+
+    boolean running() {
+        return process.running().isPresent();
+    }
+
+    boolean serves(Grant grant) {
+        return served.filter(table -> table.grants().contains(grant)).isPresent();
+    }
+
+    /** Applies a table. Without one, only keeps the forwarder of the previous run alive for its tasks. */
+    void apply(Optional<ForwardingTable> table, boolean anyTasks) {
+        if (failing && System.nanoTime() - failedAtNanos < RETRY_INTERVAL.toNanos()) {
+            return;
+        }
+        try {
+            if (table.isPresent()) {
+                serve(table.get(), anyTasks);
+            } else if (anyTasks) {
+                process.revive();
+            }
+            if (failing) {
+                failing = false;
+                problems.accept("");
+            }
+        } catch (IOException e) {
+            served = Optional.empty();
+            failedAtNanos = System.nanoTime();
+            failing = true;
+            problems.accept(String.valueOf(e.getMessage()));
+        }
+    }
+
+    private void serve(ForwardingTable table, boolean anyTasks) throws IOException {
+        boolean running = running();
+        if (anyTasks) {
+            usedAtNanos = System.nanoTime();
+        }
+        if (!running && table.routes().isEmpty()) {
+            served = Optional.empty();
+        } else if (System.nanoTime() - usedAtNanos > IDLE_MAX.toNanos()) {
+            stop();
+        } else if (!running || !served.equals(Optional.of(table))) {
+            process.serve(table);
+            served = Optional.of(table);
+        }
+    }
+
+    void stop() throws IOException {
+        served = Optional.empty();
+        process.stop();
+    }
+}

@@ -1,0 +1,283 @@
+package io.moorage.agent.runtime.names;
+
+import io.moorage.agent.runtime.ForwardingContainerizer;
+import io.moorage.agent.runtime.discovery.AddressBook;
+import io.moorage.agent.runtime.forwarder.ForwarderDirectory;
+import io.moorage.agent.runtime.forwarder.ForwarderProcess;
+import io.moorage.agent.runtime.forwarder.ForwardingTable.Caller;
+import io.moorage.agent.runtime.forwarder.ForwardingTable.Grant;
+import io.moorage.api.ContainerId;
+import io.moorage.api.Role;
+import io.moorage.api.containerizer.ContainerConfig;
+import io.moorage.api.containerizer.ContainerEvent;
+import io.moorage.api.containerizer.ContainerListener;
+import io.moorage.api.containerizer.Containerizer;
+import io.moorage.api.discovery.ServiceHostName;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.Future;
+import java.util.concurrent.ScheduledThreadPoolExecutor;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Lets an agent's tasks reach services by name. It keeps their hosts files and the forwarder in step with the address
+ * book. One thread does everything that waits for the forwarder.
+ */
+public final class NameService implements TaskNames.Source {
+    /** A task that sets this variable to {@code false} gets no names. */
+    public static final String VARIABLE = "MOORAGE_SERVICE_NAMES";
+
+    private static final Logger LOG = LoggerFactory.getLogger(NameService.class);
+    private static final String APP_ID = "MARATHON_APP_ID";
+    private static final Duration CHECK_INTERVAL = Duration.ofMillis(500);
+    private static final Duration WAIT_MAX = Duration.ofSeconds(10);
+
+    private interface Work {
+        void run() throws IOException;
+    }
+
+    private final NameState state;
+    private final ForwarderControl forwarder;
+    private final CompletableFuture<Function<ContainerId, Optional<Role>>> roles = new CompletableFuture<>();
+    private final ScheduledThreadPoolExecutor thread = new ScheduledThreadPoolExecutor(
+            1, Thread.ofPlatform().daemon().name("service-names").factory(), new ThreadPoolExecutor.DiscardPolicy());
+    private final AtomicBoolean updateQueued = new AtomicBoolean();
+    private final Set<ContainerId> recovered = new HashSet<>();
+
+    private volatile Consumer<String> warnings = warning -> {};
+    private volatile boolean started;
+    private Future<?> checks = new CompletableFuture<>();
+    private boolean idle;
+    private int recovering;
+    private String lastFailure = "";
+
+    /** Creates the service of the agent with this data directory. */
+    public NameService(Path agentData, AddressBook book) {
+        var directory = ForwarderDirectory.of(agentData);
+        this.state = new NameState(directory, TaskNames.HOSTS, book);
+        this.forwarder = new ForwarderControl(new ForwarderProcess(directory), this::forwarderProblem);
+        book.listen(changed -> requestUpdate());
+    }
+
+    /** Sets the source of containers' roles. Launches wait for it. */
+    public void connect(Function<ContainerId, Optional<Role>> source) {
+        roles.complete(source);
+    }
+
+    /** Sets the receiver of a warning for operators. It is empty when the problem is over. */
+    public void reportTo(Consumer<String> listener) {
+        warnings = listener;
+    }
+
+    /** Returns the runtime with its containers tracked. Attach all runtimes before recovering any. */
+    public Containerizer attach(Containerizer runtime) {
+        recovering++;
+        return new Tracked(runtime);
+    }
+
+    @Override
+    public Optional<TaskNames> of(ContainerConfig container) {
+        return "false".equals(container.environment().get(VARIABLE))
+                ? Optional.empty()
+                : roles.join().apply(container.containerId()).map(role -> new Starting(container, role));
+    }
+
+    /** Returns the hosts file of a process task in the host's network, if it has one. */
+    public Optional<Path> hostsFile(ContainerConfig container) {
+        return state.task(container.containerId()).flatMap(NamedTask::hostsFile);
+    }
+
+    private void forwarderProblem(String cause) {
+        state.withdrawNames(!cause.isEmpty());
+        var warning = cause.isEmpty()
+                ? ""
+                : "Tasks cannot reach services by name: %s. See names/forwarder.log in the agent's data directory."
+                        .formatted(cause);
+        if (!warning.isEmpty()) {
+            LOG.warn(warning);
+        }
+        warnings.accept(warning);
+    }
+
+    private void requestUpdate() {
+        if (started && updateQueued.compareAndSet(false, true)) {
+            post(this::update);
+        }
+    }
+
+    /** The forwarder comes first, so that a new name works as soon as it resolves. */
+    private void update() throws IOException {
+        updateQueued.set(false);
+        boolean anyTasks = !state.tasks().isEmpty();
+        if (idle && !anyTasks) {
+            return;
+        }
+        forwarder.apply(state.table(), anyTasks);
+        state.refreshHostsFiles();
+        idle = !anyTasks && !forwarder.running();
+    }
+
+    private void post(Work work) {
+        thread.execute(() -> guarded(work));
+    }
+
+    private void guarded(Work work) {
+        try {
+            work.run();
+        } catch (IOException | RuntimeException e) {
+            if (!lastFailure.equals(e.toString())) {
+                lastFailure = e.toString();
+                LOG.warn("Cannot update the service names of tasks.", e);
+            }
+        }
+    }
+
+    /** Returns after the work, or when it takes too long. */
+    private void await(Work work) {
+        var done = new CountDownLatch(1);
+        post(work);
+        post(done::countDown);
+        try {
+            if (!thread.isShutdown() && !done.await(WAIT_MAX.toMillis(), TimeUnit.MILLISECONDS)) {
+                LOG.warn("The forwarder for service names has not responded for {} s.", WAIT_MAX.toSeconds());
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    private void begin() {
+        started = true;
+        checks = thread.scheduleWithFixedDelay(
+                () -> guarded(this::update), 0, CHECK_INTERVAL.toMillis(), TimeUnit.MILLISECONDS);
+    }
+
+    private void track(ContainerEvent event) throws IOException {
+        var id = event.containerId();
+        var task = state.task(id);
+        if (event instanceof ContainerEvent.Started running && task.isPresent()) {
+            state.change(id, task.get().role(), known -> known.withPid(running.pid()));
+        } else if (event instanceof ContainerEvent.Exited || event instanceof ContainerEvent.Failed) {
+            state.remove(id);
+        }
+    }
+
+    private final class Starting implements TaskNames {
+        private final ContainerId id;
+        private final Role role;
+        private final Optional<String> app;
+
+        Starting(ContainerConfig container, Role role) {
+            this.id = container.containerId();
+            this.role = role;
+            this.app = Optional.ofNullable(container.environment().get(APP_ID));
+        }
+
+        @Override
+        public SortedMap<String, String> addresses() throws IOException {
+            return state.addresses(id, role);
+        }
+
+        /** An instance of the first service may arrive before that service's addresses. */
+        @Override
+        public boolean expected() {
+            return app.isPresent() || state.hasServices(role);
+        }
+
+        @Override
+        public Path sharedHostsFile() throws IOException {
+            return state.shareHostsFile(id, role);
+        }
+
+        @Override
+        public Path copyHostsFile(Path original) throws IOException {
+            return state.copyHostsFile(id, role, original);
+        }
+
+        @Override
+        public void maintainHostsFile(Path file) throws IOException {
+            state.maintain(id, role, file);
+        }
+
+        /** A task that sees only its own service does not wait. */
+        @Override
+        public void prepareForwarder() throws IOException {
+            var own = app.flatMap(ServiceHostName::of).orElse("");
+            if (addresses().keySet().stream().allMatch(own::equals)) {
+                requestUpdate();
+            } else {
+                await(() -> {
+                    idle = false;
+                    forwarder.apply(state.table(), true);
+                });
+            }
+        }
+
+        @Override
+        public void admit(Caller caller) throws IOException {
+            var grant = new Grant(caller, role.value());
+            // A grant that no other task has may be about to be removed.
+            boolean served = forwarder.serves(grant) && state.has(grant);
+            state.change(id, role, task -> task.withCaller(caller));
+            if (!served) {
+                prepareForwarder();
+            }
+        }
+
+        @Override
+        public void abandon(IOException cause) throws IOException {
+            LOG.warn("Container '{}' starts without the names of services: {}", id.value(), cause.getMessage());
+            state.remove(id);
+        }
+    }
+
+    private final class Tracked extends ForwardingContainerizer {
+        Tracked(Containerizer runtime) {
+            super(runtime);
+        }
+
+        @Override
+        public void recover(List<ContainerConfig> known, ContainerListener listener) {
+            known.forEach(container -> recovered.add(container.containerId()));
+            if (--recovering == 0) {
+                var ended = new HashSet<>(state.tasks().keySet());
+                ended.removeAll(recovered);
+                recovered.clear();
+                ended.forEach(id -> post(() -> state.remove(id)));
+                post(NameService.this::begin);
+            }
+            runtime.recover(known, event -> {
+                post(() -> track(event));
+                listener.on(event);
+            });
+        }
+
+        /** The forwarder stays for the tasks that keep running. */
+        @Override
+        public void close() {
+            runtime.close();
+            await(() -> {
+                started = false;
+                checks.cancel(false);
+                if (state.tasks().isEmpty()) {
+                    forwarder.stop();
+                }
+            });
+            thread.shutdown();
+        }
+    }
+}

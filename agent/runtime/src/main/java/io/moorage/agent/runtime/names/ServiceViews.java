@@ -1,0 +1,63 @@
+package io.moorage.agent.runtime.names;
+
+import io.moorage.agent.runtime.forwarder.ForwardingTable.Endpoint;
+import io.moorage.api.Role;
+import io.moorage.api.discovery.ServiceAddresses;
+import io.moorage.api.discovery.ServiceHostName;
+import java.io.IOException;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/**
+ * What the roles on an agent see of the cluster's services.
+ *
+ * @param addresses for each role, the virtual address of each host name
+ * @param routes the instances behind the ports of those addresses
+ */
+record ServiceViews(Map<Role, SortedMap<String, String>> addresses, Map<Endpoint, List<Endpoint>> routes) {
+    static ServiceViews of(Collection<ServiceAddresses> all, Set<Role> roles, VirtualAddresses virtual)
+            throws IOException {
+        var visible = new HashMap<String, ServiceAddresses>();
+        for (var service : all) {
+            if (hasStablePort(service) && roles.stream().anyMatch(service::isVisibleTo)) {
+                ServiceHostName.of(service.name()).ifPresent(name -> visible.put(name, service));
+            }
+        }
+        var addresses = new HashMap<Role, SortedMap<String, String>>();
+        roles.forEach(role -> addresses.put(role, new TreeMap<>()));
+        var routes = new HashMap<Endpoint, List<Endpoint>>();
+        var assigned = virtual.assign(visible.keySet());
+        visible.forEach((name, service) -> {
+            var address = assigned.get(name);
+            if (address != null) {
+                addresses.forEach((role, view) -> {
+                    if (service.isVisibleTo(role)) {
+                        view.put(name, address);
+                    }
+                });
+                service.ports().forEach(port -> addRoutes(address, port, routes));
+            }
+        });
+        return new ServiceViews(addresses, routes);
+    }
+
+    private static boolean hasStablePort(ServiceAddresses service) {
+        return service.ports().stream().anyMatch(port -> !port.stablePorts().isEmpty());
+    }
+
+    SortedMap<String, String> of(Role role) {
+        return addresses.getOrDefault(role, new TreeMap<>());
+    }
+
+    private static void addRoutes(String address, ServiceAddresses.Port port, Map<Endpoint, List<Endpoint>> routes) {
+        var instances = port.addresses().stream()
+                .map(instance -> new Endpoint(instance.host(), instance.port()))
+                .toList();
+        port.stablePorts().forEach(stable -> routes.putIfAbsent(new Endpoint(address, stable), instances));
+    }
+}

@@ -1,0 +1,5 @@
+/** Service names for tasks: their hosts files, and the table of the agent's forwarder. */
+@NullMarked
+package io.moorage.agent.runtime.names;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,249 @@
+package io.moorage.agent.runtime.forwarder;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import com.sun.jna.NativeLibrary;
+import io.moorage.agent.runtime.forwarder.ForwardingTable.Endpoint;
+import io.moorage.agent.runtime.forwarder.ForwardingTable.Grant;
+import io.moorage.agent.runtime.forwarder.ForwardingTable.User;
+import io.moorage.testing.Await;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.ConnectException;
+import java.net.InetSocketAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.net.SocketException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.Set;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Runs a real forwarder. All sockets and processes are created by a thread with its own network namespace. */
+@Tag("root")
+class ForwarderTest {
+    private static final Endpoint DB = new Endpoint("127.200.0.1", 5432);
+    private static final Endpoint CLOSED = new Endpoint("127.0.0.1", 9);
+    private static final int CLONE_NEWNET = 0x40000000;
+    private static final int TIMEOUT_MILLIS = (int) Await.TIMEOUT.toMillis();
+
+    private static final ExecutorService NAMESPACE = Executors.newSingleThreadExecutor();
+    private static final List<AutoCloseable> SOCKETS = new ArrayList<>();
+    private static ForwarderProcess forwarder;
+
+    @BeforeAll
+    static void createNamespace(@TempDir Path directory) throws Exception {
+        forwarder = new ForwarderProcess(new ForwarderDirectory(directory));
+        var missing = ForwarderProcess.missingRequirement();
+        assumeTrue(missing.isEmpty(), () -> "The forwarder needs " + missing.orElseThrow());
+        var unshare = NativeLibrary.getProcess().getFunction("unshare");
+        assertThat(inside(() -> unshare.invokeInt(new Object[] {CLONE_NEWNET}))).isZero();
+        assertThat(inside(() -> new ProcessBuilder("ip", "link", "set", "lo", "up")
+                        .start()
+                        .waitFor()))
+                .isZero();
+    }
+
+    @AfterAll
+    static void stop() throws Exception {
+        forwarder.stop();
+        for (var socket : SOCKETS) {
+            socket.close();
+        }
+        NAMESPACE.shutdown();
+        assertThat(forwarder.running()).isEmpty();
+    }
+
+    @Test
+    void shouldBalanceAndSkipAnInstanceThatRefuses() throws Exception {
+        serve("red", greeting("a"), CLOSED, greeting("b"));
+
+        var greetings = new ArrayList<String>();
+        for (int i = 0; i < 8; i++) {
+            greetings.add(readAll(connect(DB)));
+        }
+
+        assertThat(greetings).containsOnly("a", "b");
+    }
+
+    @Test
+    void shouldKeepAConnectionAndItsHalfCloseWhenTheTableChanges() throws Exception {
+        var server = listen("127.0.0.1", 0);
+        serve("red", endpoint(server));
+        var client = connect(DB);
+        var data = new byte[16 << 20];
+        new Random(1).nextBytes(data);
+        try (var accepted = server.accept()) {
+            serve("red");
+
+            var sent = CompletableFuture.runAsync(() -> send(client, data));
+            assertThat(Arrays.equals(accepted.getInputStream().readAllBytes(), data))
+                    .isTrue();
+            sent.get(TIMEOUT_MILLIS, TimeUnit.MILLISECONDS);
+            send(accepted, "done".getBytes(UTF_8));
+
+            assertThat(readAll(client)).isEqualTo("done");
+        }
+    }
+
+    @Test
+    void shouldPassOnAReset() throws Exception {
+        var server = listen("127.0.0.1", 0);
+        serve("red", endpoint(server));
+        var client = connect(DB);
+
+        try (var accepted = server.accept()) {
+            accepted.getOutputStream().write(1);
+            assertThat(client.getInputStream().read()).isOne();
+            accepted.setSoLinger(true, 0);
+        }
+
+        assertThatThrownBy(() -> readAll(client)).hasMessageContaining("reset");
+    }
+
+    @Test
+    void shouldLeaveThePortToTasksAndNeverConnectToThemInstead() throws Exception {
+        serve("red", greeting("instance"));
+        greet(listen("0.0.0.0", DB.port()), "other task");
+
+        assertThat(readAll(connect(DB))).isEqualTo("instance");
+        assertThat(readAll(connect(new Endpoint("127.0.0.1", DB.port())))).isEqualTo("other task");
+        serve("red");
+        assertThatThrownBy(() -> connect(DB)).isInstanceOf(ConnectException.class);
+    }
+
+    @Test
+    void shouldResetACallerWhoseRoleMayNotSeeTheService() throws Exception {
+        serve("blue", greeting("secret"));
+
+        assertThatThrownBy(() -> readAll(connect(DB))).isInstanceOf(SocketException.class);
+    }
+
+    @Test
+    void shouldNotForwardToAVirtualAddress() throws Exception {
+        serve("red", DB);
+
+        assertThatThrownBy(() -> readAll(connect(DB))).isInstanceOf(SocketException.class);
+    }
+
+    @Test
+    void shouldDeliverWhatAClientSentBeforeItClosed() throws Exception {
+        var server = listen("127.0.0.1", 0);
+        serve("red", endpoint(server));
+
+        try (var client = connect(DB)) {
+            client.getOutputStream().write("metric".getBytes(UTF_8));
+        }
+
+        try (var accepted = server.accept()) {
+            assertThat(readAll(accepted)).isEqualTo("metric");
+        }
+    }
+
+    @Test
+    void shouldServeItsLastTableAfterBeingKilled() throws Exception {
+        serve("red", greeting("again"));
+        forwarder.running().orElseThrow().destroyForcibly();
+        Await.until("the forwarder exits", () -> forwarder.running().isEmpty());
+
+        inside(() -> {
+            forwarder.revive();
+            return true;
+        });
+
+        assertThat(readAll(connect(DB))).isEqualTo("again");
+    }
+
+    /** Serves a database of role red, with the tasks of this user in the given role. */
+    private static void serve(String role, Endpoint... instances) throws Exception {
+        var table = new ForwardingTable(
+                "127.200.0.0",
+                ProcessHandle.current().pid(),
+                Map.of(DB, List.of(instances)),
+                Map.of("red", Set.of(DB.host())),
+                Set.of(new Grant(new User(0), role)));
+        inside(() -> {
+            forwarder.serve(table);
+            return true;
+        });
+    }
+
+    private static Endpoint greeting(String text) throws Exception {
+        var server = listen("127.0.0.1", 0);
+        greet(server, text);
+        return endpoint(server);
+    }
+
+    private static void greet(ServerSocket server, String text) {
+        Thread.startVirtualThread(() -> {
+            while (true) {
+                try (var client = server.accept()) {
+                    send(client, text.getBytes(UTF_8));
+                } catch (IOException closed) {
+                    return;
+                }
+            }
+        });
+    }
+
+    private static void send(Socket socket, byte[] data) {
+        try {
+            socket.getOutputStream().write(data);
+            socket.shutdownOutput();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private static String readAll(Socket socket) throws IOException {
+        return new String(socket.getInputStream().readAllBytes(), UTF_8);
+    }
+
+    private static Endpoint endpoint(ServerSocket server) {
+        return new Endpoint("127.0.0.1", server.getLocalPort());
+    }
+
+    private static ServerSocket listen(String host, int port) throws Exception {
+        return inside(() -> {
+            var server = new ServerSocket();
+            SOCKETS.add(server);
+            server.bind(new InetSocketAddress(host, port));
+            server.setSoTimeout(TIMEOUT_MILLIS);
+            return server;
+        });
+    }
+
+    private static Socket connect(Endpoint endpoint) throws Exception {
+        return inside(() -> {
+            var socket = new Socket(endpoint.host(), endpoint.port());
+            SOCKETS.add(socket);
+            socket.setSoTimeout(TIMEOUT_MILLIS);
+            return socket;
+        });
+    }
+
+    private static <T> T inside(Callable<T> work) throws Exception {
+        try {
+            return NAMESPACE.submit(work).get(TIMEOUT_MILLIS, TimeUnit.MILLISECONDS);
+        } catch (ExecutionException e) {
+            throw e.getCause() instanceof IOException cause ? cause : e;
+        }
+    }
+}

@@ -1,0 +1,101 @@
+package io.moorage.agent.runtime.names;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.moorage.agent.runtime.discovery.AddressBook;
+import io.moorage.agent.runtime.forwarder.ForwarderDirectory;
+import io.moorage.agent.runtime.forwarder.ForwardingTable.Network;
+import io.moorage.api.ContainerId;
+import io.moorage.api.Role;
+import io.moorage.api.discovery.ServiceAddresses;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class NameStateTest {
+    private static final Role RED = new Role("red");
+    private static final Role BLUE = new Role("blue");
+    private static final ContainerId TASK = new ContainerId("task");
+
+    private final AddressBook book = new AddressBook();
+
+    @TempDir
+    Path directory;
+
+    private NameState state;
+    private Path hosts;
+
+    @BeforeEach
+    void startTask() throws IOException {
+        Files.writeString(directory.resolve("original"), "127.0.0.1 localhost\n");
+        book.replace(List.of(service("/red/db", RED), service("/blue/db", BLUE), service("/blue/api", BLUE, RED)));
+        state = state(book);
+        hosts = state.shareHostsFile(TASK, RED);
+    }
+
+    @Test
+    void shouldListOnlyWhatTheRoleMaySee() throws IOException {
+        assertThat(names()).containsExactly("localhost", "api.blue.moorage", "db.red.moorage");
+        assertThat(state.table().orElseThrow().routes()).hasSize(2);
+
+        book.change(List.of(service("/blue/api", BLUE)), List.of());
+        state.refreshHostsFiles();
+
+        assertThat(names()).containsExactly("localhost", "db.red.moorage");
+        assertThat(state.table().orElseThrow().views().get("red")).hasSize(1);
+    }
+
+    @Test
+    void shouldChangeNothingAfterARestartUntilALeaderHasSentTheServices() throws IOException {
+        state.change(TASK, RED, task -> task.withPid(7).withCaller(new Network(4026532000L, "/a b/net")));
+        var before = names();
+        var emptyBook = new AddressBook();
+
+        var restarted = state(emptyBook);
+        restarted.refreshHostsFiles();
+
+        assertThat(restarted.table()).isEmpty();
+        assertThat(names()).isEqualTo(before);
+        assertThat(restarted.tasks()).isEqualTo(state.tasks());
+        emptyBook.replace(book.services().orElseThrow().values());
+        assertThat(restarted.table()).isEqualTo(state.table());
+    }
+
+    @Test
+    void shouldKeepOtherNamesWhileTheForwarderFails() throws IOException {
+        state.withdrawNames(true);
+        Files.writeString(directory.resolve("original"), "127.0.0.1 localhost\n10.0.0.1 added\n");
+        state.refreshHostsFiles();
+
+        assertThat(names()).containsExactly("localhost", "added");
+    }
+
+    @Test
+    void shouldDeleteTheFilesOfTheLastTask() throws IOException {
+        state.remove(TASK);
+        state.refreshHostsFiles();
+
+        assertThat(hosts).doesNotExist();
+        assertThat(state(book).tasks()).isEmpty();
+    }
+
+    private NameState state(AddressBook source) {
+        return new NameState(ForwarderDirectory.of(directory), directory.resolve("original"), source);
+    }
+
+    private List<String> names() throws IOException {
+        return Files.readAllLines(hosts).stream()
+                .filter(line -> line.startsWith("1"))
+                .map(line -> line.split("\\s", -1)[1])
+                .toList();
+    }
+
+    private static ServiceAddresses service(String name, Role role, Role... others) {
+        var port = new ServiceAddresses.Port("", List.of(5432), List.of(new ServiceAddresses.Address("node", 31000)));
+        return new ServiceAddresses(name, role, List.of(others), List.of(port));
+    }
+}
