@@ -28,17 +28,16 @@ public final class SignalHandler {
                     command, RefusalCode.CALLER_INVALID, "it runs in a custom executor and has no process of its own");
         }
         var agentId = task.get().agentId();
+        var host = view.agent(agentId).map(known -> known.info().hostname()).orElse(agentId.value());
         var agent = view.agent(agentId).filter(LiveAgent::connected);
         if (agent.isEmpty()) {
-            return reject(
-                    command, RefusalCode.CAPACITY_QUEUE_FULL, "agent '%s' is disconnected".formatted(agentId.value()));
+            return reject(command, RefusalCode.CAPACITY_QUEUE_FULL, "agent '%s' is disconnected".formatted(host));
         }
         if (!agent.get().info().capabilities().contains(Capabilities.SIGNAL)) {
             return reject(
                     command,
                     RefusalCode.OPERATOR_UPGRADE_REQUIRED,
-                    "agent '%s' lacks the capability '%s'. Upgrade the agent"
-                            .formatted(agentId.value(), Capabilities.SIGNAL));
+                    "agent '%s' lacks the capability '%s'. Upgrade the agent".formatted(host, Capabilities.SIGNAL));
         }
         var message = new ToAgent.SignalTask(command.task(), command.signal());
         return new Result.Draft()

@@ -27,7 +27,7 @@ class SignalTest {
 
         assertThat(signal()).isInstanceOf(Effect.Confirm.class);
         agent.closeLink();
-        assertThat(signal().toString()).contains("is disconnected");
+        assertThat(signal().toString()).contains("agent 'new' is disconnected");
         agent.register();
 
         assertThat(agent.heard(ToAgent.SignalTask.class)).containsExactly(new ToAgent.SignalTask(task, 1));
