@@ -27,6 +27,11 @@ public interface Workload {
     /** Returns the sandboxes whose output {@code moor logs} prints. */
     List<Sandbox> sandboxes();
 
+    /** Returns the sandboxes of which {@code moor files} shows the first. */
+    default List<Sandbox> sandboxesToBrowse() {
+        return sandboxes();
+    }
+
     /** Returns the tasks in which {@code moor exec} can run. */
     List<Sandbox> running();
 

@@ -109,7 +109,7 @@ public class WorkloadReport implements Workload {
         return tasks.stream().map(this::sandbox).toList();
     }
 
-    List<Sandbox> sandboxes(String taskState) {
+    public List<Sandbox> sandboxes(String taskState) {
         return list("tasks").stream()
                 .filter(task -> task.path("state").asText().equals(taskState))
                 .map(this::sandbox)

@@ -4,6 +4,7 @@ import io.moorage.cli.client.Answer;
 import io.moorage.cli.client.Json;
 import io.moorage.cli.client.MasterClient;
 import io.moorage.cli.command.Verb;
+import io.moorage.cli.tasks.client.Sandbox;
 import io.moorage.cli.text.Words;
 import io.moorage.cli.workload.kind.ChangeOptions;
 import io.moorage.cli.workload.kind.KindRun;
@@ -12,6 +13,8 @@ import io.moorage.cli.workload.kind.RunRequest;
 import io.moorage.cli.workload.kind.Submission;
 import io.moorage.cli.workload.kind.Workload;
 import io.moorage.cli.workload.kind.WorkloadReport;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 
@@ -44,6 +47,22 @@ public final class Pod extends WorkloadReport implements Deployable {
                 .ifPresent(found ->
                         PublishedAddresses.print(found, (name, value) -> verb.say("%s: %s".formatted(name, value))));
         services().warnOfDnsConflicts(id(), verb);
+    }
+
+    /** Leaves out the containers that wait for an init container, because they have no output files yet. */
+    @Override
+    public List<Sandbox> sandboxes() {
+        var all = super.sandboxes();
+        var started = new ArrayList<>(all);
+        started.removeAll(sandboxes("TASK_STAGING"));
+        started.removeAll(sandboxes("TASK_STARTING"));
+        return started.isEmpty() ? all : started;
+    }
+
+    /** Prefers running containers to the init containers that have finished. */
+    @Override
+    public List<Sandbox> sandboxesToBrowse() {
+        return running().isEmpty() ? sandboxes() : running();
     }
 
     @Override

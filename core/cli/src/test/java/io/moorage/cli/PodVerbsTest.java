@@ -1,0 +1,70 @@
+package io.moorage.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class PodVerbsTest {
+    private static final String KINDS = "/moorage/v1/workloads";
+    private static final String TASKS = "GET /moorage/v1/tasks/f/";
+
+    @TempDir
+    Path home;
+
+    private FakeMaster master;
+    private Terminal terminal;
+
+    @BeforeEach
+    void start() throws IOException {
+        master = new FakeMaster().answer("GET " + KINDS, 200, """
+                        {"kinds":[{"name":"pod","plugin":"service","frameworkId":"f"}]}""").answer("GET " + KINDS + "/pod/a-b", 200, """
+                        {"id":"/a-b","state":"STARTING","tasks":[
+                          {"id":"first","agentId":"a","state":"TASK_FINISHED"},
+                          {"id":"second","agentId":"a","state":"TASK_RUNNING"},
+                          {"id":"main","agentId":"a","state":"TASK_STARTING"}]}""");
+        terminal = Terminal.at(master, home);
+    }
+
+    @AfterEach
+    void stop() {
+        master.close();
+    }
+
+    @Test
+    void shouldShowTheLogsOfStartedContainersOnly() {
+        master.answer(TASKS + "first/file", 200, "text/plain", "one")
+                .answer(TASKS + "second/file", 200, "text/plain", "two");
+
+        var result = terminal.run("logs", "pod:/a-b");
+
+        assertThat(result.exitCode()).as(result.errors()).isZero();
+        assertThat(result.output().lines()).containsExactly("first | one", "second | two");
+    }
+
+    @Test
+    void shouldListTheFilesOfARunningContainer() {
+        master.answer(TASKS + "second/files", 200, "{\"files\":[]}");
+
+        var result = terminal.run("files", "pod:/a-b");
+
+        assertThat(result.exitCode()).as(result.errors()).isZero();
+    }
+
+    @Test
+    void shouldWarnOfASharedDnsNameInADryRunASubmissionAndADescription() throws IOException {
+        master.answer("POST " + KINDS + "/pod", 200, "{\"id\":\"/a-b\"}")
+                .answer("GET /v2/discovery/similar/a-b", 200, "{\"id\":\"/a-b\",\"createdAt\":{\"/b/a\":1}}");
+        var file = Files.writeString(home.resolve("pod.yaml"), "id: /a-b\ncontainers: [{name: main}]\n")
+                .toString();
+
+        assertThat(terminal.run("run", file, "--dry-run").errors()).contains("It resolves only to '/b/a'");
+        assertThat(terminal.run("run", file, "--detach").errors()).contains("It resolves only to '/b/a'");
+        assertThat(terminal.run("describe", "pod:/a-b").errors()).contains("It resolves only to '/b/a'");
+    }
+}
