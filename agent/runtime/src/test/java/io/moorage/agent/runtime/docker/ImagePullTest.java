@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.moorage.agent.runtime.contract.Events;
 import io.moorage.agent.runtime.docker.MockRegistry.Delay;
+import io.moorage.agent.runtime.extension.ExtendedRuntime;
 import io.moorage.api.AgentId;
 import io.moorage.api.CommandInfo;
 import io.moorage.api.ContainerId;
@@ -14,6 +15,7 @@ import io.moorage.api.Resources;
 import io.moorage.api.TaskId;
 import io.moorage.api.TaskInfo;
 import io.moorage.api.containerizer.ContainerConfig;
+import io.moorage.api.isolation.Preparation;
 import io.moorage.testing.Await;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -126,6 +128,41 @@ class ImagePullTest {
         var task = launch(registry.add(delay).name());
 
         assertThat(events.failed(task).sentence()).contains("no progress for 1 s", "--pull-stall-timeout");
+    }
+
+    @Test
+    @Tag("full")
+    @Tag("scenarios")
+    void shouldPullBeforeIsolatorsWithoutHoldingPluginsOrKills() throws Exception {
+        runtime.close();
+        var config = DockerConfig.of(owner, directory.resolve("docker"), "127.0.0.1");
+        try (var agent = new ExtendedRuntime(
+                        directory, Duration.ofSeconds(60), plugins -> new DockerContainerizer(config, List.of(plugins)))
+                .recover(List.of())) {
+            agent.put("test", launch -> new Preparation.Refused("replaced"));
+            var image = registry.add(Delay.SLOW);
+            var task = ExtendedRuntime.shell("exit $CODE")
+                    .container(Optional.of(new ContainerInfo(
+                            image.name(), ContainerInfo.Network.NONE, List.of(), List.of(), List.of(), true, false)));
+            var killed = agent.launch(task);
+            Await.until("the layer is requested", () -> image.downloads().get() == 1);
+            agent.runtime.signal(killed, 15);
+            assertThat(agent.events.exited(killed).exit()).isEqualTo(new ExitStatus.Signalled(15));
+            Await.until("the engine hangs up", () -> image.aborts().get() == 1);
+
+            var waiting = agent.launch(task);
+            Await.until("the layer is requested again", () -> image.downloads().get() == 2);
+            agent.put(
+                    "test",
+                    launch -> launch.unchanged()
+                            .withVariable("CODE", "7" + launch.uid().orElseThrow()));
+            image.release();
+
+            assertThat(agent.events.exited(waiting).exit()).isEqualTo(new ExitStatus.Exited(70));
+            assertThat(agent.events.progressOf(waiting))
+                    .filteredOn(message -> message.endsWith(image.name() + "'."))
+                    .hasSize(1);
+        }
     }
 
     @Test

@@ -1,6 +1,7 @@
 package io.moorage.agent.runtime.process;
 
 import com.sun.management.OperatingSystemMXBean;
+import io.moorage.agent.runtime.HostUsers;
 import io.moorage.agent.runtime.contract.Events;
 import io.moorage.agent.runtime.isolation.CgroupIsolator;
 import io.moorage.api.AgentId;
@@ -21,7 +22,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** Not a test: prints what a launch of {@code /bin/true} costs, with and without cgroups. Arguments: rounds, tasks a round. */
+/** Not a test: prints what a launch of {@code /bin/true} costs, with and without cgroups, and as root for other users. Arguments: rounds, tasks a round. */
 final class LaunchCost {
     private static final double TICK_MILLIS = 10;
 
@@ -31,27 +32,30 @@ final class LaunchCost {
         int rounds = Integer.parseInt(arguments[0]);
         int tasks = Integer.parseInt(arguments[1]);
         for (int round = 0; round < rounds; round++) {
-            measure("plain  ", tasks, List.of());
+            measure("plain  ", tasks, List.of(), "");
+            measure("nobody ", tasks, List.of(), "nobody");
+            measure("role   ", tasks, List.of(), "1900000007:1900000007");
             var state = Files.createTempDirectory("cost");
-            measure("cgroups", tasks, List.of(CgroupIsolator.detect(state)));
+            measure("cgroups", tasks, List.of(CgroupIsolator.detect(state)), "");
             Files.deleteIfExists(state.resolve("cgroups"));
             Files.delete(state);
         }
     }
 
-    private static void measure(String kind, int tasks, List<Isolator> isolators) throws IOException {
-        var directory = Files.createTempDirectory("cost");
-        var runtime = new ProcessContainerizer(ProcessConfig.in(directory.resolve("keeper")), isolators);
+    private static void measure(String kind, int tasks, List<Isolator> isolators, String user) throws IOException {
+        var directory = Files.setAttribute(Files.createTempDirectory("cost"), "unix:mode", 0755);
+        var runtime = new ProcessContainerizer(
+                ProcessConfig.in(directory.resolve("keeper")).with(HostUsers.named()), isolators);
         var events = new Events();
         runtime.recover(List.of(), events);
-        run(runtime, events, directory, "warm", 200);
+        run(runtime, events, directory, "warm", 200, user);
         var keeper = KeeperContainers.keeper(directory).orElseThrow().pid();
 
         long agentNanos = agentNanos();
         double keeperMillis = millis(keeper, 11);
         double childrenMillis = millis(keeper, 13);
         long begin = System.nanoTime();
-        run(runtime, events, directory, "task", tasks);
+        run(runtime, events, directory, "task", tasks, user);
         double seconds = (System.nanoTime() - begin) / 1e9;
         System.out.printf(
                 "%s %d tasks in %.2f s (%.0f/s); CPU a task: agent %.2f ms, keeper %.2f ms, task %.2f ms%n",
@@ -67,9 +71,10 @@ final class LaunchCost {
         new ProcessBuilder("rm", "-rf", directory.toString()).start();
     }
 
-    private static void run(ProcessContainerizer runtime, Events events, Path directory, String name, int tasks) {
+    private static void run(
+            ProcessContainerizer runtime, Events events, Path directory, String name, int tasks, String user) {
         for (int i = 0; i < tasks; i++) {
-            runtime.launch(config(directory, name + i));
+            runtime.launch(config(directory, name + i, user));
         }
         for (int i = 0; i < tasks; i++) {
             events.exited(new ContainerId(name + i));
@@ -88,13 +93,14 @@ final class LaunchCost {
         return (Long.parseLong(fields[field]) + Long.parseLong(fields[field + 1])) * TICK_MILLIS;
     }
 
-    private static ContainerConfig config(Path directory, String id) {
+    private static ContainerConfig config(Path directory, String id, String user) {
         var task = new TaskInfo(
                 new TaskId(id),
                 id,
                 new AgentId("agent"),
                 Resources.of(0.1, 64, 0),
-                new CommandInfo(false, "/bin/true", List.of(), new TreeMap<>()),
+                new CommandInfo(false, "/bin/true", List.of(), new TreeMap<>())
+                        .as(Optional.of(user).filter(name -> !name.isEmpty())),
                 Optional.empty(),
                 Optional.empty(),
                 Optional.empty(),

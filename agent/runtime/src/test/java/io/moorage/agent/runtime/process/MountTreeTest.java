@@ -18,6 +18,7 @@ import io.moorage.testing.Await;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.List;
@@ -175,6 +176,27 @@ class MountTreeTest {
                 new Mount(link.toString(), data.toString(), false))) {
             assertThatThrownBy(() -> namespaces.prefix(container, Map.of(), List.of(mount)))
                     .hasMessageContaining("the path contains a link");
+        }
+    }
+
+    @Test
+    @Tag("full")
+    @Tag("scenarios")
+    void shouldRestoreAMountAfterTheHostReplacesTheFile() throws Exception {
+        var system = Files.createTempFile(Path.of("/run"), NAME, "");
+        try {
+            agent.put(
+                    "test", launch -> launch.unchanged().withMount(new Mount(data + "/file", system.toString(), true)));
+            var started = agent.events.started(agent.launch(shell("echo ready; exec sleep 600")));
+            TaskOutput.awaitLine(agent.sandbox(started.containerId()).resolve("stdout"));
+            var inTask = Path.of("/proc/" + started.pid() + "/root" + system);
+
+            Files.move(Files.createTempFile(Path.of("/run"), NAME, ""), system, StandardCopyOption.ATOMIC_MOVE);
+
+            Await.until("the mount is back", () -> Files.readString(inTask).equals("content\n"));
+            assertThat(system).isEmptyFile();
+        } finally {
+            Files.delete(system);
         }
     }
 
