@@ -115,7 +115,7 @@ class PostgresEndToEndTest {
             keepsItsData("container", "type: DOCKER\n  docker: {image: '%s'}".formatted(image));
         } finally {
             tenant.moor("rm", "container", "--purge");
-            shell("docker rmi --force $1", image);
+            up.await("the image is removed", () -> shell("docker rmi $1", image).contains("Deleted"));
         }
     }
 
