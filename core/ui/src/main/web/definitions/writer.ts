@@ -19,15 +19,19 @@ const exactNumber: ScalarTag = {
 /** Parsers disagree about blocks that begin or end with a line of blanks. */
 const needsQuotes = (text: string): boolean => text.search(UNPRINTABLE) >= 0 || text === '<<' || NUMBER.test(text) || /^\s*$|^\n*[ \t]+\n|^\n*\t|\n[ \t]+\n*$/.test(text);
 
+function isFileText(path: readonly unknown[]): boolean {
+  const [key, parent, grandparent] = path.filter(isPair).map((pair) => (isScalar(pair.key) ? pair.key.value : '')).reverse();
+  return parent === 'files' || (grandparent === 'files' && key === 'text');
+}
+
 export function toYaml(value: unknown): string {
   // Quotes whatever YAML 1.1 or 1.2 would not take for text, such as no, 010 and dates.
   const document = new Document(value, { compat: 'yaml-1.1', customTags: [exactNumber], aliasDuplicateObjects: false });
   visit(document, {
     Scalar(position, node, path) {
       if (typeof node.value !== 'string') return;
-      const inFiles = path.some((parent) => isPair(parent) && isScalar(parent.key) && parent.key.value === 'files');
       if (needsQuotes(node.value) || (position === 'key' && node.value.includes('\n'))) node.type = Scalar.QUOTE_DOUBLE;
-      else if (position === 'value' && (inFiles || node.value.includes('\n'))) node.type = Scalar.BLOCK_LITERAL;
+      else if (position === 'value' && (isFileText(path) || node.value.includes('\n'))) node.type = Scalar.BLOCK_LITERAL;
     },
   });
   return document

@@ -4,7 +4,7 @@ import type { Stored } from '../editor/definitions';
 import { DefinitionView, type Requested, code, describeResources, pairs } from '../editor/view';
 import { type Service, servicePath } from './api';
 
-export type Files = Record<string, string | { text: string; template?: boolean }>;
+export type Files = Record<string, string | { text: string; template?: boolean; onChange?: string }>;
 
 interface Container {
   name: string;

@@ -6,6 +6,7 @@ interface ConfigFile {
   title: string;
   text: string;
   template: boolean;
+  onChange?: string;
 }
 
 const listed = (files: Files = {}, prefix = ''): ConfigFile[] =>
@@ -20,8 +21,8 @@ export function ConfigFiles({ files }: { files: ConfigFile[] }) {
   return (
     <>
       <p class="muted">The files as they are defined. Each task gets its own copy, with the templates filled in.</p>
-      {files.map(({ title, text, template }) => (
-        <Card key={title} title={title} actions={!template && <span class="count">not a template</span>}>
+      {files.map(({ title, text, template, onChange }) => (
+        <Card key={title} title={title} actions={(!template || onChange) && <span class="count">{template ? `on change: ${onChange}` : 'not a template'}</span>}>
           <pre class="code" tabIndex={0}>
             {text}
           </pre>

@@ -1,5 +1,5 @@
 /** The page of an app or pod. */
-import { ActionButton, Card, Facts, Loaded, MayChange, PageHeader, type Tab, Tabs, Time, useNow } from '../components';
+import { ActionButton, Loaded, MayChange, PageHeader, type Tab, Tabs, Time, useNow } from '../components';
 import { call } from '../data/http';
 import { useData } from '../data/use-data';
 import { KINDS } from '../editor/definitions';
@@ -8,6 +8,7 @@ import { Explain } from '../frameworks/explain';
 import { href } from '../shell/router';
 import { UsagePlots } from '../usage/plots';
 import { Reasons, WorkloadStatus, useCauses } from '../workloads/status';
+import { Addresses } from './addresses';
 import { type Service, servicePath } from './api';
 import { Autoscaling } from './autoscaling';
 import { ServiceControls } from './controls';
@@ -40,7 +41,7 @@ export function ServicePage({ id }: { id: string }) {
           <>
             <Problems service={service} />
             {service.deployment && <DeploymentCard service={service} deployment={service.deployment} />}
-            <Addresses key={service.version} id={service.id} />
+            <Addresses key={service.version} id={service.id} role={service.role} />
             <Tabs label="Service details" tabs={tabs(service, definition)} />
           </>
         )}
@@ -60,29 +61,6 @@ function Summary({ service: { kind, current, outdated, instances, role, version,
       {KINDS[kind].title} · {everyAgent && 'one instance on every matching agent · '}
       {count} · <a href={href(['roles', role])}>role {role}</a> · changed <Time iso={version} />
     </>
-  );
-}
-
-interface Discovery {
-  name: string;
-  ports: { servicePort: number; hosts: string[] }[];
-}
-
-function Addresses({ id }: { id: string }) {
-  // Addresses rarely change, and the response lists every instance.
-  const { data } = useData<Discovery>(servicePath('discovery/apps', id), { intervalMillis: 30_000 });
-  if (!data) return null;
-  const servicePorts = data.ports.map((port) => port.servicePort).filter((port) => port !== 0);
-  return (
-    <Card title="Addresses">
-      <Facts
-        items={[
-          ['DNS name', `${data.name.replaceAll('.', '-')}.marathon.mesos`],
-          ['Proxy ports', servicePorts.join(', ')],
-          ['Proxy host names', data.ports.flatMap((port) => port.hosts).join(', ')],
-        ]}
-      />
-    </Card>
   );
 }
 

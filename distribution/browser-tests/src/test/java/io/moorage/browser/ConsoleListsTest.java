@@ -159,7 +159,7 @@ class ConsoleListsTest extends PageTest {
         assertThat(names()).hasCount(1);
 
         assertThat(pathsFetchedInAMinute(true)).isEmpty();
-        assertThat(pathsFetchedInAMinute(false)).isEqualTo("lists/agents restore summary workloads");
+        assertThat(pathsFetchedInAMinute(false)).isEqualTo("access/rights lists/agents restore summary workloads");
     }
 
     @Test

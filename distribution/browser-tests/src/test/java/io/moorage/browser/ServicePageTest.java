@@ -82,17 +82,26 @@ class ServicePageTest extends DetailPageTest {
     }
 
     @Test
-    void shouldShowTheDnsNameAndProxyAddresses() throws IOException {
+    void shouldShowTheAddressesForTasksAndOtherClients() throws IOException {
         up.services()
                 .create(app(
                         "shop/front",
                         "sleep 3600",
-                        ",'instances':0,'ports':[10080],'labels':{'HAPROXY_0_VHOST':'shop.test'}"));
+                        ",'instances':0,'role':'shop/web','visibleTo':['billing'],"
+                                + "'portDefinitions':[{'port':10080,'name':'http','labels':{'VIP_0':'front:80'}}],"
+                                + "'labels':{'HAPROXY_0_VHOST':'shop.test'}"));
 
         visit("/services/%2Fshop%2Ffront");
 
-        assertThat(region("Addresses").locator("dd"))
-                .hasText(new String[] {"front-shop.marathon.mesos", "10080", "shop.test"});
+        assertThat(region("Addresses").locator("dd")).hasText(new String[] {
+            "front.shop.moorage",
+            "80, 10080 (http)",
+            "Roles shop, billing",
+            "front-shop.marathon.mesos",
+            "10080",
+            "shop.test"
+        });
+        screenshot("addresses");
     }
 
     @Test

@@ -36,6 +36,7 @@ class StackPagesTest extends DetailPageTest {
                   etc/ship.conf: |
                     level {{LEVEL}}
                     %s
+                  peers: {onChange: SIGHUP, text: "{{range /none}}{{.host}}{{end}}"}
                 """.formatted(MARKUP));
         button("Review").click();
         screenshot("review");
@@ -46,6 +47,7 @@ class StackPagesTest extends DetailPageTest {
         assertThat(button("Scale")).hasCount(0);
         tab("Configuration files").click();
         assertThat(region("etc/ship.conf").locator("pre")).hasText("level {{LEVEL}}\n" + MARKUP);
+        assertThat(region("peers")).containsText("on change: SIGHUP");
         screenshot("configuration-files");
 
         tab("Instances").click();

@@ -88,6 +88,7 @@ class UserInterfaceTest extends DetailPageTest {
                         "{\"cmd\": \"sleep 7200\", \"upgradeStrategy\": {\"canaries\": 1, \"minHealthySeconds\": 0}}");
         assertThat(region("Deployment")).containsText("1 of 1 canaries available");
         assertThat(page.getByText("awaiting promotion")).hasCount(2);
+        screenshot("canary");
 
         // when
         button("Pause").click();

@@ -2,6 +2,7 @@ package io.moorage.service.discovery;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.moorage.api.discovery.ServiceAddresses;
+import io.moorage.api.discovery.ServiceHostName;
 import io.moorage.service.engine.ServiceState;
 import io.moorage.service.engine.stored.App;
 import io.moorage.service.engine.stored.Instance;
@@ -26,6 +27,7 @@ final class CatalogJson {
     }
 
     private static void writePublished(ObjectNode json, ServiceAddresses service) {
+        ServiceHostName.of(service.name()).ifPresent(name -> json.put("hostName", name));
         var roles = json.putArray("visibleTo");
         service.visibleTo().forEach(role -> roles.add(role.value()));
         var ports = json.putArray("ports");

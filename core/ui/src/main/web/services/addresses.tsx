@@ -1,0 +1,48 @@
+/** How other tasks and outside clients reach an app or pod. */
+import { Card, CopyButton, type Fact, Facts } from '../components';
+import { useData } from '../data/use-data';
+import { servicePath } from './api';
+
+interface Published {
+  hostName?: string;
+  visibleTo: string[];
+  ports: { name: string; stablePorts: number[] }[];
+}
+
+interface Discovery {
+  name: string;
+  ports: { servicePort: number; hosts: string[] }[];
+  published: Published;
+}
+
+/** Without a stable port, the name leads nowhere, but templates can still list the addresses. */
+function inCluster({ hostName, visibleTo, ports }: Published, role: string): Fact[] {
+  const stable = ports.filter(({ stablePorts }) => stablePorts.length > 0);
+  const roles = new Set([role.split('/')[0], ...visibleTo]);
+  return [
+    ['Name in tasks', stable.length > 0 && hostName && [hostName, <CopyButton text={hostName} />]],
+    ['Stable ports', stable.map(({ name, stablePorts }) => stablePorts.join(', ') + (name && ` (${name})`)).join('; ')],
+    ['Visible to', visibleTo.includes('*') ? 'All roles' : `${roles.size > 1 ? 'Roles' : 'Role'} ${[...roles].join(', ')}`],
+  ];
+}
+
+export function Addresses({ id, role }: { id: string; role: string }) {
+  // Addresses rarely change, and the response lists every instance.
+  const { data } = useData<Discovery>(servicePath('discovery/apps', id), { intervalMillis: 30_000 });
+  if (!data) return null;
+  const servicePorts = data.ports.map((port) => port.servicePort).filter((port) => port !== 0);
+  return (
+    <Card title="Addresses">
+      <div class="columns">
+        {data.published.ports.length > 0 && <Facts items={inCluster(data.published, role)} />}
+        <Facts
+          items={[
+            ['DNS name', `${data.name.replaceAll('.', '-')}.marathon.mesos`],
+            ['Proxy ports', servicePorts.join(', ')],
+            ['Proxy host names', data.ports.flatMap((port) => port.hosts).join(', ')],
+          ]}
+        />
+      </div>
+    </Card>
+  );
+}
