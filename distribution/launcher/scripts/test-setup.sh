@@ -18,6 +18,7 @@ TABLE
   [ "${suite:-scenarios}" != scenarios ] || cat <<'TABLE'
 isolation  | isolation_tools_there | bubblewrap containernetworking-plugins iproute2 iptables busybox-static curl | - | bubblewrap with CNI plugins (for the agent plugins)
 postgres   | postgres_there   | postgresql         | -             | PostgreSQL (for the test of stateful services)
+nginx      | nginx_there      | nginx-light        | -             | nginx (for the example stack)
 prometheus | find_prometheus  | -                  | -             | prometheus with promtool (for the monitoring examples)
 TABLE
   [ "${suite:-vm}" != vm ] || cat <<'TABLE'
@@ -89,6 +90,7 @@ registry_there() { command -v docker-registry >/dev/null; }
 host_tools_there() { [ -x /usr/bin/python3 ] && hash dockerd docker ip iptables nsenter dig curl 2>/dev/null; }
 
 redis_there() { hash redis-server redis-cli dig python3 curl 2>/dev/null; }
+nginx_there() { [ -x /usr/sbin/nginx ]; }
 postgres_there() { compgen -G '/usr/lib/postgresql/*/bin/initdb' >/dev/null; }
 shellcheck_there() { command -v shellcheck >/dev/null; }
 
@@ -160,6 +162,9 @@ meet_need() {
         fi
         if [ "$check" = postgres_there ]; then
           { systemctl disable --now postgresql || service postgresql stop; } >/dev/null 2>&1 || true
+        fi
+        if [ "$check" = nginx_there ]; then
+          { systemctl disable --now nginx || service nginx stop; } >/dev/null 2>&1 || true
         fi
         # Debian's registry service listens on every address. The tests start their own on loopback.
         if [ "$check" = registry_there ]; then

@@ -29,8 +29,8 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("redis")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class MultiHostTest {
-    /** The engines suite runs these. */
-    private static final Set<String> ENGINE_EXAMPLES = Set.of("flink.json", "hadoop.json", "ray.json");
+    /** The engines suite and {@link StackExampleTest} run these. */
+    private static final Set<String> LONG_EXAMPLES = Set.of("flink.json", "hadoop.json", "ray.json", "stack.yaml");
 
     private static final String DIG = "dig @%s -p 8053 +short ".formatted(GATEWAY);
 
@@ -56,7 +56,7 @@ class MultiHostTest {
         try (var files = Files.list(AuthorShell.ROOT.resolve("examples"))) {
             return files
                     .map(file -> file.getFileName().toString())
-                    .filter(name -> name.matches(".*\\.(json|yaml)") && !ENGINE_EXAMPLES.contains(name))
+                    .filter(name -> name.matches(".*\\.(json|yaml)") && !LONG_EXAMPLES.contains(name))
                     .sorted()
                     .toList()
                     .stream()
