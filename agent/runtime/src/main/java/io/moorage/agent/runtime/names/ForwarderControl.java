@@ -22,7 +22,7 @@ final class ForwarderControl {
     private long failedAtNanos;
     private long usedAtNanos = System.nanoTime();
 
-    /** @param problems receives the cause of a failure, and an empty text when the forwarder works again */
+    /** @param problems receives the cause of the first failure, and an empty text when the forwarder works again */
     ForwarderControl(ForwarderProcess process, Consumer<String> problems) {
         this.process = process;
         this.problems = problems;
@@ -32,13 +32,18 @@ final class ForwarderControl {
         return process.running().isPresent();
     }
 
+    /** Returns whether the forwarder could not be started. One that only has an old table still serves. */
+    boolean unavailable() {
+        return failing && !running();
+    }
+
     boolean serves(Grant grant) {
         return served.filter(table -> table.grants().contains(grant)).isPresent();
     }
 
     /** Applies a table. Without one, only keeps the forwarder of the previous run alive for its tasks. */
     void apply(Optional<ForwardingTable> table, boolean anyTasks) {
-        if (failing && System.nanoTime() - failedAtNanos < RETRY_INTERVAL.toNanos()) {
+        if (unavailable() && System.nanoTime() - failedAtNanos < RETRY_INTERVAL.toNanos()) {
             return;
         }
         try {
@@ -54,8 +59,10 @@ final class ForwarderControl {
         } catch (IOException e) {
             served = Optional.empty();
             failedAtNanos = System.nanoTime();
-            failing = true;
-            problems.accept(String.valueOf(e.getMessage()));
+            if (!failing) {
+                failing = true;
+                problems.accept(String.valueOf(e.getMessage()));
+            }
         }
     }
 

@@ -102,10 +102,9 @@ public final class NameService implements TaskNames.Source {
     }
 
     private void forwarderProblem(String cause) {
-        state.withdrawNames(!cause.isEmpty());
         var warning = cause.isEmpty()
                 ? ""
-                : "Tasks cannot reach services by name: %s. See names/forwarder.log in the agent's data directory."
+                : "Cannot start or update the forwarder for service names: %s. See names/forwarder.log in the agent's data directory."
                         .formatted(cause);
         if (!warning.isEmpty()) {
             LOG.warn(warning);
@@ -127,6 +126,7 @@ public final class NameService implements TaskNames.Source {
             return;
         }
         forwarder.apply(state.table(), anyTasks);
+        state.withdrawNames(forwarder.unavailable());
         state.refreshHostsFiles();
         idle = !anyTasks && !forwarder.running();
     }
