@@ -33,7 +33,7 @@ export function Addresses({ id, role }: { id: string; role: string }) {
   const servicePorts = data.ports.map((port) => port.servicePort).filter((port) => port !== 0);
   return (
     <Card title="Addresses">
-      <div class="columns">
+      <div class="columns definition">
         {data.published.ports.length > 0 && <Facts items={inCluster(data.published, role)} />}
         <Facts
           items={[
