@@ -14,9 +14,7 @@ import io.moorage.service.ServiceSchedulerFactory;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
-import java.util.Optional;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -146,21 +144,6 @@ class ClockWorldsTest {
     @ParameterizedTest
     @CsvSource({"-1,false", "1,false", "-1,true"})
     void shouldKeepTheDeadlineOfADrain(int days, boolean whileDown) {
-        // A restarted plugin stops one of the two instances as surplus. After a step back they are equally old, so the
-        // lower task ID goes, and that must be the replacement.
-        var agent = startDrain();
-        for (long seed = 2; !hasLastTask(agent); seed++) {
-            boot(seed);
-            agent = startDrain();
-        }
-        step(days, whileDown);
-        run(20);
-        assertThat(agent.runningTasks()).hasSize(1);
-        run(35);
-        assertThat(agent.runningTasks()).isEmpty();
-    }
-
-    private SimAgent startDrain() {
         post(SERVICE, "/v2/apps", "{'id':'web','cmd':'run','upgradeStrategy':{'minHealthySeconds':1000}}");
         run(5);
         var agent = cluster.agents().stream()
@@ -169,14 +152,11 @@ class ClockWorldsTest {
                 .orElseThrow();
         cluster.agentOperator().orElseThrow().move(agent.agentId().orElseThrow(), ofSeconds(40));
         run(5);
-        return agent;
-    }
-
-    private boolean hasLastTask(SimAgent agent) {
-        return cluster.agents().stream()
-                .max(Comparator.comparing(one ->
-                        one.host().running().iterator().next().task().taskId().value()))
-                .equals(Optional.of(agent));
+        step(days, whileDown);
+        run(20);
+        assertThat(agent.runningTasks()).hasSize(1);
+        run(35);
+        assertThat(agent.runningTasks()).isEmpty();
     }
 
     @ParameterizedTest

@@ -7,6 +7,22 @@ import io.moorage.api.demand.SharingLabels;
 import io.moorage.engine.EngineConfig;
 import io.moorage.engine.scene.Pool;
 import io.moorage.engine.scene.Team;
+import io.moorage.api.TaskState;
+import io.moorage.api.GroupMemberKind;
+import io.moorage.api.ExecutorInfo;
+import io.moorage.api.ExecutorId;
+import io.moorage.api.Resources;
+import io.moorage.api.Filters;
+import io.moorage.api.TaskId;
+import io.moorage.api.scheduler.SchedulerCall;
+import io.moorage.engine.scene.Scene;
+import io.moorage.engine.scene.FakeFramework;
+import io.moorage.engine.scene.NewTask;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.junit.jupiter.params.provider.CsvSource;
 import java.time.Duration;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -41,6 +57,26 @@ class ReplacementHoldsTest {
 
         assertThat(web.cpus()).isEqualTo(3);
         assertThat(pool.scene().leadership().sharing().holds()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"TASK_FINISHED, 0", "TASK_FAILED, 1"})
+    void shouldHoldThePlaceOfAnInitContainerOnlyIfItFails(TaskState end, int holds) {
+        var scene = new Scene();
+        var agent = scene.agent("host").advertises("executors").advertises("task-groups").advertises(GroupMemberKind.CAPABILITY).register();
+        var framework = new FakeFramework(scene, "pods").labelled(SharingLabels.HOLD_SECONDS, "30").subscribe();
+        var offer = framework.offerOf(agent);
+        var tasks = Stream.of("init", "main")
+                .map(kind -> NewTask.named(kind).on(offer).build().toBuilder()
+                        .labels(new TreeMap<>(Map.of(GroupMemberKind.LABEL, kind)))
+                        .build())
+                .toList();
+        var group = new SchedulerCall.LaunchGroup(ExecutorInfo.builtIn(new ExecutorId("pod"), Resources.NONE), tasks);
+        framework.call(new SchedulerCall.Accept(List.of(offer.id()), List.of(group), Filters.DEFAULT));
+
+        agent.says(framework.id(), new TaskId("init"), end);
+
+        assertThat(scene.leadership().sharing().holds()).hasSize(holds);
     }
 
     @Test
