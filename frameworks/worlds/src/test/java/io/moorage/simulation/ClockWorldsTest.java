@@ -152,11 +152,21 @@ class ClockWorldsTest {
                 .orElseThrow();
         cluster.agentOperator().orElseThrow().move(agent.agentId().orElseThrow(), ofSeconds(40));
         run(5);
+        var before = runningTaskIds();
+
         step(days, whileDown);
         run(20);
-        assertThat(agent.runningTasks()).hasSize(1);
+        assertThat(runningTaskIds()).containsExactlyInAnyOrderElementsOf(before).hasSize(2);
+
         run(35);
         assertThat(agent.runningTasks()).isEmpty();
+    }
+
+    private List<String> runningTaskIds() {
+        return cluster.agents().stream()
+                .flatMap(agent -> agent.host().running().stream())
+                .map(container -> container.task().taskId().value())
+                .toList();
     }
 
     @ParameterizedTest

@@ -1,13 +1,13 @@
 package io.moorage.engine.sharing;
 
-import io.moorage.api.GroupMemberKind;
-import io.moorage.api.TaskState;
 import io.moorage.api.AgentId;
 import io.moorage.api.Filters;
 import io.moorage.api.FrameworkId;
+import io.moorage.api.GroupMemberKind;
 import io.moorage.api.OfferId;
 import io.moorage.api.Resources;
 import io.moorage.api.TaskKey;
+import io.moorage.api.TaskState;
 import io.moorage.api.demand.ElasticTasks;
 import io.moorage.api.demand.Shape;
 import io.moorage.api.scheduler.SchedulerCall;
@@ -154,8 +154,9 @@ public final class Sharing implements Handler<Command.Share> {
             before.agent(change.agentId())
                     .map(agent -> agent.tasks().get(change.task()))
                     .filter(task -> !task.latest().terminal() && !memory.releases.isHandingOver(task.key()))
-// An init container that succeeded is not replaced.
-.filter(task -> change.latest() != TaskState.TASK_FINISHED || GroupMemberKind.of(task.info()) != GroupMemberKind.INIT)
+                    // An init container that succeeded is not replaced.
+                    .filter(task -> change.latest() != TaskState.TASK_FINISHED
+                            || GroupMemberKind.of(task.info()) != GroupMemberKind.INIT)
                     .ifPresent(task -> memory.replacements.taskEnded(before, task, now));
             memory.withholding.tasksChanged(change.agentId());
         }

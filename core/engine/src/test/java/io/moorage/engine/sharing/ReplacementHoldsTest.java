@@ -2,31 +2,30 @@ package io.moorage.engine.sharing;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.moorage.api.Resources;
-import io.moorage.api.demand.SharingLabels;
-import io.moorage.engine.EngineConfig;
-import io.moorage.engine.scene.Pool;
-import io.moorage.engine.scene.Team;
-import io.moorage.api.TaskState;
-import io.moorage.api.GroupMemberKind;
-import io.moorage.api.ExecutorInfo;
 import io.moorage.api.ExecutorId;
-import io.moorage.api.Resources;
+import io.moorage.api.ExecutorInfo;
 import io.moorage.api.Filters;
+import io.moorage.api.GroupMemberKind;
+import io.moorage.api.Resources;
 import io.moorage.api.TaskId;
+import io.moorage.api.TaskState;
+import io.moorage.api.demand.SharingLabels;
 import io.moorage.api.scheduler.SchedulerCall;
-import io.moorage.engine.scene.Scene;
+import io.moorage.engine.EngineConfig;
 import io.moorage.engine.scene.FakeFramework;
 import io.moorage.engine.scene.NewTask;
+import io.moorage.engine.scene.Pool;
+import io.moorage.engine.scene.Scene;
+import io.moorage.engine.scene.Team;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
-import org.junit.jupiter.params.provider.CsvSource;
-import java.time.Duration;
-import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A terminated task's resources wait for its replacement. */
@@ -63,8 +62,14 @@ class ReplacementHoldsTest {
     @CsvSource({"TASK_FINISHED, 0", "TASK_FAILED, 1"})
     void shouldHoldThePlaceOfAnInitContainerOnlyIfItFails(TaskState end, int holds) {
         var scene = new Scene();
-        var agent = scene.agent("host").advertises("executors").advertises("task-groups").advertises(GroupMemberKind.CAPABILITY).register();
-        var framework = new FakeFramework(scene, "pods").labelled(SharingLabels.HOLD_SECONDS, "30").subscribe();
+        var agent = scene.agent("host")
+                .advertises("executors")
+                .advertises("task-groups")
+                .advertises(GroupMemberKind.CAPABILITY)
+                .register();
+        var framework = new FakeFramework(scene, "pods")
+                .labelled(SharingLabels.HOLD_SECONDS, "30")
+                .subscribe();
         var offer = framework.offerOf(agent);
         var tasks = Stream.of("init", "main")
                 .map(kind -> NewTask.named(kind).on(offer).build().toBuilder()

@@ -5,7 +5,9 @@ import io.moorage.api.Filters;
 import io.moorage.api.InverseOffer;
 import io.moorage.api.Offer;
 import io.moorage.api.scheduler.SchedulerCall;
+import io.moorage.service.engine.stored.App;
 import io.moorage.service.engine.stored.Instance;
+import io.moorage.service.model.AppId;
 import io.moorage.workload.Turn;
 import io.moorage.workload.offer.LeavingAgents;
 import java.time.Duration;
@@ -24,14 +26,40 @@ final class Evacuations {
     /** Drains are not stored, so a restarted plugin must be asked again soon. */
     private static final Filters ASK_AGAIN = new Filters(Duration.ofSeconds(2));
 
+    /** The master reports drains just after the end of recovery. */
+    private static final Duration REPORTED_WITHIN = Duration.ofSeconds(1);
+
     private final ServiceState state;
     private final LeavingAgents maintenance = new LeavingAgents();
     private final Map<AgentId, Instant> drains = new HashMap<>();
     /** Whether each agent that the master asked about was being left when its apps were last planned. */
     private final Map<AgentId, Boolean> planned = new HashMap<>();
 
+    /** The apps whose surplus at the plugin's start may be the replacements of moving instances. */
+    private final Map<AppId, App> possiblyMoving = new HashMap<>();
+
     Evacuations(ServiceState state) {
         this.state = state;
+    }
+
+    void subscribed() {
+        state.apps().stream()
+                .filter(app -> !app.definition().everyAgent())
+                .filter(app -> state.instances(app.id()).stream()
+                                .filter(one -> app.matches(one) && !one.stopping() && !one.unreachable())
+                                .count()
+                        > app.definition().instances())
+                .forEach(app -> possiblyMoving.put(app.id(), app));
+    }
+
+    /** Returns when it is known which of an app's instances are moving, so that the right ones are stopped. */
+    Instant knownFrom(AppId id, Optional<Instant> recoveredAt, Instant now) {
+        var from = recoveredAt.map(at -> at.plus(REPORTED_WITHIN)).orElse(Instant.MAX);
+        if (!from.isAfter(now)) {
+            possiblyMoving.clear();
+        }
+        var atStart = possiblyMoving.get(id);
+        return atStart != null && state.app(id).map(App::version).equals(Optional.of(atStart.version())) ? from : now;
     }
 
     void asked(Turn turn, List<InverseOffer> offers) {

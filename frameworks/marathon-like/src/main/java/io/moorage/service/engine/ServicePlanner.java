@@ -80,6 +80,8 @@ final class ServicePlanner implements EventDispatcher.Planner {
     @Override
     public void subscribed() {
         demand.subscribed();
+        agents.subscribed();
+
         state.touchAll();
     }
 
@@ -178,7 +180,8 @@ final class ServicePlanner implements EventDispatcher.Planner {
         });
         state.instances(id).forEach(instance -> expire(turn, app, instance));
         var plan = deployments.plan(id, app.map(known -> planner(known, now)), recoveredAt.isPresent(), now);
-        resizes.mayStop(id, plan.stop(), now).forEach(instance -> stopAt(turn, instance, now));
+        var stopFrom = agents.knownFrom(id, recoveredAt, now);
+        resizes.mayStop(id, plan.stop(), now).forEach(instance -> stopAt(turn, instance, stopFrom));
         var launched = state.launchVersion(id).map(App::version);
         state.launchAs(id, plan.earlier());
         if (demands.everyAgent().needsNewAgent(id)
