@@ -53,6 +53,7 @@ class SoakTest {
         activities = List.of(
                 new SoakServices(api),
                 new SoakTraffic(cluster.team()),
+                new SoakNames(api, new RunLog(directory.resolve("name-requests")), cluster.agents()),
                 new SoakWrites(api),
                 new SoakCron(api, new RunLog(directory.resolve("cron-runs"))),
                 new SoakBatch(api, new RunLog(directory.resolve("batch-runs"))),

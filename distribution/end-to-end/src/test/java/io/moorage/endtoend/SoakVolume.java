@@ -6,7 +6,7 @@ import io.moorage.cli.client.Json;
 import java.time.Duration;
 
 /**
- * Counts on a persistent volume while the app is upgraded, and removed by mistake. An instance that starts on an empty
+ * Counts on a persistent volume while the app is upgraded, resized, and removed by mistake. An instance that starts on an empty
  * or stale volume repeats a number.
  */
 final class SoakVolume implements SoakActivity {
@@ -36,7 +36,10 @@ final class SoakVolume implements SoakActivity {
     @Override
     public synchronized void step() {
         upgrades++;
-        api.write("PUT", APP + "?force=true", "{\"env\": {\"VERSION\": \"%d\"}}".formatted(upgrades));
+        api.write(
+                "PUT",
+                APP + "?force=true",
+                "{\"mem\": %d, \"env\": {\"VERSION\": \"%d\"}}".formatted(32 + upgrades % 3 * 8, upgrades));
     }
 
     @Override
