@@ -81,6 +81,7 @@
     <jna.version>5.18.1</jna.version>
     <bouncycastle.version>1.83</bouncycastle.version>
     <dnsjava.version>3.7.1</dnsjava.version>
+    <oauth2-oidc-sdk.version>11.39</oauth2-oidc-sdk.version>
     <picocli.version>4.7.7</picocli.version>
     <snakeyaml-engine.version>3.2</snakeyaml-engine.version>
     <slf4j.version>2.0.18</slf4j.version>
@@ -238,6 +239,12 @@
         <groupId>org.bouncycastle</groupId>
         <artifactId>bcutil-jdk18on</artifactId>
         <version>${bouncycastle.version}</version>
+      </dependency>
+      <!-- Single sign-on: the messages of OpenID Connect and the validation of ID tokens, which the JDK lacks. Apache-2.0. -->
+      <dependency>
+        <groupId>com.nimbusds</groupId>
+        <artifactId>oauth2-oidc-sdk</artifactId>
+        <version>${oauth2-oidc-sdk.version}</version>
       </dependency>
       <!-- The command line: sub-commands, help and completion, which the JDK lacks. -->
       <dependency>

@@ -2,6 +2,7 @@ import { LogIn, LogOut } from 'lucide';
 import { Icon } from '../components';
 import { accessToken, signInRequired, signOut } from '../data/identity';
 import { useIdentity } from '../data/rights';
+import { revokeAndSignOut } from '../data/single-sign-on';
 import type { Rights } from '../schema';
 
 function describeAccess({ roles, readOnly, operator }: Rights): string {
@@ -26,7 +27,7 @@ export function Account() {
             </>
           )}
         </div>
-        <button type="button" class="small" onClick={signOut}>
+        <button type="button" class="small" onClick={rights && !rights.principal?.startsWith('sso:') ? signOut : revokeAndSignOut}>
           <Icon icon={LogOut} /> Sign out
         </button>
       </section>

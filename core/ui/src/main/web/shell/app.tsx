@@ -2,6 +2,7 @@ import { useErrorBoundary, useLayoutEffect, useRef } from 'preact/hooks';
 import { ConfirmHost, Notice, ToastHost } from '../components';
 import { errorMessage } from '../data/http';
 import { signInRequired } from '../data/identity';
+import { singleSignOn } from '../data/single-sign-on';
 import { useStore } from '../data/store';
 import { OutageBanner, RestoreBanner } from './banners';
 import { areaTitle } from './navigation';
@@ -51,5 +52,14 @@ function Shell() {
 
 export function App() {
   const reason = useStore(signInRequired);
+  if (useStore(singleSignOn).finishing) {
+    return (
+      <main>
+        <p class="card sign-in" role="status">
+          Signing in…
+        </p>
+      </main>
+    );
+  }
   return reason ? <SignInPage rejected={reason === 'rejected'} /> : <Shell />;
 }

@@ -11,6 +11,8 @@ import io.moorage.cli.events.EventsVerb;
 import io.moorage.cli.explain.ExplainVerb;
 import io.moorage.cli.frameworks.FrameworksVerb;
 import io.moorage.cli.help.CommandOverview;
+import io.moorage.cli.login.LoginVerb;
+import io.moorage.cli.login.LogoutVerb;
 import io.moorage.cli.maintenance.MaintenanceVerb;
 import io.moorage.cli.membership.ClusterVerb;
 import io.moorage.cli.membership.MastersVerb;
@@ -224,6 +226,8 @@ public final class Moor {
         verbs.put("weight", WeightVerb::new);
         verbs.put("shares", SharesVerb::new);
         verbs.put("priority", PriorityVerb::new);
+        verbs.put("login", LoginVerb::new);
+        verbs.put("logout", LogoutVerb::new);
         verbs.put("token", new ExternalCommand("io.moorage.server.tokens.TokenVerb"));
         verbs.put("secret", SecretVerb::new);
         verbs.put("cluster", ClusterVerb::new);

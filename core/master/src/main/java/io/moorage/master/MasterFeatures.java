@@ -24,6 +24,7 @@ import io.moorage.master.identity.Visible;
 import io.moorage.master.lists.ListRoutes;
 import io.moorage.master.lists.Lists;
 import io.moorage.master.lists.WorkloadIndex;
+import io.moorage.master.login.LoginRoutes;
 import io.moorage.master.loop.CborChangeCodec;
 import io.moorage.master.loop.KnownTurns;
 import io.moorage.master.loop.MasterLoop;
@@ -225,6 +226,7 @@ final class MasterFeatures {
                 new VolumeRoutes(context, volumes),
                 new SecretRoutes(context, secrets),
                 new TokenRoutes(new TokenIssuer(resources.tokens(), Clock.systemUTC())),
+                new LoginRoutes(context, resources.tokens(), config.identity().oidc(), Clock.systemUTC()),
                 new AccessRoute(loop, authority, context.gate()),
                 new RightsRoute(plugins.host()),
                 new MembershipRoutes(membership, loop, secrets.exchange()),

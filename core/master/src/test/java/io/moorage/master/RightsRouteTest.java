@@ -77,8 +77,8 @@ class RightsRouteTest {
     void shouldIdentifyTheCallerWhereOnlyChangesAreAuthenticated() throws IOException {
         // given
         var credentials = Credentials.parse("ops opssecret");
-        var identity =
-                new IdentityConfig(false, true, false, credentials, Acls.NONE, Optional.empty(), LaunchPolicy.NONE);
+        var identity = new IdentityConfig(
+                false, true, false, credentials, Acls.NONE, Optional.empty(), LaunchPolicy.NONE, Optional.empty());
         try (var master =
                 RunningMaster.start(RunningMaster.config(data, Map.of()).asking(identity))) {
 

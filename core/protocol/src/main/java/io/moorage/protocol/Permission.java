@@ -16,6 +16,8 @@ public enum Permission {
     READ(Scheme.NATIVE),
     /** A token that is not read-only. The command, or else the handler, is authorized for the object that it changes. */
     WRITE(Scheme.NATIVE),
+    /** Any valid token, even a read-only one. The handler changes nothing but that token. */
+    OWN_TOKEN(Scheme.NATIVE),
     /** The ACL {@code get_endpoints} for the operation's path. */
     METRICS(Scheme.NATIVE),
     /** Access to {@code /metrics} and to all tasks. */

@@ -66,7 +66,7 @@ public final class RandomWorld {
             if (quotas) {
                 cluster.master().setPriorities(Map.of(LOW, Optional.of(new RolePriority(-5, true))));
                 cluster.master().issueToken("kept", Duration.ofDays(1));
-                cluster.master().issueToken("lost", Duration.ofDays(1));
+                cluster.master().signIn("lost", Duration.ofDays(1));
             }
             cluster.want("steady", 4);
             cluster.want("flaky", 3);

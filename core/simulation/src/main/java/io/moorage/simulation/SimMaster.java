@@ -532,6 +532,13 @@ public final class SimMaster {
                 new Ticket(++starts), new IssuedToken(id, "somebody", List.of(), false, now, now.plus(life))));
     }
 
+    void signIn(String id, Duration life) {
+        world.trace("user: signs in with token %s", id);
+        var token = new IssuedToken(
+                id, "sso:somebody", List.of(), false, world.now(), world.now().plus(life));
+        submit(new Command.IssueToken(new Ticket(++starts), token, Optional.of(id)));
+    }
+
     void revokeToken(String id) {
         world.trace("operator: revokes token %s", id);
         submit(new Command.RevokeToken(new Ticket(++starts), id));

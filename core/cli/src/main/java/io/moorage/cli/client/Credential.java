@@ -20,7 +20,7 @@ import java.util.Set;
  * token that has a cluster's line is never sent to a server without that proof.
  */
 public final class Credential {
-    private static final String VARIABLE = "MOOR_TOKEN";
+    public static final String VARIABLE = "MOOR_TOKEN";
     private static final String CLUSTER = "cluster:";
     private static final Set<PosixFilePermission> OWNER_ALONE =
             EnumSet.of(PosixFilePermission.OWNER_READ, PosixFilePermission.OWNER_WRITE);
@@ -80,6 +80,14 @@ public final class Credential {
             lines.add(key + " " + token);
         }
         return write(lines, surroundings);
+    }
+
+    /** Deletes a token from all lines of the file. */
+    public static void delete(String token, Surroundings surroundings) {
+        var lines = new ArrayList<>(lines(surroundings));
+        if (lines.removeIf(line -> (line + " ").contains(" " + token + " "))) {
+            write(lines, surroundings);
+        }
     }
 
     private static Path write(List<String> lines, Surroundings surroundings) {

@@ -86,6 +86,13 @@ public final class MasterClient {
         return new MasterClient(addresses, from, token, authorities, true);
     }
 
+    /** Returns a client for requests that obtain a token. It uses TLS wherever a client with a token would. */
+    public MasterClient expectingToken() {
+        return bare && !given().isLocal()
+                ? failingOverTo(addresses.stream().map(MasterAddress::withTls).toList())
+                : this;
+    }
+
     MasterClient failingOverTo(List<MasterAddress> all) {
         return new MasterClient(all, from, token, authorities, bare);
     }

@@ -199,8 +199,16 @@ public sealed interface Command {
         }
     }
 
-    /** An operator lets somebody in by a token. */
-    record IssueToken(Ticket ticket, IssuedToken token) implements Command {}
+    /**
+     * Stores a new token.
+     *
+     * @param loginId the login attempt of a single sign-on; empty for an operator's request
+     */
+    record IssueToken(Ticket ticket, IssuedToken token, Optional<String> loginId) implements Command {
+        public IssueToken(Ticket ticket, IssuedToken token) {
+            this(ticket, token, Optional.empty());
+        }
+    }
 
     /** An operator lets nobody in by that token any more. */
     record RevokeToken(Ticket ticket, String id) implements Command {}

@@ -81,6 +81,12 @@ public record ChangeText(Function<AgentId, String> hostname, Function<FrameworkI
                 cluster("Maintenance started on %s.".formatted(machines(c.machines())));
             case DurableChange.MachinesBroughtUp c ->
                 cluster("Maintenance finished on %s.".formatted(machines(c.machines())));
+            case DurableChange.TokenIssued c
+            when c.token().marksLogin() ->
+                info(
+                        Subject.Type.TOKEN,
+                        c.token().id(),
+                        "'%s' signed in.".formatted(c.token().principal()));
             case DurableChange.TokenIssued c ->
                 info(
                         Subject.Type.TOKEN,

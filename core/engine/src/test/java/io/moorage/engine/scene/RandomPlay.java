@@ -229,6 +229,8 @@ public final class RandomPlay {
                 var end = scene.now().plusSeconds(1 + random.nextInt(100));
                 var token = new IssuedToken(id, "ann", List.of(), random.nextBoolean(), scene.now(), end);
                 scene.submit(new Command.IssueToken(new Ticket(13), token));
+                var personal = new IssuedToken("sso-" + id, "sso:ann", List.of(), false, scene.now(), end);
+                scene.submit(new Command.IssueToken(new Ticket(13), personal, Optional.of(id)));
                 var secret = new StoredSecret(new SecretId(Role.DEFAULT, id), "key", Blob.utf8(id), end);
                 scene.submit(new Command.SetSecret(new Ticket(13), secret, Optional.empty()));
             }

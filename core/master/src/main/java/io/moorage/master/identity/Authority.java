@@ -248,7 +248,17 @@ public final class Authority {
 
     /** Why a command is not theirs to give; a sentence. */
     public Optional<String> refusal(Caller caller, Command command) {
-        boolean allowed = !(caller.readOnly() && !(command instanceof Command.Explain)) && allows(caller, command);
+        if (caller.signedIn()
+                && command instanceof Command.IssueToken issue
+                && issue.loginId().isEmpty()) {
+            return Optional.of(
+                    "A token from single sign-on cannot create tokens, which could outlive it. Run 'moor token create' on a master's host.");
+        }
+        boolean signsOut = caller.signedIn()
+                && command instanceof Command.RevokeToken revoke
+                && caller.token().equals(Optional.of(revoke.id()));
+        boolean allowed =
+                signsOut || (!(caller.readOnly() && !(command instanceof Command.Explain)) && allows(caller, command));
         return allowed
                 ? Optional.empty()
                 : Optional.of(
@@ -301,7 +311,11 @@ public final class Authority {
             case Command.SetSecret c -> managesSecrets(caller, c.secret().id().role());
             case Command.RemoveSecret c -> managesSecrets(caller, c.id().role());
             case Command.IssueToken c ->
-                allows(caller, Action.MANAGE_TOKEN, Optional.of(c.token().principal()));
+                c.loginId().isPresent()
+                        || allows(
+                                caller,
+                                Action.MANAGE_TOKEN,
+                                Optional.of(c.token().principal()));
             case Command.RevokeToken c ->
                 Optional.ofNullable(state.decided().tokens().get(c.id()))
                         .map(token -> allows(caller, Action.MANAGE_TOKEN, Optional.of(token.principal())))

@@ -52,6 +52,16 @@ public record Caller(
         context.put(KEY, this);
     }
 
+    /** Makes the user whom the identity provider has confirmed the caller of the request. */
+    public static void signIn(RoutingContext context, String principal) {
+        of(principal).remember(context);
+    }
+
+    /** Whether the caller's token is from a single sign-on. */
+    public boolean signedIn() {
+        return principal.filter(name -> name.startsWith(IssuedToken.SSO_PREFIX)).isPresent();
+    }
+
     boolean confined() {
         return !roles.isEmpty();
     }

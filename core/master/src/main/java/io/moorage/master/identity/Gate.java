@@ -71,7 +71,8 @@ public final class Gate {
             case PUBLIC, OWN_CREDENTIAL, MASTER -> Optional.empty();
             case READ, METRICS, AGENT_METRICS, PLUGIN ->
                 Optional.of(reads ? Realm.NATIVE_READONLY : Realm.NATIVE_READWRITE);
-            case WRITE, MANAGE_PLUGINS, MANAGE_MASTERS, MANAGE_BACKUPS -> Optional.of(Realm.NATIVE_READWRITE);
+            case WRITE, OWN_TOKEN, MANAGE_PLUGINS, MANAGE_MASTERS, MANAGE_BACKUPS ->
+                Optional.of(Realm.NATIVE_READWRITE);
             case MESOS_READ, MESOS_READ_ENDPOINT, MESOS_LOGS -> Optional.of(Realm.READONLY);
             case MESOS_WRITE, MESOS_WRITE_ENDPOINT -> Optional.of(Realm.READWRITE);
             case MESOS_FRAMEWORK -> Optional.of(Realm.FRAMEWORKS);
@@ -90,6 +91,7 @@ public final class Gate {
         // Mesos' other paths and those of plugins check this themselves, because their POST may be a read.
         boolean changes = !reads(context)
                 && permission != Permission.PLUGIN
+                && permission != Permission.OWN_TOKEN
                 && (permission.scheme() == Permission.Scheme.NATIVE || permission == Permission.MESOS_FRAMEWORK);
         if (!allowedByMesos) {
             var body = permission == Permission.MESOS_LOGS ? "" : "403 Forbidden.";
@@ -129,7 +131,7 @@ public final class Gate {
                         authority.managesBackups(caller),
                         "Backups and restores require an administrator, who may view everything and manage all plugins and tokens.");
             // No default, so that a new permission does not compile until it is checked.
-            case PUBLIC, OWN_CREDENTIAL, MASTER, READ, WRITE, METRICS, PLUGIN -> Optional.empty();
+            case PUBLIC, OWN_CREDENTIAL, MASTER, READ, WRITE, OWN_TOKEN, METRICS, PLUGIN -> Optional.empty();
             case MESOS_READ, MESOS_WRITE, MESOS_FRAMEWORK, MESOS_READ_ENDPOINT, MESOS_WRITE_ENDPOINT, MESOS_LOGS ->
                 Optional.empty();
         };

@@ -13,6 +13,7 @@ import java.util.Optional;
  * @param credentials principals with secrets; tokens are taken beside them
  * @param secret the file that all masters of a cluster have: by it they take each other's tokens, and speak TLS; whoever has one asks
  *     everybody. Absent: one in the master's data, for tokens alone
+ * @param oidc the identity provider for single sign-on
  */
 public record IdentityConfig(
         boolean readonly,
@@ -21,7 +22,8 @@ public record IdentityConfig(
         Credentials credentials,
         Acls acls,
         Optional<Path> secret,
-        LaunchPolicy launchPolicy) {
+        LaunchPolicy launchPolicy,
+        Optional<OidcConfig> oidc) {
     public IdentityConfig {
         readonly |= secret.isPresent();
         readwrite |= secret.isPresent();
@@ -29,18 +31,24 @@ public record IdentityConfig(
     }
 
     /** Nobody is asked: for loopback. */
-    public static final IdentityConfig OPEN =
-            new IdentityConfig(false, false, false, Credentials.NONE, Acls.NONE, Optional.empty(), LaunchPolicy.NONE);
+    public static final IdentityConfig OPEN = new IdentityConfig(
+            false, false, false, Credentials.NONE, Acls.NONE, Optional.empty(), LaunchPolicy.NONE, Optional.empty());
 
     /** Everybody is asked. */
     public static IdentityConfig asking(Credentials credentials, Acls acls) {
-        return new IdentityConfig(true, true, true, credentials, acls, Optional.empty(), LaunchPolicy.NONE);
+        return new IdentityConfig(
+                true, true, true, credentials, acls, Optional.empty(), LaunchPolicy.NONE, Optional.empty());
     }
 
     /** The same with the secret of a cluster. */
     public IdentityConfig with(Path clusterSecret) {
         return new IdentityConfig(
-                readonly, readwrite, frameworks, credentials, acls, Optional.of(clusterSecret), launchPolicy);
+                readonly, readwrite, frameworks, credentials, acls, Optional.of(clusterSecret), launchPolicy, oidc);
+    }
+
+    public IdentityConfig signingInWith(OidcConfig provider) {
+        return new IdentityConfig(
+                readonly, readwrite, frameworks, credentials, acls, secret, launchPolicy, Optional.of(provider));
     }
 
     public boolean asksSomebody() {

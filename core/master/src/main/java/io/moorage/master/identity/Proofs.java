@@ -66,9 +66,11 @@ final class Proofs {
         if (credentials.has(principal, secret)) {
             return new Found.Known(Caller.of(principal));
         }
-        var found = bearer(secret);
+        // The principal of a single sign-on contains a colon, and a token never does.
+        int last = said.lastIndexOf(':');
+        var found = bearer(said.substring(last + 1));
         boolean another = found instanceof Found.Known known
-                && !known.caller().principal().equals(Optional.of(principal));
+                && !known.caller().principal().equals(Optional.of(said.substring(0, last)));
         return another ? new Found.Nobody() : found;
     }
 

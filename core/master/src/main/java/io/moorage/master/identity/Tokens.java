@@ -53,6 +53,11 @@ public final class Tokens {
         return signed(OWNERS + "." + now.plus(OWNERS_LIFE).getEpochSecond());
     }
 
+    /** Returns 43 URL-safe characters that only the cluster's masters can compute, and that sign no token. */
+    public String derive(String text) {
+        return BASE64.encodeToString(signature("derived." + text));
+    }
+
     private String signed(String claim) {
         return claim + "." + BASE64.encodeToString(signature(claim));
     }

@@ -84,6 +84,11 @@ public final class AuditLog implements AutoCloseable {
                 nothing -> written(context, context.response().getStatusCode()));
     }
 
+    /** Writes no line for the request, unless {@link #owe} is called again. */
+    public static void omit(RoutingContext context) {
+        context.remove(OWED);
+    }
+
     /** Answers once the request's line is written, if one is. On the event loop of the request. */
     public static void before(RoutingContext context, int status, Runnable answer) {
         if (context.get(OWED) instanceof AuditLog log) {

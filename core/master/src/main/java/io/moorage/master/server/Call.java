@@ -67,6 +67,6 @@ public record Call<Q, R>(
 
     /** The same, with this response. */
     public void submit(Function<Ticket, Command> command, R response) {
-        master.tickets().submit(context, command, new PendingTickets.NativeReply((Record) response));
+        master.tickets().submitWithResponse(context, command, (Record) response);
     }
 }

@@ -100,6 +100,11 @@ public final class PendingTickets {
         submit(context, command, new NativeReply(new Empty()));
     }
 
+    /** The same, with this response. */
+    public void submitWithResponse(RoutingContext context, Function<Ticket, Command> command, Record response) {
+        submit(context, command, new NativeReply(response));
+    }
+
     /** Submits a question and answers it. On the event loop of the request. */
     public void ask(RoutingContext context, Function<Ticket, Command> command) {
         submit(context, command, new QuestionReply());

@@ -27,6 +27,7 @@ public record TokenRoutes(TokenIssuer issuer) implements Feature {
     private static TokenApi.TokenList list(Call<?, ?> call) {
         var authority = call.master().authority();
         return new TokenApi.TokenList(call.published().state().decided().tokens().values().stream()
+                .filter(token -> !token.marksLogin())
                 .filter(token -> authority.allows(call.caller(), Action.MANAGE_TOKEN, Optional.of(token.principal())))
                 .sorted(Comparator.comparing(IssuedToken::expiresAt).thenComparing(IssuedToken::id))
                 .map(TokenRoutes::describe)
@@ -45,7 +46,7 @@ public record TokenRoutes(TokenIssuer issuer) implements Feature {
                 new TokenApi.CreatedToken(describe(token), issuer.text(token)));
     }
 
-    private static TokenApi.Token describe(IssuedToken token) {
+    public static TokenApi.Token describe(IssuedToken token) {
         var roles = token.roles().stream().map(Role::value).toList();
         return new TokenApi.Token(
                 token.id(), token.principal(), roles, token.readOnly(), token.issuedAt(), token.expiresAt());

@@ -7,6 +7,7 @@ import io.moorage.protocol.api.BackupApi;
 import io.moorage.protocol.api.DiscoveryApi;
 import io.moorage.protocol.api.ExplainApi;
 import io.moorage.protocol.api.ListApi;
+import io.moorage.protocol.api.LoginApi;
 import io.moorage.protocol.api.MaintenanceApi;
 import io.moorage.protocol.api.MembershipApi;
 import io.moorage.protocol.api.MetricsApi;
@@ -48,7 +49,9 @@ public record ApiArea(String tag, String description, List<Class<?>> declaration
             new ApiArea("explanations", "Why work is waiting", List.of(ExplainApi.class)),
             new ApiArea("plugins", "Plugins of the master and agents", List.of(PluginApi.class)),
             new ApiArea(
-                    "security", "Access tokens and secrets", List.of(TokenApi.class, RightsApi.class, SecretApi.class)),
+                    "security",
+                    "Access tokens and secrets",
+                    List.of(TokenApi.class, LoginApi.class, RightsApi.class, SecretApi.class)),
             new ApiArea("backup", "Backup and restore", List.of(BackupApi.class)),
             new ApiArea("workloads", "Workloads of every kind", List.of(WorkloadApi.class)),
             new ApiArea("batch", "Batch jobs and workflows", List.of()),

@@ -14,6 +14,7 @@ import io.moorage.cli.command.HostVersion;
 import io.moorage.cli.roles.PreemptionCheck;
 import io.moorage.cli.text.Words;
 import io.moorage.engine.state.RestoreHold;
+import io.moorage.protocol.api.LoginApi;
 import io.moorage.protocol.api.PluginApi;
 import io.moorage.protocol.json.RecordReader;
 import io.moorage.server.backup.RestoreVerb;
@@ -98,6 +99,7 @@ public final class DoctorVerb extends AskingVerb {
             PreemptionCheck.warning(master)
                     .ifPresent(warning -> findings.add(new Finding(true, true, "sharing", warning)));
         }
+        singleSignOn(master);
         JsonNode plugins = master.get("/moorage/v1/plugins").json();
         for (JsonNode plugin : Json.elements(plugins.isArray() ? plugins : plugins.path("plugins"))) {
             String state = plugin.path("state").asText("").toLowerCase(Locale.ROOT);
@@ -127,6 +129,19 @@ public final class DoctorVerb extends AskingVerb {
                                         plugin.path("hostname").asText(),
                                         plugin.path("reason").asText()));
             }
+        }
+    }
+
+    /** A master without single sign-on, or of an older version, reports no issuer. */
+    private void singleSignOn(MasterClient master) {
+        var check = master.get(LoginApi.CHECK_LOGIN_PROVIDER.url()).json();
+        if (check.has("problem")) {
+            bad("sign-on", check.path("problem").asText() + " Existing tokens keep working.");
+        } else if (check.has("issuer")) {
+            good(
+                    "sign-on",
+                    "the identity provider '%s' responds."
+                            .formatted(check.path("issuer").asText()));
         }
     }
 

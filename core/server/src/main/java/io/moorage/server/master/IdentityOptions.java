@@ -14,6 +14,7 @@ import java.nio.file.Path;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** Who a master asks who they are, and what they may. */
@@ -90,6 +91,9 @@ final class IdentityOptions {
                     "secret file from 'moor cluster init'; enables TLS and requires authentication for all requests")
     private Optional<Path> clusterSecret = Optional.empty();
 
+    @Mixin
+    private OidcOptions oidc = new OidcOptions();
+
     IdentityConfig config() {
         try {
             return new IdentityConfig(
@@ -103,7 +107,8 @@ final class IdentityOptions {
                     clusterSecret,
                     launchPolicy
                             .map(file -> UserFile.read(path(file).toString(), LaunchPolicyReader::read))
-                            .orElse(LaunchPolicy.NONE));
+                            .orElse(LaunchPolicy.NONE),
+                    oidc.config(everybody || readwrite || clusterSecret.isPresent()));
         } catch (NoSuchFileException missing) {
             throw FailedException.usage(
                     "Cannot load --credentials or --acls.",

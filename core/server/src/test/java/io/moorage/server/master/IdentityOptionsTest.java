@@ -1,13 +1,16 @@
 package io.moorage.server.master;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.moorage.api.Role;
+import io.moorage.cli.client.FailedException;
 import io.moorage.master.identity.IdentityConfig;
 import io.moorage.server.options.ConfigFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -41,6 +44,41 @@ class IdentityOptionsTest {
 
     private static String asked(IdentityConfig config) {
         return "%b %b %b".formatted(config.readonly(), config.readwrite(), config.frameworks());
+    }
+
+    @Test
+    void shouldReadSingleSignOnFromFlagsOrAFile() throws IOException {
+        var groups = Files.writeString(dir.resolve("groups.json"), "{\"groups\": {\"ops\": {\"operator\": true}}}");
+        var secret = Files.writeString(dir.resolve("client.secret"), "hidden\n");
+        var flags = "--oidc-issuer=https://idp.invalid --oidc-client-id=moorage --oidc-groups=" + groups;
+        var file = Files.writeString(
+                dir.resolve("master.conf"),
+                "%s --authenticate=true --oidc-client-secret=%s --oidc-token-ttl=30m"
+                        .formatted(flags, secret)
+                        .replace(" ", "\n")
+                        .replace("--", ""));
+
+        var config = parsed("--config", file.toString()).oidc().orElseThrow();
+
+        assertThat(config.clientSecret()).contains("hidden");
+        assertThat(config.tokenLifetime()).hasMinutes(30);
+        assertThat(config.groups().get().groups()).containsOnlyKeys("ops");
+        assertThat(parsed("--authenticate").oidc()).isEmpty();
+        Map.of(
+                        flags,
+                        "--authenticate",
+                        "--authenticate --oidc-client-id=moorage",
+                        "needs --oidc-issuer",
+                        "--authenticate " + flags.replace("https", "http"),
+                        "https URL",
+                        "--authenticate --oidc-token-ttl=91d " + flags,
+                        "90d",
+                        "--authenticate --oidc-ca=" + secret + " " + flags,
+                        "PEM")
+                .forEach((line, cause) -> assertThatThrownBy(() -> parsed(line.split(" ", -1)))
+                        .isInstanceOfSatisfying(
+                                FailedException.class,
+                                failed -> assertThat(failed.why()).contains(cause)));
     }
 
     @Test

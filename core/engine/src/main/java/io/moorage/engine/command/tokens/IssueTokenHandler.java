@@ -17,8 +17,11 @@ public final class IssueTokenHandler implements Handler<IssueToken> {
     @Override
     public Result handle(View view, IssueToken command, Instant now) {
         var token = command.token();
+        if (command.loginId().isPresent()) {
+            return LoginHandler.handle(view, token, command.loginId().get(), now);
+        }
         long valid = view.decided().tokens().values().stream()
-                .filter(known -> known.expiresAt().isAfter(now))
+                .filter(known -> !known.fromSingleSignOn() && known.expiresAt().isAfter(now))
                 .count();
         if (valid >= MAX) {
             return new Result.Refusal(

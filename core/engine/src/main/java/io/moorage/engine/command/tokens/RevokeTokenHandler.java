@@ -14,7 +14,7 @@ public final class RevokeTokenHandler implements Handler<RevokeToken> {
     @Override
     public Result handle(View view, RevokeToken command, Instant now) {
         var token = view.decided().tokens().get(command.id());
-        if (token == null) {
+        if (token == null || token.marksLogin()) {
             return new Result.Refusal(
                     RefusalCode.CALLER_NOT_FOUND,
                     "Cannot revoke token '%s': it does not exist, has expired or was already revoked. List the tokens to find a valid ID."
@@ -22,7 +22,7 @@ public final class RevokeTokenHandler implements Handler<RevokeToken> {
         }
         return new Result.Draft()
                 .change(new TokenRevoked(token.id()))
-                .effect(new Note("An operator revoked token '%s' of '%s'.".formatted(token.id(), token.principal())))
+                .effect(new Note("Revoked token '%s' of '%s'.".formatted(token.id(), token.principal())))
                 .build();
     }
 }

@@ -1,0 +1,5 @@
+/** The commands of single sign-on. */
+@NullMarked
+package io.moorage.cli.login;
+
+import org.jspecify.annotations.NullMarked;

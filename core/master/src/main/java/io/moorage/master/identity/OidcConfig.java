@@ -1,0 +1,62 @@
+package io.moorage.master.identity;
+
+import java.net.URI;
+import java.security.cert.X509Certificate;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+import java.util.regex.Pattern;
+
+/**
+ * The settings of single sign-on with OpenID Connect.
+ *
+ * @param authorities the CAs of the provider's HTTPS certificate; if empty, those of the host
+ * @param groups asked at each sign-in, so that the mapping can be replaced
+ */
+public record OidcConfig(
+        URI issuer,
+        String clientId,
+        Optional<String> clientSecret,
+        List<X509Certificate> authorities,
+        List<String> scopes,
+        String nameClaim,
+        String groupsClaim,
+        Duration tokenLifetime,
+        Supplier<GroupMapping> groups) {
+    private static final Pattern LOOPBACK =
+            Pattern.compile("localhost|\\[::1]|127(\\.(25[0-5]|2[0-4]\\d|1?\\d?\\d)){3}");
+
+    public OidcConfig {
+        authorities = List.copyOf(authorities);
+        scopes = List.copyOf(scopes);
+        if (!isProtected(issuer, true) || issuer.getRawQuery() != null) {
+            throw new IllegalArgumentException(
+                    "The issuer must be an https URL without user info, query or fragment; http is allowed only on loopback.");
+        }
+    }
+
+    /** Whether codes and secrets may be sent to an endpoint that the provider names. */
+    public boolean allows(URI endpoint) {
+        return isProtected(endpoint, "http".equals(issuer.getScheme()));
+    }
+
+    private static boolean isProtected(URI url, boolean allowLoopback) {
+        if (url.getHost() == null
+                || url.getPort() > 65_535
+                || url.getRawUserInfo() != null
+                || url.getRawFragment() != null) {
+            return false;
+        }
+        return "https".equals(url.getScheme())
+                || (allowLoopback
+                        && "http".equals(url.getScheme())
+                        && LOOPBACK.matcher(url.getHost()).matches());
+    }
+
+    /** Omits the client secret. */
+    @Override
+    public String toString() {
+        return "OidcConfig of '%s' at '%s'".formatted(clientId, issuer);
+    }
+}

@@ -1,0 +1,4 @@
+@NullMarked
+package io.moorage.master.login;
+
+import org.jspecify.annotations.NullMarked;
