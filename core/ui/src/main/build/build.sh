@@ -33,7 +33,7 @@ done
 [ "$(node -p 'parseInt(process.versions.node)')" -ge "$NODE_MIN" ] ||
   plain_page "Node $(node -v) is too old; version $NODE_MIN or newer is needed."
 
-if ! cmp -s package-lock.json node_modules/.moorage-lock; then
+if ! cmp -s package-lock.json node_modules/.moorage-lock || ! npm ls >/dev/null 2>&1; then
   # Few retries: without a network the plain page should come soon.
   npm ci --ignore-scripts --no-audit --no-fund --prefer-offline --fetch-retries=1 --fetch-retry-mintimeout=1000 \
     >"$target/npm-ci.log" 2>&1 || plain_page "npm ci failed; see $target/npm-ci.log."
