@@ -1,5 +1,6 @@
 package io.moorage.api;
 
+import io.moorage.api.containerizer.Signals;
 import io.moorage.api.format.Requires;
 import io.moorage.api.format.TypeName;
 import java.util.Collections;
@@ -9,7 +10,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * A file that the agent writes for a task before it starts, and rewrites when the addresses in it change.
+ * A file that the agent writes for a task before it starts, and rewrites when its addresses or followed secrets change.
  *
  * @param template whether the text is a template
  * @param secrets the secrets that the template inserts, by alias
@@ -30,14 +31,28 @@ public record ConfigFile(
     /** The characters of all files of one task together. */
     public static final int LENGTH_MAX = 128 * 1024;
 
-    /** The reaction to a rewritten file. */
-    public sealed interface OnChange {}
+    /** The reaction to a rewritten file, or to the new value of a secret. */
+    public sealed interface OnChange {
+        /** Returns the value of {@code onChange} in a definition. */
+        default String word() {
+            return switch (this) {
+                case Nothing() -> "nothing";
+                case Restart() -> "restart";
+                case Signal(var number) -> Signals.name(number).replaceFirst("^(?=[A-Z])", "SIG");
+            };
+        }
+    }
+
+    /** The agent only rewrites the files. */
+    @TypeName("Nothing")
+    @Requires(SecretReference.UPDATES_CAPABILITY)
+    public record Nothing() implements OnChange {}
 
     /** The agent signals the task's main process. */
     @TypeName("Signal")
     public record Signal(int number) implements OnChange {}
 
-    /** The agent lists the file in {@link ContainerStatus#staleFiles}, so that the framework can replace the task. */
+    /** The agent lists the file or secret in {@link ContainerStatus#staleFiles}, so that the framework can replace the task. */
     @TypeName("Restart")
     public record Restart() implements OnChange {}
 
@@ -58,7 +73,7 @@ public record ConfigFile(
 
     /** Returns whether the content can change while the task runs. */
     public boolean updatable() {
-        return !services.isEmpty();
+        return !services.isEmpty() || secrets.values().stream().anyMatch(SecretReference::rewritesFiles);
     }
 
     public boolean restarts() {

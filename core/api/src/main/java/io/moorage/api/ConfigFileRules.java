@@ -15,7 +15,7 @@ import java.util.stream.Stream;
 @Experimental(since = "0.3")
 public final class ConfigFileRules {
     private static final int SERVICES_MAX = 64;
-    private static final int SIGNAL_MAX = 64;
+    static final int SIGNAL_MAX = 64;
     private static final Pattern RESERVED = Pattern.compile("(stdout|stderr|\\.moorage[^/]*)(/.*)?");
 
     private ConfigFileRules() {}
@@ -125,7 +125,8 @@ public final class ConfigFileRules {
             return Optional.of("There is no signal %d.".formatted(number));
         }
         if (!file.updatable()) {
-            return Optional.of("The file never changes, because it has no {{range}}. Remove 'onChange'.");
+            return Optional.of(
+                    "The file never changes, because it has no {{range}}. Remove 'onChange', or move it to the entry in 'secrets' to follow a secret.");
         }
         return customExecutor ? Optional.of("A task with a custom executor cannot use 'onChange'.") : Optional.empty();
     }

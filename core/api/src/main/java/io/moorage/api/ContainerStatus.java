@@ -10,7 +10,8 @@ import java.util.Optional;
  * @param ip the container's address, or the agent's address if the container has none
  * @param pid the ID of the container's first process, or 0 if there is none or the runtime does not report it
  * @param parent the container of the built-in executor, for a member of a task group
- * @param staleFiles the files with {@link ConfigFile.Restart} that have changed since the container started; since 0.3
+ * @param staleFiles the paths of files, and the {@link SecretReference#label labels} of secrets, that have {@link
+ *     ConfigFile.Restart} and have changed since the container started; since 0.3
  */
 public record ContainerStatus(
         ContainerId containerId,
@@ -18,7 +19,7 @@ public record ContainerStatus(
         long pid,
         @Compatible("Only reported to frameworks.") Optional<ContainerId> parent,
 
-        @Compatible("Only tasks that need 'file-updates' have any.")
+        @Compatible("Only tasks that need 'file-updates' or 'secret-updates' have any.")
         List<String> staleFiles) {
     public ContainerStatus {
         parent = parent == null ? Optional.empty() : parent;

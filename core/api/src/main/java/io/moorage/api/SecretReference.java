@@ -7,11 +7,24 @@ import java.util.Optional;
  * The name of a secret, and of one entry if the secret has several.
  *
  * @param inline the value of a Mesos secret of type VALUE, which the master encrypts on receipt; plugins leave it empty
+ * @param onChange if present, a running task follows the secret, and this happens when the value changes; since 0.3
  */
 public record SecretReference(
         String name,
         Optional<String> key,
-        @Requires("secrets") Optional<Blob> inline) {
+        @Requires("secrets") Optional<Blob> inline,
+        @Requires(UPDATES_CAPABILITY) Optional<ConfigFile.OnChange> onChange) {
+    /** The capability of masters and agents that give new values to running tasks; since 0.3. */
+    public static final String UPDATES_CAPABILITY = "secret-updates";
+
+    public SecretReference {
+        onChange = onChange == null ? Optional.empty() : onChange;
+    }
+
+    public SecretReference(String name, Optional<String> key, Optional<Blob> inline) {
+        this(name, key, inline, Optional.empty());
+    }
+
     public SecretReference(String name, Optional<String> key) {
         this(name, key, Optional.empty());
     }
@@ -23,5 +36,24 @@ public record SecretReference(
     /** Returns the size of the inline value, or 0. */
     public int inlineBytes() {
         return inline.map(Blob::length).orElse(0);
+    }
+
+    /**
+     * Returns whether a new value is written to the files of a running task. A task that restarts keeps the old one.
+     *
+     * @since 0.3
+     */
+    public boolean rewritesFiles() {
+        return onChange.isPresent() && !(onChange.get() instanceof ConfigFile.Restart);
+    }
+
+    /**
+     * Returns the name of the secret among the paths of changed files.
+     *
+     * @since 0.3
+     */
+    public String label() {
+        return "secret '%s'".formatted(name)
+                + key.map(" key '%.60s'"::formatted).orElse("");
     }
 }

@@ -68,10 +68,43 @@ public final class SecretRules {
                                                 .formatted(INLINE_BYTES_MAX)),
                                 unless(hasImage || task.pullSecret().isEmpty(), "Pull credentials need an image.")),
                         references.stream().map(reference -> nameProblem(reference.name())),
+                        references.stream().map(reference -> onChangeProblem(task, reference)),
                         task.secrets().keySet().stream().map(SecretRules::variableProblem),
                         task.secretFiles().keySet().stream().map(path -> fileProblem(path, hasImage)))
                 .flatMap(problems -> problems.flatMap(Optional::stream))
                 .findFirst();
+    }
+
+    private static Optional<String> onChangeProblem(TaskInfo task, SecretReference secret) {
+        if (secret.onChange().isEmpty()) {
+            return Optional.empty();
+        }
+        if (secret.inline().isPresent() || task.pullSecret().equals(Optional.of(secret))) {
+            return Optional.of("An inline secret or pull credentials cannot have 'onChange'.");
+        }
+        return onChangeProblem(
+                secret.onChange().get(),
+                task.secrets().containsValue(secret),
+                task.executor().filter(ExecutorInfo::custom).isPresent());
+    }
+
+    /**
+     * Checks the reaction to a new value.
+     *
+     * @param variable whether a variable holds the secret
+     * @since 0.3
+     */
+    public static Optional<String> onChangeProblem(
+            ConfigFile.OnChange onChange, boolean variable, boolean customExecutor) {
+        if (customExecutor) {
+            return Optional.of("A task with a custom executor cannot use 'onChange'.");
+        }
+        if (onChange instanceof ConfigFile.Signal(var number) && (number < 1 || number > ConfigFileRules.SIGNAL_MAX)) {
+            return Optional.of("There is no signal %d.".formatted(number));
+        }
+        return unless(
+                !variable || onChange instanceof ConfigFile.Restart,
+                "A variable holds this secret, and cannot change while the task runs. Use 'restart', or a file.");
     }
 
     public static Optional<String> countProblem(int uses) {

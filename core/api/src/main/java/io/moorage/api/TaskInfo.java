@@ -290,4 +290,19 @@ public record TaskInfo(
                 .flatMap(references -> references)
                 .toList();
     }
+
+    /**
+     * Returns the distinct secrets that have {@link SecretReference#onChange}.
+     *
+     * @since 0.3
+     */
+    public List<SecretReference> followedSecrets() {
+        var references = secretReferences();
+        return references.isEmpty()
+                ? references
+                : references.stream()
+                        .filter(reference -> reference.onChange().isPresent())
+                        .distinct()
+                        .toList();
+    }
 }

@@ -3,6 +3,7 @@ package io.moorage.link;
 import io.moorage.api.ConfigFile;
 import io.moorage.api.Devices;
 import io.moorage.api.GroupMemberKind;
+import io.moorage.api.SecretReference;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
@@ -40,6 +41,7 @@ public final class Capabilities {
             "plugin-settings",
             "restore",
             "networks",
+            SecretReference.UPDATES_CAPABILITY,
             "secrets",
             "task-files",
             "task-groups",
@@ -61,6 +63,7 @@ public final class Capabilities {
             "networks",
             "process-volumes",
             SIGNAL,
+            SecretReference.UPDATES_CAPABILITY,
             "secrets",
             "task-files",
             "task-groups"));

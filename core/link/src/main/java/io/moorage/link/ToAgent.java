@@ -7,6 +7,7 @@ import io.moorage.api.ExecutorId;
 import io.moorage.api.ExecutorKey;
 import io.moorage.api.FrameworkId;
 import io.moorage.api.Resources;
+import io.moorage.api.SecretReference;
 import io.moorage.api.StatusUuid;
 import io.moorage.api.TaskId;
 import io.moorage.api.TaskInfo;
@@ -16,6 +17,7 @@ import io.moorage.api.format.Compatible;
 import io.moorage.api.format.Requires;
 import io.moorage.api.format.TypeName;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedSet;
@@ -186,6 +188,22 @@ public sealed interface ToAgent extends LinkMessage {
     record SecretValues(long requestId, List<Blob> values, String problem) implements ToAgent {
         public SecretValues {
             values = List.copyOf(values);
+        }
+    }
+
+    /** The response to {@link ToMaster.CheckSecrets}. */
+    @TypeName("SecretVersions")
+    @Requires(SecretReference.UPDATES_CAPABILITY)
+    record SecretVersions(long requestId, List<OfTask> tasks) implements ToAgent {
+        public SecretVersions {
+            tasks = List.copyOf(tasks);
+        }
+
+        /** A time for each followed secret, which changes whenever the value may have. It reveals nothing of the value. */
+        public record OfTask(TaskKey task, List<Instant> versions) {
+            public OfTask {
+                versions = List.copyOf(versions);
+            }
         }
     }
 

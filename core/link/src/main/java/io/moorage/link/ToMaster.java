@@ -185,7 +185,15 @@ public sealed interface ToMaster extends LinkMessage {
     @Requires("executors")
     record ExecutorMessage(ExecutorKey executor, Blob data) implements ToMaster {}
 
-    /** Requests the secrets of a starting task. If {@code executor} is set, the ID is that of a custom executor. */
+    /** Requests the versions of the secrets that the agent's tasks follow. */
+    @TypeName("CheckSecrets")
+    @Requires(SecretReference.UPDATES_CAPABILITY)
+    record CheckSecrets(long requestId) implements ToMaster {}
+
+    /**
+     * Requests all secrets of a starting task, or some that a task follows. If {@code executor} is set, the ID is that of
+     * a custom executor.
+     */
     @TypeName("ResolveSecrets")
     @Requires("secrets")
     record ResolveSecrets(long requestId, TaskKey task, boolean executor, List<SecretReference> references)

@@ -232,6 +232,7 @@ final class FakeAgent implements AutoCloseable {
             }
             case ToAgent.ReadFile read -> say(content(read));
             case ToAgent.SecretValues values -> {}
+            case ToAgent.SecretVersions versions -> {}
             case ToAgent.InputData data -> {}
             case ToAgent.ReadMetrics read -> {}
             case ToAgent.Addresses addresses -> {}

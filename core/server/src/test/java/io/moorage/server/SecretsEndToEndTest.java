@@ -235,6 +235,26 @@ class SecretsEndToEndTest {
         }
     }
 
+    @Test
+    void shouldGiveANewValueToAProcess() throws Exception {
+        followSecret("etc", "\"type\":\"MESOS\"");
+    }
+
+    @Test
+    @Tag("docker")
+    void shouldGiveANewValueToAContainer() throws Exception {
+        var image = "moorage-test/follow:" + master.port();
+        assumeTrue(
+                shell("mkdir bin && cp /bin/busybox bin && bin/busybox --install bin && tar c bin | docker import - "
+                        + image),
+                "Needs Docker and busybox-static.");
+        try {
+            followSecret("/etc/app", "\"type\":\"DOCKER\",\"docker\":{\"image\":\"%s\"}".formatted(image));
+        } finally {
+            shell("docker ps -aq -f ancestor=%1$s | xargs -r docker rm -f; docker rmi %1$s".formatted(image));
+        }
+    }
+
     /** One app is signalled and another is restarted. Each then writes what its files contain. */
     private void followAddresses(String mounted, String runtime) throws Exception {
         set("red");
@@ -264,9 +284,47 @@ class SecretsEndToEndTest {
         assertNoLeak();
     }
 
+    /** One app is signalled, one is restarted, and one keeps the old value. The agent is down for one of the changes. */
+    private void followSecret(String directory, String container) throws Exception {
+        set("red", "first");
+        var app = """
+                {"id":"%s","role":"red","cpus":0.1,"mem":32,"user":"%s","secrets":{"s":{"source":"db/pw"%s}},%s,
+                 "cmd":"cd $MESOS_SANDBOX; p() { echo $MARATHON_APP_ID %s | tr a-z A-Z >proof; }; trap p HUP; p; while :; do sleep 600 & wait; done",
+                 "container":{%s,"volumes":[{"containerPath":"%s/pw","secret":"s"}]}}""";
+        var user = directory.startsWith("/") ? "1234" : "nobody";
+        var files = "\"files\":{\"%s/conf\":\"pw={{secret s}}\"}".formatted(directory);
+        var read = "$(cat %1$s/pw) $(cat %1$s/conf)".formatted(directory);
+        run(app.formatted("web", user, ",\"onChange\":\"SIGHUP\"", files, read, container, directory));
+        run(app.formatted("client", user, ",\"onChange\":\"restart\"", ENV, "$PW", container, directory));
+        run(app.formatted("fixed", user, "", files, read, container, directory));
+        List.of("/web first pw=first", "/client first", "/fixed first pw=first").forEach(this::awaitLine);
+        var web = client.get("/v2/apps/web").json().at("/app/tasks/0/id");
+
+        set("red", "second");
+        assertThat(Files.readString(home.resolve("cli.log")))
+                .containsPattern("client +1 +restart")
+                .containsPattern("web +1 +SIGHUP")
+                .doesNotContain("fixed");
+        awaitLine("/web second pw=second");
+
+        agent.destroyForcibly().waitFor();
+        set("red");
+        startAgent();
+        awaitProof("/web " + VALUE + " pw=");
+        awaitProof("/client ");
+
+        assertThat(client.get("/v2/apps/web").json().at("/app/tasks/0/id")).isEqualTo(web);
+        assertThat(moor("exec", "fixed", "--", "cat", directory + "/pw")).isEqualTo("first");
+        assertNoLeak();
+    }
+
     private void awaitProof(String start) {
-        var expected = (start + VALUE + "\n").toUpperCase(Locale.ROOT);
-        await("a task has read " + start, () -> {
+        awaitLine(start + VALUE);
+    }
+
+    private void awaitLine(String line) {
+        var expected = (line + "\n").toUpperCase(Locale.ROOT);
+        await("a task has read " + line, () -> {
             for (var file : files()) {
                 if (file.endsWith("proof") && Files.readString(file).equals(expected)) {
                     return true;
@@ -442,9 +500,13 @@ class SecretsEndToEndTest {
     }
 
     private void set(String role) throws Exception {
+        set(role, VALUE);
+    }
+
+    private void set(String role, String value) throws Exception {
         var command = spawn("cli.log", "secret", "set", "db/pw", "--role", role);
         try (var in = command.getOutputStream()) {
-            in.write((VALUE + "\n").getBytes(ISO_8859_1));
+            in.write((value + "\n").getBytes(ISO_8859_1));
         }
         assertThat(command.waitFor())
                 .as(Files.readString(home.resolve("cli.log")))

@@ -10,6 +10,7 @@ import io.moorage.agent.engine.JournalRecord;
 import io.moorage.api.AgentId;
 import io.moorage.api.AgentInfo;
 import io.moorage.api.AgentPluginStatus;
+import io.moorage.api.Blob;
 import io.moorage.api.CheckStatus;
 import io.moorage.api.ContainerId;
 import io.moorage.api.Epoch;
@@ -50,6 +51,7 @@ public final class SimAgent implements SimLink.End {
     private AgentInfo info;
     private final SimHost host;
     private final SimSecrets secrets;
+    private final SimSecretUpdates secretUpdates;
     private AddressReceiver addresses = new AddressReceiver();
     private final SimTaskFiles files;
     private final Map<ContainerId, SimExecutor> executors = new LinkedHashMap<>();
@@ -80,7 +82,8 @@ public final class SimAgent implements SimLink.End {
         this.info = info;
         this.host = new SimHost(world, name, behaviour);
         files = new SimTaskFiles(world, host, this::launch);
-        secrets = new SimSecrets(world, files::launch);
+        secretUpdates = new SimSecretUpdates(world, host, this::handle);
+        secrets = new SimSecrets(world, files::launch, secretUpdates);
         completion = new CompletionInvariant(world, this);
     }
 
@@ -140,6 +143,11 @@ public final class SimAgent implements SimLink.End {
         var files = new TreeMap<>(container.task().configFiles());
         files.values().removeIf(file -> !file.updatable());
         handle(new AgentInput.FilesChanged(container.containerId(), List.copyOf(files.keySet())));
+    }
+
+    /** Returns the values that a container has of the secrets that it follows. */
+    public List<Blob> followedValues(ContainerConfig container) {
+        return secretUpdates.valuesOf(container);
     }
 
     /** Does what SIGUSR1 does. */

@@ -3,6 +3,7 @@ package io.moorage.simulation;
 import io.moorage.api.AgentId;
 import io.moorage.api.Epoch;
 import io.moorage.engine.command.Command;
+import io.moorage.engine.command.secrets.SecretAccess;
 import io.moorage.engine.command.tasks.InputAccess;
 import io.moorage.engine.state.ClusterState;
 import io.moorage.link.Capabilities;
@@ -154,6 +155,12 @@ final class SimAgentLinks implements SimLink.End {
                                 leading.get().orElseThrow(),
                                 link.id(),
                                 SimSecrets.resolve(current, registered(agentId), request)));
+            case ToMaster.CheckSecrets request ->
+                state.get()
+                        .ifPresent(current -> send(
+                                leading.get().orElseThrow(),
+                                link.id(),
+                                new SecretAccess(current, registered(agentId)).versions(request, world.now())));
             case ToMaster.FileListing listing -> {}
         }
     }

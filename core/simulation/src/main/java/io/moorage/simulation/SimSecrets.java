@@ -26,10 +26,12 @@ final class SimSecrets {
     private final SimWorld world;
     private final Consumer<ContainerConfig> start;
     private final Map<Long, ContainerConfig> waiting = new HashMap<>();
+    private final SimSecretUpdates updates;
     private Optional<SimLink> link = Optional.empty();
     private long requestIds;
 
-    SimSecrets(SimWorld world, Consumer<ContainerConfig> start) {
+    SimSecrets(SimWorld world, Consumer<ContainerConfig> start, SimSecretUpdates updates) {
+        this.updates = updates;
         this.world = world;
         this.start = start;
     }
@@ -72,11 +74,15 @@ final class SimSecrets {
     }
 
     void received(SimLink from, ToAgent message) {
+        updates.received(from, message);
         if (message instanceof ToAgent.Registered) {
             link = Optional.of(from);
         } else if (message instanceof ToAgent.SecretValues response
                 && response.problem().isEmpty()) {
-            Optional.ofNullable(waiting.remove(response.requestId())).ifPresent(start);
+            Optional.ofNullable(waiting.remove(response.requestId())).ifPresent(config -> {
+                updates.started(config, response.values());
+                start.accept(config);
+            });
         }
     }
 
@@ -86,10 +92,12 @@ final class SimSecrets {
     }
 
     void disconnected() {
+        updates.disconnected();
         link = Optional.empty();
     }
 
     void stop() {
+        updates.stop();
         disconnected();
         waiting.clear();
     }

@@ -30,6 +30,8 @@ import io.moorage.api.ContainerId;
 import io.moorage.api.Epoch;
 import io.moorage.api.ExitStatus;
 import io.moorage.api.HealthResult;
+import io.moorage.api.SecretReference;
+import io.moorage.api.TaskKey;
 import io.moorage.api.containerizer.ContainerConfig;
 import io.moorage.api.containerizer.ContainerEvent;
 import io.moorage.api.containerizer.Containerizer;
@@ -54,6 +56,7 @@ import java.util.ArrayDeque;
 import java.util.Collection;
 import java.util.Deque;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.SortedMap;
@@ -295,9 +298,15 @@ public final class Agent implements AutoCloseable {
         }
     }
 
-    /** Returns the values of a starting container's secrets, or throws with the reason to wait. Blocks. */
-    public List<Blob> resolveSecrets(ContainerConfig container) throws IOException, InterruptedException {
-        return new SecretRequests(requests).resolve(container);
+    /** Returns the values of a container's secrets, or throws with the reason to wait. Blocks. */
+    public List<Blob> resolveSecrets(ContainerConfig container, List<SecretReference> references)
+            throws IOException, InterruptedException {
+        return new SecretRequests(requests).resolve(container, references);
+    }
+
+    /** Returns the versions of the secrets that tasks follow, or nothing without a master. Blocks. */
+    public Map<TaskKey, List<Instant>> secretVersions() throws InterruptedException {
+        return new SecretRequests(requests).versions();
     }
 
     /** Reports that files of a running container were rewritten. Returns false if the event queue is full. */
@@ -454,6 +463,10 @@ public final class Agent implements AutoCloseable {
                 requests.received(values.requestId(), values);
                 return true;
             }
+            if (message instanceof ToAgent.SecretVersions versions) {
+                requests.received(versions.requestId(), versions);
+                return true;
+            }
             if (message instanceof ToAgent.Addresses changes) {
                 synchronized (addresses) {
                     addresses.receive(changes);
@@ -463,6 +476,9 @@ public final class Agent implements AutoCloseable {
             if (message instanceof ToAgent.InputData data) {
                 requests.received(data.requestId(), data);
                 return true;
+            }
+            if (message instanceof ToAgent.Leading leading) {
+                requests.leading(leading.capabilities());
             }
             if (message instanceof ToAgent.Registered) {
                 requests.registered(request -> link.send(linkId, request));

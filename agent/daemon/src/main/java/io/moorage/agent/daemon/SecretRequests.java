@@ -2,23 +2,38 @@ package io.moorage.agent.daemon;
 
 import io.moorage.api.Blob;
 import io.moorage.api.ExecutorInfo;
+import io.moorage.api.SecretReference;
 import io.moorage.api.TaskKey;
 import io.moorage.api.containerizer.ContainerConfig;
 import io.moorage.link.ToAgent;
 import io.moorage.link.ToMaster;
 import java.io.IOException;
+import java.time.Instant;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 
-/** Requests the secrets of starting tasks from the master. */
+/** Requests the secrets of tasks from the master. The methods block. */
 record SecretRequests(MasterRequests master) {
-    List<Blob> resolve(ContainerConfig container) throws IOException, InterruptedException {
+    Map<TaskKey, List<Instant>> versions() throws InterruptedException {
+        if (!master.supports(SecretReference.UPDATES_CAPABILITY)) {
+            return Map.of();
+        }
+        var versions = new HashMap<TaskKey, List<Instant>>();
+        master.send(ToMaster.CheckSecrets::new, ToAgent.SecretVersions.class)
+                .ifPresent(response -> response.tasks().forEach(task -> versions.put(task.task(), task.versions())));
+        return versions;
+    }
+
+    List<Blob> resolve(ContainerConfig container, List<SecretReference> references)
+            throws IOException, InterruptedException {
         var task = container.task();
         var result = master.send(
                         id -> new ToMaster.ResolveSecrets(
                                 id,
                                 new TaskKey(container.frameworkId(), task.taskId()),
                                 task.executor().filter(ExecutorInfo::custom).isPresent(),
-                                task.secretReferences()),
+                                references),
                         ToAgent.SecretValues.class)
                 .orElseThrow(() -> new IOException("Waiting for secrets: no response from the master."));
         if (!result.problem().isEmpty()) {

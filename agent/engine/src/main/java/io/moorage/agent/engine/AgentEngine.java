@@ -243,6 +243,7 @@ public final class AgentEngine {
             case ToAgent.ShutdownFramework shutdown -> frameworks.shutdown(turn, session, shutdown.frameworkId());
             case ToAgent.Ping ping -> session.send(turn, new ToMaster.Pong(ping.number()));
             case ToAgent.SecretValues values -> {}
+            case ToAgent.SecretVersions versions -> {}
             case ToAgent.InputData data -> {}
             case ToAgent.ReadMetrics read -> {}
             case ToAgent.Addresses addresses -> {}

@@ -6,11 +6,13 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.function.BiConsumer;
 
 /**
- * Reacts to rewritten configuration files, whatever changed them: it signals the task, or reports the files as stale.
+ * Reacts to rewritten configuration files and changed secrets: it signals the task, or reports the files as stale.
  * A report that is not due yet is not journalled, because the runtime repeats the change after a restart of the agent.
  */
 final class FileChanges {
@@ -38,14 +40,17 @@ final class FileChanges {
     private void react(Turn turn, HeldTask held, List<String> paths) {
         var config = held.container().orElseThrow();
         var signals = new TreeSet<Integer>();
-        config.task().configFiles().forEach((path, file) -> {
-            if (paths.contains(path) && file.onChange().isPresent()) {
-                switch (file.onChange().get()) {
+        BiConsumer<String, Optional<ConfigFile.OnChange>> react = (path, onChange) -> {
+            if (paths.contains(path) && onChange.isPresent()) {
+                switch (onChange.get()) {
+                    case ConfigFile.Nothing() -> {}
                     case ConfigFile.Signal signal -> signals.add(signal.number());
                     case ConfigFile.Restart() -> reportLater(turn, held, path);
                 }
             }
-        });
+        };
+        config.task().configFiles().forEach((path, file) -> react.accept(path, file.onChange()));
+        config.task().followedSecrets().forEach(secret -> react.accept(secret.label(), secret.onChange()));
         signals.forEach(signal ->
                 turn.order(new AgentOutput.SignalMain(config, held.pid().orElseThrow(), signal)));
     }

@@ -76,7 +76,7 @@ final class Statuses {
 
     static TaskStatus stale(Turn turn, HeldTask held) {
         var message =
-                "Needs a restart, because files have changed: %s.".formatted(String.join(", ", held.staleFiles()));
+                "Needs a restart, because these have changed: %s.".formatted(String.join(", ", held.staleFiles()));
         var status = status(turn, held, TaskState.TASK_RUNNING, StatusSource.EXECUTOR, Optional.empty(), message);
         return with(status, held.healthy(), Optional.empty(), held.check().or(status::check));
     }

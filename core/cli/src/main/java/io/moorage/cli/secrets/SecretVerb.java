@@ -1,5 +1,6 @@
 package io.moorage.cli.secrets;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.moorage.api.SecretRules;
 import io.moorage.api.secret.SecretStore;
 import io.moorage.cli.client.ApiRequest;
@@ -74,12 +75,18 @@ public final class SecretVerb extends AskingVerb {
         SecretRules.nameProblem(name).ifPresent(problem -> {
             throw usage(problem);
         });
+        var result = Json.object().put("name", name);
         if (action == Action.set) {
             var body = new SecretApi.SecretValue(
                     Optional.empty(), Optional.of(Base64.getEncoder().encodeToString(value())));
-            master().send(request(SecretApi.SET_SECRET, name).with(body))
-                    .orFail("Cannot set secret '%s'.".formatted(name), "Fix the error above and retry.");
+            // A master before 0.3 responds with an empty object.
+            var followers = master().send(request(SecretApi.SET_SECRET, name).with(body))
+                    .orFail("Cannot set secret '%s'.".formatted(name), "Fix the error above and retry.")
+                    .json()
+                    .path("followers");
             say("Set secret '%s'. Tasks that start from now on receive it.".formatted(name));
+            printFollowers(followers);
+            result.set("followers", followers.isArray() ? followers : result.arrayNode());
         } else {
             master().send(request(SecretApi.REMOVE_SECRET, name))
                     .orFail(
@@ -87,8 +94,22 @@ public final class SecretVerb extends AskingVerb {
                             "Check its name and role with 'moor secret list'.");
             say("Removed secret '%s'.".formatted(name));
         }
-        answer(Json.object().put("name", name));
+        answer(result);
         return ExitCode.OK;
+    }
+
+    private void printFollowers(JsonNode followers) {
+        if (followers.isEmpty()) {
+            say("No running task follows it; that needs 'onChange' in the definition's 'secrets'.");
+            return;
+        }
+        say("If the value has changed, these running tasks pick it up:");
+        var table = new Table("NAME", "TASKS", "ON CHANGE");
+        followers.forEach(one -> table.row(
+                one.path("name").asText(),
+                one.path("tasks").asText(),
+                one.path("onChange").asText()));
+        say(table);
     }
 
     private <Q, R> ApiRequest<Q, R> request(Operation<Q, R> operation, String... name) {

@@ -177,6 +177,7 @@ public final class FakeAgent {
             case ToAgent.Ping ping -> {}
             case ToAgent.ReadFile read -> {}
             case ToAgent.SecretValues values -> {}
+            case ToAgent.SecretVersions versions -> {}
             case ToAgent.InputData data -> {}
             case ToAgent.ReadMetrics read -> {}
             case ToAgent.Addresses addresses -> {}

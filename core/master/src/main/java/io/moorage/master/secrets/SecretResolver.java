@@ -21,7 +21,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
-/** Gives an agent the secrets of a task that is starting on it. Values never pass through the engine. Thread-safe. */
+/** Gives an agent the secrets of a task that is starting on it or follows them. Values never pass through the engine. Thread-safe. */
 public final class SecretResolver {
     /** A secret that keeps a task from starting. The name is spelled as in the task. */
     public record Wait(TaskKey task, AgentId agentId, Role role, String name, String message) {}

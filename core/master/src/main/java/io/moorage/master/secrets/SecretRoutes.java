@@ -78,10 +78,19 @@ public record SecretRoutes(MasterContext master, Secrets secrets) implements Fea
         var value = value(RecordReader.REQUEST.read(json, SecretApi.SecretValue.class));
         var secret = secrets.cipher().encrypt(id, value, Instant.now());
         var eventLoop = master.vertx().getOrCreateContext();
+        var sight = master.authority().sight(Caller.of(context));
         secrets.exchange()
                 .shareCurrent()
-                .onComplete(shared -> eventLoop.runOnContext(nothing -> master.tickets()
-                        .submit(context, ticket -> new Command.SetSecret(ticket, secret, Optional.empty()))));
+                .compose(shared -> eventLoop.executeBlocking(
+                        () -> SecretFollowers.of(
+                                secret.id(), master.loop().published().state(), sight),
+                        false))
+                .onFailure(context::fail)
+                .onSuccess(followers -> eventLoop.runOnContext(nothing -> master.tickets()
+                        .submitWithResponse(
+                                context,
+                                ticket -> new Command.SetSecret(ticket, secret, Optional.empty()),
+                                followers)));
     }
 
     /** Reads the role and name, and records them for the audit log. A token with one role implies that role. */

@@ -24,11 +24,11 @@ public final class SecretApi {
             .with(Parameter.text("role", ""))
             .returns(200, "The secrets, and the launches that wait for one.", SecretList.class);
 
-    public static final Operation<SecretValue, Empty> SET_SECRET = Operation.put(
+    public static final Operation<SecretValue, SecretFollowers> SET_SECRET = Operation.put(
                     "/secrets/{name*}", WRITE, "Create or replace a secret")
             .with(Parameter.text("role", ""))
             .accepts(SecretValue.class, BODY_BYTES_MAX)
-            .commits();
+            .commits(SecretFollowers.class);
 
     public static final Operation<Empty, Empty> REMOVE_SECRET = Operation.delete(
                     "/secrets/{name*}", WRITE, "Remove a secret")
@@ -39,6 +39,16 @@ public final class SecretApi {
     public record SecretList(List<Secret> secrets, List<SecretWait> waiting) {}
 
     public record Secret(String name, String role, Instant updatedAt, boolean keyAvailable) {}
+
+    public record SecretFollowers(
+            @Field("The tasks that receive a changed value, grouped by name.")
+            List<SecretFollower> followers) {}
+
+    public record SecretFollower(
+            String name,
+            String frameworkId,
+            @Field("`nothing`, `restart` or a signal.") String onChange,
+            int tasks) {}
 
     public record SecretWait(String name, String role, String frameworkId, String message, int tasks) {}
 

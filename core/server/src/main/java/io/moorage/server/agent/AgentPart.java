@@ -116,7 +116,7 @@ public final class AgentPart {
                                     data, flags.pluginSettings(), shipped, new RuntimeExtensions(extensions))),
                             flags.reclaim() ? Optional.of(reclaim) : Optional.empty()));
             names.connect(agent);
-            secrets.connect(agent::resolveSecrets);
+            secrets.connect(agent::resolveSecrets, agent::secretVersions);
             fileUpdates.connect(id -> agent.image().roleOf(id), agent::filesChanged);
             fetcher.inputs().connect(agent::readInput);
             agent.sendAddressesTo(addresses::replace, addresses::change);

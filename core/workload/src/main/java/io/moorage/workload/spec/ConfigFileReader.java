@@ -4,7 +4,6 @@ import io.moorage.api.ConfigFile;
 import io.moorage.api.ConfigFileRules;
 import io.moorage.api.SecretReference;
 import io.moorage.api.SecretRules;
-import io.moorage.api.containerizer.Signals;
 import io.moorage.api.template.FileTemplate;
 import io.moorage.workload.json.Cursor;
 import java.util.List;
@@ -15,7 +14,6 @@ import java.util.function.Predicate;
 
 /** The reader of {@code files}, which checks paths and templates against the rest of the specification. */
 record ConfigFileReader(Cursor workload, TaskSpec spec, Predicate<String> launchVariables, boolean restarts) {
-    private static final int ON_CHANGE_LENGTH_MAX = 32;
 
     SortedMap<String, ConfigFile> read() {
         var entries = workload.entries("files", ConfigFile.FILES_MAX);
@@ -56,26 +54,11 @@ record ConfigFileReader(Cursor workload, TaskSpec spec, Predicate<String> launch
         }
         boolean template = entry.bool("template", true);
         var text = entry.text("text", ConfigFile.LENGTH_MAX).orElse("");
-        var onChange = entry.text("onChange", ON_CHANGE_LENGTH_MAX).flatMap(name -> onChange(entry, name));
+        var onChange = OnChangeField.read(entry, restarts).filter(given -> !(given instanceof ConfigFile.Nothing));
         entry.rejectUnknown();
         return template
                 ? template(entry, text, onChange)
                 : Optional.of(new ConfigFile(text, false, new TreeMap<>(), List.of(), onChange));
-    }
-
-    private Optional<ConfigFile.OnChange> onChange(Cursor entry, String name) {
-        if (name.equals("restart")) {
-            if (!restarts) {
-                entry.invalidAt("onChange", "Only a service can be restarted. Use a signal such as SIGHUP.");
-            }
-            return Optional.of(new ConfigFile.Restart());
-        }
-        try {
-            return name.equals("nothing") ? Optional.empty() : Optional.of(new ConfigFile.Signal(Signals.parse(name)));
-        } catch (IllegalArgumentException unknown) {
-            entry.invalidAt("onChange", "Must be 'nothing', 'restart' or a signal such as SIGHUP.");
-            return Optional.empty();
-        }
     }
 
     private Optional<ConfigFile> template(Cursor entry, String text, Optional<ConfigFile.OnChange> onChange) {
@@ -89,14 +72,13 @@ record ConfigFileReader(Cursor workload, TaskSpec spec, Predicate<String> launch
         TemplateVariables.problem(template, spec, launchVariables).ifPresent(problem -> entry.invalid("%s", problem));
         var secrets = new TreeMap<String, SecretReference>();
         for (var secret : template.secrets()) {
-            var source = spec.secrets().sources().get(secret.alias());
-            if (source == null) {
+            if (!spec.secrets().sources().containsKey(secret.alias())) {
                 entry.invalid(
                         "Line %d of the template uses an undefined secret. Add \"%s\": {\"source\": NAME} to 'secrets'.",
                         secret.line(), Cursor.shorten(secret.alias()));
                 return Optional.empty();
             }
-            secrets.put(secret.alias(), new SecretReference(source, Optional.empty()));
+            secrets.put(secret.alias(), spec.secrets().reference(secret.alias()));
         }
         return Optional.of(new ConfigFile(text, true, secrets, template.services(), onChange));
     }

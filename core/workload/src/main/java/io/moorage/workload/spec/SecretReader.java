@@ -1,5 +1,6 @@
 package io.moorage.workload.spec;
 
+import io.moorage.api.ConfigFile;
 import io.moorage.api.SecretRules;
 import io.moorage.workload.json.Cursor;
 import io.moorage.workload.json.Dialect;
@@ -18,12 +19,16 @@ final class SecretReader {
         this.workload = workload;
     }
 
-    SecretSpec read(boolean hasImage) {
-        workload.entries("secrets", SecretRules.USES_MAX).forEach((alias, entry) -> {
+    /** Reads the secrets. {@code restarts} is whether the framework can restart tasks. */
+    SecretSpec read(boolean hasImage, boolean customExecutor, boolean restarts) {
+        var declared = workload.entries("secrets", SecretRules.USES_MAX);
+        var onChange = new HashMap<String, ConfigFile.OnChange>();
+        declared.forEach((alias, entry) -> {
             var source = entry.requiredText("source", Cursor.NAME_LENGTH_MAX);
             if (!source.isEmpty()) {
                 report(entry, SecretRules.nameProblem(source));
             }
+            OnChangeField.read(entry, restarts).ifPresent(reaction -> onChange.put(alias, reaction));
             entry.rejectUnknown();
             sources.put(alias, source);
         });
@@ -33,7 +38,12 @@ final class SecretReader {
                 sources,
                 variables(),
                 container.map(at -> files(at, hasImage)).orElse(Map.of()),
-                container.flatMap(at -> pull(at, hasImage)));
+                container.flatMap(at -> pull(at, hasImage)),
+                onChange);
+        declared.forEach((alias, entry) -> Optional.ofNullable(onChange.get(alias))
+                .flatMap(reaction ->
+                        SecretRules.onChangeProblem(reaction, spec.env().containsValue(alias), customExecutor))
+                .ifPresent(problem -> entry.invalidAt("onChange", "%s", problem)));
         report(
                 workload,
                 SecretRules.countProblem(

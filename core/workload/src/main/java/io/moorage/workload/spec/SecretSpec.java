@@ -1,5 +1,6 @@
 package io.moorage.workload.spec;
 
+import io.moorage.api.ConfigFile;
 import io.moorage.api.Experimental;
 import io.moorage.api.SecretReference;
 import io.moorage.api.TaskInfoBuilder;
@@ -18,16 +19,28 @@ import java.util.stream.Stream;
  * @param env the alias, by variable
  * @param files the alias, by path
  * @param pull the alias of a Docker {@code config.json}
+ * @param onChange the reaction to a new value, by the alias of each secret that running tasks follow; since 0.3
  */
 @Experimental(since = "0.2")
 public record SecretSpec(
-        Map<String, String> sources, Map<String, String> env, Map<String, String> files, Optional<String> pull) {
+        Map<String, String> sources,
+        Map<String, String> env,
+        Map<String, String> files,
+        Optional<String> pull,
+        Map<String, ConfigFile.OnChange> onChange) {
     public static final SecretSpec NONE = new SecretSpec(Map.of(), Map.of(), Map.of(), Optional.empty());
 
     public SecretSpec {
         sources = Map.copyOf(sources);
         env = Map.copyOf(env);
         files = Map.copyOf(files);
+        onChange = Map.copyOf(onChange);
+    }
+
+    /** Creates secrets that running tasks do not follow. */
+    public SecretSpec(
+            Map<String, String> sources, Map<String, String> env, Map<String, String> files, Optional<String> pull) {
+        this(sources, env, files, pull, Map.of());
     }
 
     /** Returns the sorted names of the secrets that tasks need. */
@@ -40,7 +53,10 @@ public record SecretSpec(
     }
 
     void addTo(TaskInfoBuilder task) {
-        task.secrets(references(env)).secretFiles(references(files)).pullSecret(pull.map(this::reference));
+        task.secrets(references(env))
+                .secretFiles(references(files))
+                .pullSecret(
+                        pull.map(alias -> new SecretReference(reference(alias).name(), Optional.empty())));
     }
 
     private SortedMap<String, SecretReference> references(Map<String, String> aliases) {
@@ -49,7 +65,11 @@ public record SecretSpec(
         return references;
     }
 
-    private SecretReference reference(String alias) {
-        return new SecretReference(Objects.requireNonNull(sources.get(alias), alias), Optional.empty());
+    SecretReference reference(String alias) {
+        return new SecretReference(
+                Objects.requireNonNull(sources.get(alias), alias),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.ofNullable(onChange.get(alias)));
     }
 }

@@ -39,18 +39,19 @@ public abstract class SpecReader {
         var sizes = sizes(workload);
         var container = container(workload);
         boolean hasImage = container.filter(given -> !given.image().isEmpty()).isPresent();
+        var executor = executor(workload);
         var spec = new TaskSpec(
                 command(workload),
                 env(workload),
                 fetch(workload),
                 user(workload),
-                executor(workload),
+                executor,
                 container,
                 network(workload),
                 new Sizes(sizes.cpus(), sizes.mem(), sizes.disk(), otherResources(workload)),
                 claim(workload),
                 ConstraintReader.read(workload),
-                new SecretReader(workload).read(hasImage));
+                new SecretReader(workload).read(hasImage, executor.isPresent(), replacesStaleTasks()));
 
         var field = workload.has("networks") ? "networks" : "container";
         if (spec.network().mode() == NetworkSpec.Mode.BRIDGE && spec.image().isEmpty()) {

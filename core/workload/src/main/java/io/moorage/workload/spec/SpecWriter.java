@@ -1,10 +1,8 @@
 package io.moorage.workload.spec;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.moorage.api.ConfigFile;
 import io.moorage.api.Experimental;
 import io.moorage.api.Resources;
-import io.moorage.api.containerizer.Signals;
 import io.moorage.workload.json.Dialect;
 import java.util.TreeMap;
 
@@ -47,11 +45,9 @@ public final class SpecWriter {
             if (!file.template()) {
                 files.putObject(path).put("text", file.text()).put("template", false);
             } else if (file.onChange().isPresent()) {
-                var onChange = switch (file.onChange().get()) {
-                    case ConfigFile.Restart() -> "restart";
-                    case ConfigFile.Signal(var number) -> Signals.name(number).replaceFirst("^(?=[A-Z])", "SIG");
-                };
-                files.putObject(path).put("text", file.text()).put("onChange", onChange);
+                files.putObject(path)
+                        .put("text", file.text())
+                        .put("onChange", file.onChange().get().word());
             } else {
                 files.put(path, file.text());
             }
@@ -132,6 +128,10 @@ public final class SpecWriter {
         new TreeMap<>(secrets.sources())
                 .forEach((alias, source) ->
                         json.withObjectProperty("secrets").putObject(alias).put("source", source));
+        secrets.onChange()
+                .forEach((alias, onChange) -> json.withObjectProperty("secrets")
+                        .withObjectProperty(alias)
+                        .put("onChange", onChange.word()));
         new TreeMap<>(secrets.env()).forEach((name, alias) -> {
             var entry = chronos
                     ? json.withArrayProperty("environmentVariables").addObject().put("name", name)

@@ -185,6 +185,7 @@ public final class LinkedAgent implements AutoCloseable, WebSocket.Listener {
             case ToAgent.MessageExecutor forExecutor -> {}
             case ToAgent.ReadFile read -> {}
             case ToAgent.SecretValues values -> {}
+            case ToAgent.SecretVersions versions -> {}
             case ToAgent.InputData data -> {}
             case ToAgent.ReadMetrics read -> {}
             case ToAgent.Addresses addresses -> {}

@@ -41,6 +41,20 @@ class ConfigFilesTest {
     }
 
     @Test
+    void shouldKeepOnChangeOfASecretAndRejectASignalForAVariable() {
+        var definition = """
+                {"id":"a","cmd":"x","secrets":{"s":{"source":"db","onChange":%s}},"env":{"P":{"secret":"s"}}}""";
+
+        var app = read(definition, "'restart'").toOptional().orElseThrow();
+
+        assertThat(AppWriter.write(app).at("/secrets/s/onChange").asText()).isEqualTo("restart");
+        assertThat(AppReader.readAppOrPod(AppWriter.write(app)).toOptional()).contains(app);
+        assertThat(read(definition, "'HUP'").toString()).contains("A variable holds this secret");
+        assertThat(read(definition, "'nothing'").toString()).contains("A variable holds this secret");
+        assertThat(read(definition, "'reload'").toString()).contains("Must be 'nothing', 'restart' or a signal");
+    }
+
+    @Test
     void shouldNotAddTheFieldToOtherApps() {
         assertThat(AppWriter.write(read(APP, "{}").toOptional().orElseThrow()).has("files"))
                 .isFalse();

@@ -13,6 +13,14 @@ public interface FileStore {
     /** Reports files that have changed. If it throws, it is called again. */
     void changed(List<String> paths) throws IOException;
 
+    /** Applies new values of secrets, before the files are rendered. Returns the labels to report with the files. */
+    default List<String> applySecrets() throws IOException {
+        return List.of();
+    }
+
+    /** Records that the result of the last {@link #applySecrets} was reported. */
+    default void confirmSecrets() throws IOException {}
+
     /** Returns the secrets that a file inserts, by alias. */
     default Map<String, Blob> secrets(String path) throws IOException {
         return Map.of();

@@ -16,6 +16,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /** The parsed files of one task, and the content that each has. Used by one thread at a time, except for {@link #uses}. */
 public final class TaskTemplates {
@@ -73,6 +74,12 @@ public final class TaskTemplates {
     Outcome refresh() {
         var problems = new ArrayList<String>();
         var changed = new TreeMap<String, Optional<Blob>>();
+        List<String> secrets;
+        try {
+            secrets = store.applySecrets();
+        } catch (IOException e) {
+            return new Outcome(List.of("cannot write a secret: " + e.getMessage()), true);
+        }
         boolean retry = false;
         for (var path : files.keySet()) {
             try {
@@ -83,7 +90,11 @@ public final class TaskTemplates {
             }
         }
         try {
-            report(changed);
+            // A task must not be told of a new secret before all its files have it.
+            report(changed, retry ? List.of() : secrets);
+            if (!retry) {
+                store.confirmSecrets();
+            }
         } catch (IOException e) {
             problems.add(String.valueOf(e.getMessage()));
             retry = true;
@@ -108,9 +119,10 @@ public final class TaskTemplates {
         changed.put(path, digest);
     }
 
-    private void report(SortedMap<String, Optional<Blob>> changed) throws IOException {
-        if (!changed.isEmpty()) {
-            store.changed(List.copyOf(changed.keySet()));
+    private void report(SortedMap<String, Optional<Blob>> changed, List<String> secrets) throws IOException {
+        if (!changed.isEmpty() || !secrets.isEmpty()) {
+            store.changed(
+                    Stream.concat(changed.keySet().stream(), secrets.stream()).toList());
         }
         for (var entry : changed.entrySet()) {
             // The agent reports a stale file with a delay, so its next run must see this change again.
@@ -143,7 +155,8 @@ public final class TaskTemplates {
         return Optional.ofNullable(files.get(path)).orElseThrow();
     }
 
-    private static Blob digest(Blob content) {
+    /** Returns the SHA-256. That of a secret must stay on tmpfs, like the value. */
+    public static Blob digest(Blob content) {
         try {
             return Blob.of(MessageDigest.getInstance("SHA-256").digest(content.toBytes()));
         } catch (NoSuchAlgorithmException e) {

@@ -20,13 +20,22 @@ import java.util.TreeMap;
 import java.util.function.Function;
 
 /**
- * The configuration files of one container. Their secrets and digests are kept on tmpfs, because the master sends secrets
- * only to a task that is starting, and a restarted agent must render the files again.
+ * The configuration files of one container. Their secrets and digests are kept on tmpfs, because a restarted agent must
+ * render the files again with the values that the task has.
  */
-record ContainerFiles(ContainerConfig config, SecretFiles memory, FileUpdates updates) implements FileStore {
+record ContainerFiles(ContainerConfig config, SecretFiles memory, FileUpdates updates, FollowedSecrets followed)
+        implements FileStore {
+    ContainerFiles(ContainerConfig config, SecretFiles memory, FileUpdates updates) {
+        this(config, memory, updates, new FollowedSecrets(config, memory));
+    }
 
     static boolean hasUpdatable(ContainerConfig config) {
-        return config.task().configFiles().values().stream().anyMatch(ConfigFile::updatable);
+        return hasAddresses(config) || !config.task().followedSecrets().isEmpty();
+    }
+
+    static boolean hasAddresses(ContainerConfig config) {
+        return config.task().configFiles().values().stream()
+                .anyMatch(file -> !file.services().isEmpty());
     }
 
     /** Returns whether the file is kept in memory and mounted, instead of being written into the sandbox. */
@@ -79,6 +88,16 @@ record ContainerFiles(ContainerConfig config, SecretFiles memory, FileUpdates up
     }
 
     @Override
+    public List<String> applySecrets() throws IOException {
+        return followed.apply();
+    }
+
+    @Override
+    public void confirmSecrets() throws IOException {
+        followed.confirm();
+    }
+
+    @Override
     public Map<String, Blob> secrets(String path) throws IOException {
         var values = new HashMap<String, Blob>();
         for (var alias : file(path).secrets().keySet()) {
@@ -102,7 +121,7 @@ record ContainerFiles(ContainerConfig config, SecretFiles memory, FileUpdates up
     }
 
     /** No path contains NUL, so these keys differ from all paths. */
-    private static String secretKey(String path, String alias) {
+    static String secretKey(String path, String alias) {
         return path + "\0secret\0" + alias;
     }
 

@@ -1,13 +1,16 @@
 package io.moorage.agent.runtime.secret;
 
 import io.moorage.api.Blob;
+import io.moorage.api.SecretReference;
 import io.moorage.api.TaskInfo;
 import io.moorage.api.containerizer.ContainerConfig;
 import java.io.IOException;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -15,12 +18,14 @@ import java.util.TreeMap;
  * The secret values of one container, by their use.
  *
  * @param inserted the secrets of each configuration file, by path and alias
+ * @param followed the values of the secrets that the task follows; there are two if one was set while they were read
  */
 record ResolvedSecrets(
         SortedMap<String, String> variables,
         SortedMap<String, Blob> files,
         Optional<Blob> pullConfig,
-        Map<String, Map<String, Blob>> inserted) {
+        Map<String, Map<String, Blob>> inserted,
+        Map<SecretReference, Set<Blob>> followed) {
     static final int VARIABLE_BYTES_MAX = 256 * 1024;
 
     /** Assigns values that are in the order of {@link TaskInfo#secretReferences}. */
@@ -51,7 +56,13 @@ record ResolvedSecrets(
             file.secrets().keySet().forEach(alias -> byAlias.put(alias, next.next()));
             inserted.put(path, byAlias);
         });
-        return new ResolvedSecrets(variables, files, pullConfig, inserted);
+        var followed = new HashMap<SecretReference, Set<Blob>>();
+        var again = values.iterator();
+        task.secretReferences()
+                .forEach(secret -> followed.computeIfAbsent(secret, unused -> new HashSet<>())
+                        .add(again.next()));
+        followed.keySet().retainAll(task.followedSecrets());
+        return new ResolvedSecrets(variables, files, pullConfig, inserted, followed);
     }
 
     @Override

@@ -5,9 +5,11 @@ import io.moorage.agent.runtime.HostUsers;
 import io.moorage.agent.runtime.Sandbox;
 import io.moorage.agent.runtime.files.FileUpdates;
 import io.moorage.api.Blob;
+import io.moorage.api.ConfigFile;
 import io.moorage.api.ContainerId;
 import io.moorage.api.ContainerInfo;
 import io.moorage.api.ExitStatus;
+import io.moorage.api.SecretReference;
 import io.moorage.api.TaskInfo;
 import io.moorage.api.containerizer.ContainerConfig;
 import io.moorage.api.containerizer.ContainerEvent;
@@ -38,6 +40,7 @@ final class SecretContainerizer extends ForwardingContainerizer {
     private static final Duration SIGNAL_GRACE = Duration.ofSeconds(5);
 
     private final TaskSecrets.Source source;
+    private final SecretPoller poller;
     private final Map<ContainerId, ResolvedSecrets> starting;
     private final SecretFiles files;
     private final HostUsers users;
@@ -50,12 +53,14 @@ final class SecretContainerizer extends ForwardingContainerizer {
     SecretContainerizer(
             Containerizer runtime,
             TaskSecrets.Source source,
+            SecretPoller poller,
             Map<ContainerId, ResolvedSecrets> starting,
             SecretFiles files,
             HostUsers users,
             FileUpdates updates) {
         super(runtime);
         this.source = source;
+        this.poller = poller;
         this.starting = starting;
         this.files = files;
         this.users = users;
@@ -92,14 +97,21 @@ final class SecretContainerizer extends ForwardingContainerizer {
 
     private void watch(ContainerConfig config) {
         try {
-            if (config.task().configFiles().values().stream()
-                    .anyMatch(file -> file.onChange().isPresent() && !file.restarts())) {
+            if (Stream.concat(
+                            config.task().configFiles().values().stream().map(ConfigFile::onChange),
+                            config.task().followedSecrets().stream().map(SecretReference::onChange))
+                    .flatMap(Optional::stream)
+                    .anyMatch(ConfigFile.Signal.class::isInstance)) {
                 Thread.sleep(SIGNAL_GRACE);
             }
-            var templates =
-                    new ContainerFiles(config, files, updates).templates(updates.awaitServices(config.containerId()));
+            var store = new ContainerFiles(config, files, updates);
+            var templates = store.templates(updates.awaitServices(config.containerId()));
             updatable.computeIfPresent(config.containerId(), (id, running) -> {
                 updates.refresher().watch(id, templates);
+                poller.watch(config, values -> {
+                    store.followed().receive(values);
+                    updates.refresher().invalidate(templates::equals);
+                });
                 return running;
             });
         } catch (InterruptedException e) {
@@ -109,6 +121,7 @@ final class SecretContainerizer extends ForwardingContainerizer {
 
     private void unwatch(ContainerId id) {
         updatable.remove(id);
+        poller.unwatch(id);
         updates.refresher().unwatch(id);
     }
 
@@ -150,7 +163,7 @@ final class SecretContainerizer extends ForwardingContainerizer {
 
     private Function<String, Optional<ServiceAddresses>> awaitServices(ContainerConfig config)
             throws InterruptedException {
-        if (!ContainerFiles.hasUpdatable(config)) {
+        if (!ContainerFiles.hasAddresses(config)) {
             return name -> Optional.empty();
         }
         // Repeated, because the engine passes on only some of the messages of a launch.
@@ -164,7 +177,7 @@ final class SecretContainerizer extends ForwardingContainerizer {
     private List<Blob> awaitValues(ContainerConfig config) throws InterruptedException {
         for (boolean first = true; ; first = false) {
             try {
-                return source.resolve(config);
+                return source.resolve(config, config.task().secretReferences());
             } catch (IOException unavailable) {
                 if (first) {
                     report(new ContainerEvent.Progress(config.containerId(), String.valueOf(unavailable.getMessage())));
@@ -182,6 +195,7 @@ final class SecretContainerizer extends ForwardingContainerizer {
         var mounted = new TreeMap<>(secrets.files());
         mounted.putAll(configFiles.mounted());
         var entries = configFiles.entries(secrets.inserted());
+        entries.putAll(FollowedSecrets.entries(secrets.followed()));
         var volumes = mounted.isEmpty() && entries.isEmpty()
                 ? List.<ContainerInfo.Volume>of()
                 : files.write(config, mounted, entries, users.of(config.task()));

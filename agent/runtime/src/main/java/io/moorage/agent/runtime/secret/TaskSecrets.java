@@ -1,9 +1,12 @@
 package io.moorage.agent.runtime.secret;
 
 import io.moorage.agent.runtime.HostUsers;
+import io.moorage.agent.runtime.files.FileRefresher;
 import io.moorage.agent.runtime.files.FileUpdates;
 import io.moorage.api.Blob;
 import io.moorage.api.ContainerId;
+import io.moorage.api.SecretReference;
+import io.moorage.api.TaskKey;
 import io.moorage.api.containerizer.ContainerConfig;
 import io.moorage.api.containerizer.Containerizer;
 import io.moorage.api.isolation.Isolator;
@@ -11,6 +14,7 @@ import io.moorage.api.isolation.Limits;
 import io.moorage.api.isolation.Preparation;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -23,17 +27,27 @@ import java.util.concurrent.ConcurrentHashMap;
 public final class TaskSecrets {
     /** The provider of values. */
     public interface Source {
-        /** Returns the values of the task's references, or throws with the reason to wait. Blocks. */
-        List<Blob> resolve(ContainerConfig container) throws IOException, InterruptedException;
+        /** Returns the values of some of the task's references, or throws with the reason to wait. Blocks. */
+        List<Blob> resolve(ContainerConfig container, List<SecretReference> references)
+                throws IOException, InterruptedException;
+    }
+
+    /** The provider of the versions of followed secrets. */
+    public interface Versions {
+        /** Returns a version for each of a task's followed secrets, in order, or nothing without a master. Blocks. */
+        Map<TaskKey, List<Instant>> read() throws InterruptedException;
     }
 
     private final Map<ContainerId, ResolvedSecrets> starting = new ConcurrentHashMap<>();
     private final SecretFiles files;
     private final HostUsers users;
     private final FileUpdates updates;
-    private volatile Source source = container -> {
+    private volatile Source source = (container, references) -> {
         throw new IOException("Waiting for secrets: the agent is starting.");
     };
+    private volatile Versions versions = Map::of;
+    private final SecretPoller poller =
+            new SecretPoller(this::resolve, () -> versions.read(), FileRefresher.Timer.REAL);
 
     public TaskSecrets(Path agentData, HostUsers users, FileUpdates updates) {
         this.updates = updates;
@@ -41,19 +55,20 @@ public final class TaskSecrets {
         this.users = users;
     }
 
-    public void connect(Source connected) {
+    public void connect(Source connected, Versions polled) {
         source = connected;
+        versions = polled;
+    }
+
+    private List<Blob> resolve(ContainerConfig container, List<SecretReference> references)
+            throws IOException, InterruptedException {
+        return source.resolve(container, references);
     }
 
     /** Returns a runtime whose containers wait for their secrets and configuration files. */
     public Containerizer attach(Containerizer runtime) {
         return new SecretContainerizer(
-                runtime,
-                container -> source.resolve(container),
-                starting,
-                files.ofRuntime(runtime.name()),
-                users,
-                updates);
+                runtime, this::resolve, poller, starting, files.ofRuntime(runtime.name()), users, updates);
     }
 
     /** Returns an isolator that adds the secret variables to another isolator's preparation. */

@@ -1,24 +1,33 @@
 package io.moorage.engine.command.secrets;
 
 import io.moorage.api.AgentId;
+import io.moorage.api.SecretReference;
 import io.moorage.api.TaskKey;
 import io.moorage.api.TaskState;
+import io.moorage.engine.change.SecretId;
 import io.moorage.engine.state.ClusterState;
 import io.moorage.engine.state.LiveAgent;
 import io.moorage.engine.state.LiveTask;
+import io.moorage.link.ToAgent;
 import io.moorage.link.ToMaster;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Decides which secrets an agent may receive: only those of a task that is starting on it. */
+/** Decides which secrets an agent may receive: those of a task that is starting on it, and those that its tasks follow. */
 public record SecretAccess(ClusterState state, AgentId agentId) {
+    /** How often the followed secrets of plugin stores, which report no changes, are read again. */
+    static final int EXTERNAL_INTERVAL_SECONDS = 60;
+
     public boolean isStarting(TaskKey key) {
         var task = tasks().get(key);
         return task != null && starting(task);
     }
 
-    /** Returns the starting task that has exactly the requested references. */
+    /** Returns the task that starts with exactly the requested references, or follows all of them. */
     public Optional<LiveTask> requester(ToMaster.ResolveSecrets request) {
         var tasks = tasks();
         var key = request.task();
@@ -33,8 +42,34 @@ public record SecretAccess(ClusterState state, AgentId agentId) {
                                         .isPresent())
                 : Stream.ofNullable(tasks.get(key));
         return candidates
-                .filter(task -> starting(task) && task.info().secretReferences().equals(request.references()))
+                .filter(task -> (starting(task)
+                                && task.info().secretReferences().equals(request.references()))
+                        || (!request.references().isEmpty() && followed(task).containsAll(request.references())))
                 .findFirst();
+    }
+
+    /** Returns the versions of the secrets that the agent's tasks follow. */
+    public ToAgent.SecretVersions versions(ToMaster.CheckSecrets request, Instant now) {
+        // The offset spreads the agents' reads of plugin stores over the interval.
+        long second = now.getEpochSecond();
+        var external = Instant.ofEpochSecond(
+                second - Math.floorMod(second + agentId.value().hashCode(), EXTERNAL_INTERVAL_SECONDS));
+        var tasks = new ArrayList<ToAgent.SecretVersions.OfTask>();
+        for (var task : tasks().values()) {
+            var versions = followed(task).stream()
+                    .map(reference -> state.decided().secrets().get(new SecretId(task.role(), reference.name())))
+                    .map(stored -> stored == null ? external : stored.updatedAt())
+                    .toList();
+            if (!versions.isEmpty()) {
+                tasks.add(new ToAgent.SecretVersions.OfTask(task.key(), versions));
+            }
+        }
+        return new ToAgent.SecretVersions(request.requestId(), tasks);
+    }
+
+    /** Returns the secrets that a task follows, which are none once it is terminal. */
+    public static List<SecretReference> followed(LiveTask task) {
+        return task.latest().terminal() ? List.of() : task.info().followedSecrets();
     }
 
     private Map<TaskKey, LiveTask> tasks() {
