@@ -10,6 +10,8 @@ import io.moorage.engine.state.Decided;
 import io.moorage.engine.turn.DecidedImage;
 import io.moorage.master.agents.AgentFeature;
 import io.moorage.master.backup.BackupRoutes;
+import io.moorage.master.certificates.CertificateRoutes;
+import io.moorage.master.certificates.NamedCertificates;
 import io.moorage.master.console.ConsoleRoutes;
 import io.moorage.master.discovery.DiscoveryRoute;
 import io.moorage.master.events.EventRoutes;
@@ -199,6 +201,8 @@ final class MasterFeatures {
         var workloads = new WorkloadIndex(vertx, plugins.host(), authority, plugins.responses()::ask);
         var volumes = new VolumeIndex(vertx, loop, plugins.host(), plugins.responses()::ask);
         volumes.start();
+        var certificates = new CertificateRoutes(
+                context, new NamedCertificates(plugins.host(), plugins.responses()::ask), secrets.resolver());
         var sources = new Lists.Sources(
                 loop,
                 chronicle,
@@ -224,7 +228,8 @@ final class MasterFeatures {
                 new MaintenanceRoutes(),
                 new ReservationRoutes(),
                 new VolumeRoutes(context, volumes),
-                new SecretRoutes(context, secrets),
+                new SecretRoutes(context, secrets, certificates),
+                certificates,
                 new TokenRoutes(new TokenIssuer(resources.tokens(), Clock.systemUTC())),
                 new LoginRoutes(context, resources.tokens(), config.identity().oidc(), Clock.systemUTC()),
                 new AccessRoute(loop, authority, context.gate()),

@@ -1,5 +1,7 @@
 package io.moorage.discovery.catalog;
 
+import com.fasterxml.jackson.annotation.JsonSetter;
+import com.fasterxml.jackson.annotation.Nulls;
 import io.moorage.protocol.api.DiscoveryApi.DiscoveredTask;
 import java.util.List;
 
@@ -15,10 +17,35 @@ public record Service(String id, List<Port> ports, List<DiscoveredTask> tasks, l
      *
      * @param servicePort the port on which the proxy listens; 0 for none
      * @param http whether the service port balances HTTP requests instead of connections
+     * @param hosts the host names of which it gets all paths
      * @param groups the proxy groups that serve it
+     * @param routes empty if {@code hosts} says it all
      */
     public record Port(
-            int servicePort, boolean http, List<String> hosts, List<String> groups, List<Backend> backends) {}
+            int servicePort,
+            boolean http,
+            List<String> hosts,
+            List<String> groups,
+            List<Backend> backends,
+            @JsonSetter(nulls = Nulls.AS_EMPTY) List<HostRoute> routes) {
+        public List<HostRoute> allRoutes() {
+            return routes.isEmpty()
+                    ? hosts.stream()
+                            .map(host -> new HostRoute(host, "", "", "", false))
+                            .toList()
+                    : routes;
+        }
+    }
+
+    /**
+     * The requests for a host name that a port gets. Paths have no trailing slash.
+     *
+     * @param path the prefix of the requests' paths; empty for all
+     * @param strip the prefix that is removed before forwarding; empty for none
+     * @param tlsSecret the name of the secret with the host's certificate; empty for none
+     * @param redirect whether HTTP requests are redirected to HTTPS
+     */
+    public record HostRoute(String host, String path, String strip, String tlsSecret, boolean redirect) {}
 
     /** The address of one instance's port. The key identifies the instance in reports to the master. */
     public record Backend(String key, String host, int port) {}

@@ -1,8 +1,6 @@
 package io.moorage.discovery.proxy;
 
 import io.moorage.discovery.catalog.Service;
-import io.vertx.core.Future;
-import java.io.IOException;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -10,12 +8,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /** Chooses instances, and counts the requests and connections in progress on each. Confined to the event loop. */
 final class Balancer {
-    static final int CONNECT_MILLIS = 2_000;
-    static final int IDLE_SECONDS = 3_600;
-
     private static final int ATTEMPTS_MAX = 5;
     private static final Duration AVOID_FAILED = Duration.ofSeconds(5);
 
@@ -23,19 +19,6 @@ final class Balancer {
     private final Map<String, Long> withdrawnAt = new HashMap<>();
     private final Map<Service.Backend, Long> failedAt = new HashMap<>();
     private Routes routes = Routes.NONE;
-
-    /** A failure after which it is safe to try another instance. */
-    static final class RetryableException extends IOException {
-        private static final long serialVersionUID = 1;
-
-        RetryableException(Throwable cause) {
-            super(cause);
-        }
-
-        static <T> Future<T> wrap(Throwable cause) {
-            return Future.failedFuture(new RetryableException(cause));
-        }
-    }
 
     Routes routes() {
         return routes;
@@ -45,33 +28,46 @@ final class Balancer {
         routes = changed;
     }
 
-    /** Runs an exchange with one instance of a route. The route is looked up again for each attempt. */
-    Future<Void> forward(
-            Function<Routes, Optional<Routes.Route>> lookup, Function<Service.Backend, Future<Void>> exchange) {
-        return attempt(lookup, exchange, 1);
+    /** The use of one instance at a time by a request or connection. The route is looked up again for each attempt. */
+    final class Lease {
+        private final Function<Routes, Optional<Routes.Route>> lookup;
+        private Service.@Nullable Backend current;
+        private int attempts;
+
+        private Lease(Function<Routes, Optional<Routes.Route>> lookup) {
+            this.lookup = lookup;
+        }
+
+        /** Moves on to the next instance. Returns empty if there is none, or after the last attempt. */
+        Optional<Service.Backend> next() {
+            release();
+            if (attempts++ == ATTEMPTS_MAX) {
+                return Optional.empty();
+            }
+            var chosen = lookup.apply(routes)
+                    .flatMap(route -> route.next(Balancer.this::trusted).or(() -> route.next(any -> true)));
+            chosen.ifPresent(backend -> active.merge(backend.key(), 1, Integer::sum));
+            current = chosen.orElse(null);
+            return chosen;
+        }
+
+        /** Makes all requests avoid the current instance for a while. */
+        void failed() {
+            if (current != null) {
+                failedAt.put(current, System.nanoTime());
+            }
+        }
+
+        void release() {
+            if (current != null) {
+                active.computeIfPresent(current.key(), (key, count) -> count == 1 ? null : count - 1);
+                current = null;
+            }
+        }
     }
 
-    private Future<Void> attempt(
-            Function<Routes, Optional<Routes.Route>> lookup,
-            Function<Service.Backend, Future<Void>> exchange,
-            int number) {
-        var chosen =
-                lookup.apply(routes).flatMap(route -> route.next(this::trusted).or(() -> route.next(any -> true)));
-        if (chosen.isEmpty()) {
-            return Future.failedFuture("no healthy instance");
-        }
-        var backend = chosen.get();
-        active.merge(backend.key(), 1, Integer::sum);
-        return Future.succeededFuture(backend)
-                .compose(exchange)
-                .andThen(done -> active.computeIfPresent(backend.key(), (key, count) -> count == 1 ? null : count - 1))
-                .recover(error -> {
-                    if (!(error instanceof RetryableException) || number == ATTEMPTS_MAX) {
-                        return Future.failedFuture(error);
-                    }
-                    failedAt.put(backend, System.nanoTime());
-                    return attempt(lookup, exchange, number + 1);
-                });
+    Lease lease(Function<Routes, Optional<Routes.Route>> lookup) {
+        return new Lease(lookup);
     }
 
     private boolean trusted(Service.Backend backend) {

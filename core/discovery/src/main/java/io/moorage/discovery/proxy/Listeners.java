@@ -1,69 +1,95 @@
 package io.moorage.discovery.proxy;
 
-import io.vertx.core.Future;
-import io.vertx.core.Vertx;
-import io.vertx.core.http.HttpServer;
-import io.vertx.core.http.HttpServerOptions;
-import io.vertx.core.net.NetServerOptions;
+import io.netty.channel.Channel;
+import io.netty.channel.EventLoop;
+import java.net.InetSocketAddress;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.TimeUnit;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
-import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The proxy's listening sockets. Confined to the event loop. */
+/** The proxy's listening sockets. Confined to the event loop, except for its creation and the port numbers. */
 final class Listeners {
     private static final Logger LOG = LoggerFactory.getLogger(Listeners.class);
 
-    private final Vertx vertx;
+    private final EventLoop loop;
     private final ProxyConfig config;
-    private final HttpForwarder http;
-    private final TcpForwarder tcp;
-    private final HttpServer byHost;
-    private final Map<Integer, Listener> byPort = new HashMap<>();
+    private final InetSocketAddress httpAddress;
+    private final Balancer balancer;
+    private final HostCertificates certificates;
+    private final Connector connector;
+    private final ConnectionPool pool;
+    private final List<Listener> byHost = new ArrayList<>();
+    private final Map<Integer, ServicePort> byPort = new HashMap<>();
+    private final List<CompletableFuture<?>> draining = new ArrayList<>();
     private final Set<Integer> warned = new HashSet<>();
+    private volatile int httpPort;
+    private volatile int httpsPort;
+    private boolean closing;
 
-    private record Listener(boolean http, Future<?> bound, Supplier<Future<Void>> shutdown) {}
+    private record ServicePort(boolean http, Listener listener) {}
 
-    Listeners(Vertx vertx, ProxyConfig config, Balancer balancer) {
-        this.vertx = vertx;
+    Listeners(EventLoop loop, ProxyConfig config, Balancer balancer, HostCertificates certificates) {
+        this.loop = loop;
         this.config = config;
-        http = new HttpForwarder(vertx, balancer);
-        tcp = new TcpForwarder(vertx, balancer);
-        byHost = httpServer().requestHandler(http::forwardByHost);
+        this.balancer = balancer;
+        this.certificates = certificates;
+        httpAddress = new InetSocketAddress(config.host(), config.httpPort());
+        connector = new Connector(loop);
+        pool = new ConnectionPool(loop, connector);
     }
 
-    /** Opens the port that routes by host name, and returns its number. */
-    Future<Integer> start() {
-        return byHost.listen(config.httpPort(), config.host()).map(HttpServer::actualPort);
+    int httpPort() {
+        return httpPort;
+    }
+
+    int httpsPort() {
+        return httpsPort;
+    }
+
+    /** Opens the ports that route by host name. HTTPS comes first, because redirects name its port. */
+    CompletableFuture<Void> start() {
+        return config.https()
+                .map(address -> openByHost(address, true))
+                .orElseGet(() -> CompletableFuture.completedFuture(0))
+                .thenCompose(port -> {
+                    httpsPort = port;
+                    return openByHost(httpAddress, false);
+                })
+                .thenAccept(port -> httpPort = port);
     }
 
     /** Opens and closes service ports to match the routes, and retries those that could not be opened. */
-    Future<Void> match(Routes routes) {
+    CompletableFuture<Void> match(Routes routes) {
+        if (closing) {
+            return CompletableFuture.completedFuture(null);
+        }
+        draining.removeIf(CompletableFuture::isDone);
         byPort.entrySet().removeIf(entry -> {
             var route = routes.byPort().get(entry.getKey());
-            var listener = entry.getValue();
+            var open = entry.getValue();
             boolean obsolete = route == null
-                    || route.port.http() != listener.http()
-                    || listener.bound().failed();
+                    || route.port.http() != open.http()
+                    || open.listener().bound().isCompletedExceptionally();
             if (obsolete) {
-                listener.shutdown().get().onFailure(error -> LOG.debug("Cannot close a service port.", error));
+                drain(open.listener());
             }
             return obsolete;
         });
         warned.retainAll(routes.byPort().keySet());
-        var opening = new ArrayList<Future<?>>();
+        var opening = new ArrayList<CompletableFuture<?>>();
         routes.byPort().forEach((port, route) -> {
             if (!byPort.containsKey(port)) {
                 var listener = open(port, route.port.http());
-                byPort.put(port, listener);
-                opening.add(listener.bound().onFailure(error -> {
+                byPort.put(port, new ServicePort(route.port.http(), listener));
+                opening.add(listener.bound().exceptionally(error -> {
                     if (warned.add(port)) {
                         LOG.warn(
                                 "Cannot listen on port {} for '{}': {}. Retrying.",
@@ -71,48 +97,55 @@ final class Listeners {
                                 route.service,
                                 error.getMessage());
                     }
+                    return port;
                 }));
             }
         });
-        return Future.join(opening).<Void>mapEmpty().otherwiseEmpty();
+        return all(opening);
     }
 
     /** Stops accepting connections, and completes when those in use have ended or timed out. */
-    Future<Void> shutdown() {
-        var closing = new ArrayList<Future<Void>>();
-        closing.add(byHost.shutdown(config.drainTimeout().toMillis(), TimeUnit.MILLISECONDS));
-        byPort.values().forEach(listener -> closing.add(listener.shutdown().get()));
-        return Future.join(closing).mapEmpty();
+    CompletableFuture<Void> shutdown() {
+        closing = true;
+        byHost.forEach(this::drain);
+        byPort.values().forEach(open -> drain(open.listener()));
+        return all(draining);
+    }
+
+    private void drain(Listener listener) {
+        draining.add(listener.shutdown(config.timeouts().drain()));
+    }
+
+    private CompletableFuture<Integer> openByHost(InetSocketAddress address, boolean tls) {
+        var listener = new Listener(loop, address, channel -> {
+            var serverName = tls ? Optional.of(new TlsHandshake(certificates)) : Optional.<TlsHandshake>empty();
+            serverName.ifPresent(channel.pipeline()::addLast);
+            serveHttp(channel, tls, new Router.ByHost(balancer, serverName, httpsPort));
+        });
+        byHost.add(listener);
+        return listener.bound();
     }
 
     private Listener open(int port, boolean speaksHttp) {
-        if (port == byHost.actualPort()) { // Vert.x would share the port between both servers.
-            return new Listener(speaksHttp, Future.failedFuture("it is the port of --http"), Future::succeededFuture);
-        }
         Function<Routes, Optional<Routes.Route>> lookup =
                 routes -> Optional.ofNullable(routes.byPort().get(port));
-        long drainMillis = config.drainTimeout().toMillis();
-        if (speaksHttp) {
-            var server = httpServer().requestHandler(request -> http.forward(request, lookup));
-            return new Listener(
-                    true,
-                    server.listen(port, config.host()),
-                    () -> server.shutdown(drainMillis, TimeUnit.MILLISECONDS));
-        }
-        var server = vertx.createNetServer(new NetServerOptions().setIdleTimeout(Balancer.IDLE_SECONDS))
-                .connectHandler(socket -> tcp.forward(socket, lookup));
-        return new Listener(
-                false, server.listen(port, config.host()), () -> server.shutdown(drainMillis, TimeUnit.MILLISECONDS));
+        return new Listener(loop, new InetSocketAddress(httpAddress.getAddress(), port), channel -> {
+            if (speaksHttp) {
+                serveHttp(channel, false, new Router.ByPort(balancer, lookup));
+            } else {
+                Tunnel.connect(channel, connector, balancer.lease(lookup), config.timeouts());
+            }
+        });
     }
 
-    private HttpServer httpServer() {
-        return vertx.createHttpServer(new HttpServerOptions()
-                .setHttp2ClearTextEnabled(false)
-                .setHandle100ContinueAutomatically(true)
-                .setPerMessageWebSocketCompressionSupported(false)
-                .setPerFrameWebSocketCompressionSupported(false)
-                .setMaxInitialLineLength(HttpForwarder.HEADER_BYTES_MAX)
-                .setMaxHeaderSize(HttpForwarder.HEADER_BYTES_MAX)
-                .setIdleTimeout(Balancer.IDLE_SECONDS));
+    private void serveHttp(Channel channel, boolean tls, Router router) {
+        var address = (InetSocketAddress) channel.remoteAddress();
+        var client = new ForwardedHeaders.Client(
+                address.getAddress().getHostAddress(), config.trusted().contains(address), tls);
+        new ClientConnection(channel, client, router, pool, config.timeouts()).install();
+    }
+
+    private static CompletableFuture<Void> all(List<CompletableFuture<?>> futures) {
+        return CompletableFuture.allOf(futures.toArray(CompletableFuture<?>[]::new));
     }
 }

@@ -1,17 +1,49 @@
 package io.moorage.discovery.proxy;
 
+import java.net.InetSocketAddress;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.IntPredicate;
 
 /**
  * The settings of a proxy.
  *
- * @param host the address of all listeners
+ * @param host the address of the HTTP port and the service ports
  * @param httpPort the port that routes by host name; 0 picks a free one
+ * @param https the address that terminates TLS, if any
  * @param servicePorts selects the service ports to open
  * @param groups the groups to serve; empty for all services
- * @param drainTimeout how long open requests and connections delay the stop of an instance, or of the proxy
+ * @param trusted the clients whose {@code X-Forwarded-*} headers are passed on
  */
 public record ProxyConfig(
-        String host, int httpPort, IntPredicate servicePorts, Set<String> groups, Duration drainTimeout) {}
+        String host,
+        int httpPort,
+        Optional<InetSocketAddress> https,
+        IntPredicate servicePorts,
+        Set<String> groups,
+        TrustedClients trusted,
+        Timeouts timeouts) {
+
+    /**
+     * How long the proxy waits.
+     *
+     * @param drain for open requests and connections, before an instance or the proxy stops
+     * @param client for a client to send more of its request, or to read more of the response
+     * @param server for an instance to respond, or to send more of a response whose length is known
+     */
+    public record Timeouts(Duration drain, Duration client, Duration server) {
+        /** Between the requests of a connection. Longer than that of common load balancers in front of the proxy. */
+        static final long KEEP_ALIVE_MILLIS = 900_000;
+
+        /** Of a TCP connection, a WebSocket or a streamed response. */
+        static final long STREAM_MILLIS = 3_600_000;
+
+        private static final long HEAD_MILLIS_MAX = 15_000;
+
+        /** Returns the time for the TLS handshake and all headers, however steadily they arrive. */
+        long headMillis() {
+            return Math.min(HEAD_MILLIS_MAX, client.toMillis());
+        }
+    }
+}

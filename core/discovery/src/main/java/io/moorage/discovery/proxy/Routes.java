@@ -10,14 +10,15 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 
 /**
- * The service behind each host name and service port. Of several claims, the first wins.
+ * The service behind each host name, path and service port. Of several claims, the first wins.
  *
  * @param keys the keys of all instances that may receive traffic
  * @param conflicts a warning for each claim that lost
  */
-record Routes(Map<String, Route> byHost, Map<Integer, Route> byPort, Set<String> keys, Set<String> conflicts) {
+record Routes(Map<String, Site> byHost, Map<Integer, Route> byPort, Set<String> keys, Set<String> conflicts) {
     static final Routes NONE = new Routes(Map.of(), Map.of(), Set.of(), Set.of());
 
     /** One port of a service, with its position in the round robin. */
@@ -51,9 +52,9 @@ record Routes(Map<String, Route> byHost, Map<Integer, Route> byPort, Set<String>
                 if (config.groups().isEmpty() || !Collections.disjoint(config.groups(), port.groups())) {
                     var route = new Route(service.id(), port);
                     port.backends().forEach(backend -> routes.keys.add(backend.key()));
-                    port.hosts().forEach(host -> routes.claim(routes.byHost, host, route));
+                    port.allRoutes().forEach(rule -> routes.claim(rule, route));
                     if (port.servicePort() != 0 && config.servicePorts().test(port.servicePort())) {
-                        routes.claim(routes.byPort, port.servicePort(), route);
+                        routes.claim(port.servicePort(), route);
                     }
                 }
             }
@@ -61,11 +62,29 @@ record Routes(Map<String, Route> byHost, Map<Integer, Route> byPort, Set<String>
         return routes;
     }
 
-    private <K> void claim(Map<K, Route> table, K address, Route route) {
-        var holder = table.putIfAbsent(address, route);
+    /** Returns the host names for which an app names a certificate. */
+    Set<String> tlsHosts() {
+        return byHost.entrySet().stream()
+                .filter(site -> site.getValue().hasTls())
+                .map(Map.Entry::getKey)
+                .collect(Collectors.toSet());
+    }
+
+    private void claim(Service.HostRoute rule, Route route) {
+        byHost.computeIfAbsent(rule.host(), host -> new Site())
+                .add(new Site.Entry(rule, route))
+                .ifPresent(holder -> conflict(route, rule.host() + rule.path(), holder.route()));
+    }
+
+    private void claim(int servicePort, Route route) {
+        var holder = byPort.putIfAbsent(servicePort, route);
         if (holder != null) {
-            conflicts.add("Cannot serve '%s' at '%s': '%s' uses that address. Change one of them."
-                    .formatted(route.service, address, holder.service));
+            conflict(route, String.valueOf(servicePort), holder);
         }
+    }
+
+    private void conflict(Route loser, String address, Route holder) {
+        conflicts.add("Cannot serve '%s' at '%s': '%s' uses that address. Change one of them."
+                .formatted(loser.service, address, holder.service));
     }
 }

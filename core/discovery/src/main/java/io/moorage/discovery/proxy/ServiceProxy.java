@@ -1,13 +1,21 @@
 package io.moorage.discovery.proxy;
 
 import io.moorage.discovery.catalog.Catalog;
-import io.moorage.discovery.catalog.EventLoop;
 import io.moorage.discovery.catalog.MasterApi;
 import io.moorage.discovery.catalog.Poller;
-import io.vertx.core.Future;
+import io.netty.channel.EventLoopGroup;
+import io.netty.channel.MultiThreadIoEventLoopGroup;
+import io.netty.channel.nio.NioIoHandler;
+import io.netty.util.ResourceLeakDetector;
+import io.netty.util.concurrent.DefaultThreadFactory;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.Objects;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -18,6 +26,7 @@ import org.slf4j.LoggerFactory;
 public final class ServiceProxy implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(ServiceProxy.class);
     private static final Duration POLL_PAUSE = Duration.ofMillis(200);
+    private static final Duration CERTIFICATE_PAUSE = Duration.ofSeconds(1);
     private static final int REGISTRATION_RETRY_POLLS = 50;
     /** More keys would not fit into a request line; the proxy then holds all withdrawn instances. */
     private static final int BUSY_KEYS_MAX = 300;
@@ -26,26 +35,28 @@ public final class ServiceProxy implements AutoCloseable {
     private final String registration = Catalog.PATH + "/proxies/" + id;
     private final Balancer balancer = new Balancer();
     private final Poller poller = new Poller("proxy routes");
-    private final EventLoop loop;
+    private final Poller certificatePoller = new Poller("certificates");
+    private final EventLoopGroup loop;
     private final ProxyConfig config;
     private final MasterApi masters;
     private final Catalog catalog;
+    private final HostCertificates certificates;
     private final Listeners listeners;
-    private final int httpPort;
-    private Routes routes = Routes.NONE;
+    private volatile Routes routes = Routes.NONE;
     private int unregisteredPolls;
-    private boolean closing;
 
-    private ServiceProxy(EventLoop loop, ProxyConfig config, MasterApi masters) throws IOException {
+    private ServiceProxy(EventLoopGroup loop, ProxyConfig config, Supplier<MasterApi> clients) throws IOException {
         this.loop = loop;
         this.config = config;
-        this.masters = masters;
+        masters = clients.get();
         catalog = new Catalog(masters);
+        certificates = new HostCertificates(clients.get());
+        listeners = new Listeners(loop.next(), config, balancer, certificates);
         masters.send("PUT", registration);
         try {
-            listeners = loop.call(() -> Future.succeededFuture(new Listeners(loop.vertx(), config, balancer)));
             fetchRoutes();
-            httpPort = loop.call(() -> {
+            loadCertificates();
+            call(() -> {
                 balancer.update(routes);
                 return listeners.start();
             });
@@ -56,21 +67,49 @@ public final class ServiceProxy implements AutoCloseable {
         }
     }
 
-    /** Returns once the proxy is registered and serves the current routes. */
-    public static ServiceProxy start(ProxyConfig config, MasterApi masters) throws IOException {
-        var loop = new EventLoop();
+    /**
+     * Returns once the proxy is registered and serves the current routes.
+     *
+     * @param clients creates one client for routes and one for certificates, so that neither delays the other
+     */
+    public static ServiceProxy start(ProxyConfig config, Supplier<MasterApi> clients) throws IOException {
+        if (System.getProperty("io.netty.leakDetection.level") == null) {
+            ResourceLeakDetector.setLevel(ResourceLeakDetector.Level.DISABLED); // It records stack traces.
+        }
+        var loop = new MultiThreadIoEventLoopGroup(1, new DefaultThreadFactory("proxy"), NioIoHandler.newFactory());
         try {
-            var proxy = new ServiceProxy(loop, config, masters);
+            var proxy = new ServiceProxy(loop, config, clients);
             proxy.poller.start(POLL_PAUSE, proxy::poll);
+            proxy.certificatePoller.start(CERTIFICATE_PAUSE, proxy::pollCertificates);
             return proxy;
         } catch (IOException e) {
-            loop.close();
+            stop(loop);
             throw e;
         }
     }
 
     public int httpPort() {
-        return httpPort;
+        return listeners.httpPort();
+    }
+
+    /** Returns 0 without an HTTPS port. */
+    public int httpsPort() {
+        return listeners.httpsPort();
+    }
+
+    void pollCertificates() throws IOException {
+        if (config.https().isPresent()) {
+            certificates.update(routes.tlsHosts());
+        }
+    }
+
+    /** A certificate that cannot be loaded must not keep the other routes from being served. */
+    private void loadCertificates() {
+        try {
+            pollCertificates();
+        } catch (IOException e) {
+            LOG.debug("Cannot load the certificates; the next poll reports the cause.", e);
+        }
     }
 
     synchronized void poll() throws IOException {
@@ -84,7 +123,8 @@ public final class ServiceProxy implements AutoCloseable {
     }
 
     private void fetchRoutes() throws IOException {
-        var busy = loop.call(() -> Future.succeededFuture(balancer.draining(config.drainTimeout())));
+        var busy = call(() -> CompletableFuture.completedFuture(
+                balancer.draining(config.timeouts().drain())));
         if (catalog.poll("&proxy=" + id + "&busy=" + (busy.size() > BUSY_KEYS_MAX ? "all" : String.join(",", busy)))) {
             var known = routes.conflicts();
             routes = Routes.of(catalog.services(), config);
@@ -95,10 +135,25 @@ public final class ServiceProxy implements AutoCloseable {
     }
 
     private void applyRoutes() throws IOException {
-        loop.call(() -> {
+        call(() -> {
             balancer.update(routes);
-            return closing ? Future.<Void>succeededFuture() : listeners.match(routes);
+            return listeners.match(routes);
         });
+    }
+
+    /** Runs an action on the loop and waits for its result. */
+    private <T> T call(Supplier<CompletableFuture<T>> action) throws IOException {
+        try {
+            return CompletableFuture.completedFuture(action)
+                    .thenComposeAsync(Supplier::get, loop)
+                    .join();
+        } catch (CompletionException e) {
+            throw new IOException(Objects.requireNonNullElse(e.getCause(), e).getMessage(), e);
+        }
+    }
+
+    private static void stop(EventLoopGroup loop) {
+        loop.shutdownGracefully(0, 0, TimeUnit.SECONDS).syncUninterruptibly();
     }
 
     private void unregister() {
@@ -112,13 +167,11 @@ public final class ServiceProxy implements AutoCloseable {
     /** Lets requests in progress finish, up to the drain timeout. */
     @Override
     public void close() throws IOException {
-        try (loop;
-                poller) {
-            loop.call(() -> {
-                closing = true;
-                return listeners.shutdown();
-            });
+        try (poller;
+                certificatePoller) {
+            call(listeners::shutdown);
         } finally {
+            stop(loop);
             unregister();
         }
     }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.moorage.discovery.catalog.FakeMasters;
 import io.moorage.discovery.catalog.Service;
+import io.moorage.testing.Await;
 import io.moorage.testing.Ports;
 import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
@@ -38,7 +39,7 @@ class ServiceProxyTest {
     @BeforeEach
     void start() throws IOException {
         proxy = ServiceProxy.start(
-                new ProxyConfig("127.0.0.1", 0, port -> true, Set.of("public"), Duration.ofSeconds(20)), masters);
+                ProxyFixture.config(Set.of("public"), TrustedClients.NONE, ProxyFixture.PATIENT), () -> masters);
         servicePort = Ports.free();
     }
 
@@ -90,8 +91,10 @@ class ServiceProxyTest {
 
         response.end("late");
         assertThat(read(slow)).endsWith("late");
-        proxy.poll();
-        assertThat(masters.lastRequest()).endsWith("busy=");
+        Await.until("the release of the instance", () -> {
+            proxy.poll();
+            return masters.lastRequest().endsWith("busy=");
+        });
     }
 
     @Test
@@ -134,8 +137,14 @@ class ServiceProxyTest {
         masters.serve(new Service(
                 "/web",
                 List.of(
-                        new Service.Port(servicePort, http, List.of("web.test"), List.of("public"), List.of(backends)),
-                        new Service.Port(0, true, List.of("private.test"), List.of(), List.of(backends))),
+                        new Service.Port(
+                                servicePort,
+                                http,
+                                List.of("web.test"),
+                                List.of("public"),
+                                List.of(backends),
+                                List.of()),
+                        new Service.Port(0, true, List.of("private.test"), List.of(), List.of(backends), List.of())),
                 List.of(),
                 0));
         proxy.poll();

@@ -51,6 +51,8 @@ public enum Action {
     MANAGE_PLUGIN("plugins", "manage_plugins"),
     /** Ours: to set and remove the secrets of roles. */
     MANAGE_SECRET("roles", "manage_secrets"),
+    /** Ours: to get the private keys of the certificates that the apps of roles name for the proxy. */
+    READ_CERTIFICATE_KEY("roles", "read_certificate_keys"),
     /** Ours: to issue and revoke tokens of principals. */
     MANAGE_TOKEN("token_principals", "manage_tokens");
 

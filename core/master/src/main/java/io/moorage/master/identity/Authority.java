@@ -368,7 +368,15 @@ public final class Authority {
     }
 
     /** ACLs that predate secrets have no rule for them, but may already hide a role from the caller. */
-    private boolean managesSecrets(Caller caller, Role role) {
+    /** A principal needs a rule that says so; {@code permissive} applies only where changes are not authenticated. */
+    public boolean readsCertificateKeys(Caller caller, Role role) {
+        return allows(caller, Action.READ_CERTIFICATE_KEY, role)
+                && (caller.owner()
+                        || caller.principal().isEmpty()
+                        || acls.grants(Action.READ_CERTIFICATE_KEY, caller.principal(), role));
+    }
+
+    public boolean managesSecrets(Caller caller, Role role) {
         return allows(caller, Action.VIEW_ROLE, role) && allows(caller, Action.MANAGE_SECRET, role);
     }
 

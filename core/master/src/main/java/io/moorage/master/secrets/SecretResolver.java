@@ -94,7 +94,8 @@ public final class SecretResolver {
                         .isStarting(all.getFirst().task()));
     }
 
-    private Blob read(SecretId id) throws IOException {
+    /** Returns the value from the built-in store or another one. Blocks. */
+    public Blob read(SecretId id) throws IOException {
         var stored = state.get().decided().secrets().get(id);
         if (stored != null) {
             return cipher.decrypt(stored)

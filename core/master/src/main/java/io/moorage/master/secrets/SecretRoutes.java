@@ -8,6 +8,7 @@ import io.moorage.engine.change.SecretId;
 import io.moorage.engine.change.StoredSecret;
 import io.moorage.engine.command.Command;
 import io.moorage.master.identity.Caller;
+import io.moorage.master.server.Answers;
 import io.moorage.master.server.AuditLog;
 import io.moorage.master.server.Call;
 import io.moorage.master.server.Feature;
@@ -28,7 +29,7 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /** The routes that set, list and remove secrets. None returns a value. */
-public record SecretRoutes(MasterContext master, Secrets secrets) implements Feature {
+public record SecretRoutes(MasterContext master, Secrets secrets, ValueCheck check) implements Feature {
     @Override
     public void mount(Routes routes) {
         routes.handle(SecretApi.LIST_SECRETS, call -> call.respond(list(call)));
@@ -77,6 +78,16 @@ public record SecretRoutes(MasterContext master, Secrets secrets) implements Fea
         var id = id(context);
         var value = value(RecordReader.REQUEST.read(json, SecretApi.SecretValue.class));
         var secret = secrets.cipher().encrypt(id, value, Instant.now());
+        if (!master.authority().managesSecrets(Caller.of(context), id.role())) {
+            store(context, secret); // Rejects the caller, who must not learn how the secret is used.
+            return;
+        }
+        check.problem(id, value)
+                .onSuccess(problem -> problem.ifPresentOrElse(
+                        message -> Answers.refuse(context, 400, message), () -> store(context, secret)));
+    }
+
+    private void store(RoutingContext context, StoredSecret secret) {
         var eventLoop = master.vertx().getOrCreateContext();
         var sight = master.authority().sight(Caller.of(context));
         secrets.exchange()

@@ -13,7 +13,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
-/** Secrets. No operation returns a value. */
+/** Secrets. No operation here returns a value; {@link CertificateApi} returns certificates to proxies. */
 public final class SecretApi {
     /** A value has at most 64 KiB, and JSON may need six characters for a byte. */
     private static final int BODY_BYTES_MAX = 7 * 64 * 1024;

@@ -4,6 +4,7 @@ import io.moorage.protocol.Operation;
 import io.moorage.protocol.api.AgentApi;
 import io.moorage.protocol.api.AgentLinkApi;
 import io.moorage.protocol.api.BackupApi;
+import io.moorage.protocol.api.CertificateApi;
 import io.moorage.protocol.api.DiscoveryApi;
 import io.moorage.protocol.api.ExplainApi;
 import io.moorage.protocol.api.ListApi;
@@ -37,7 +38,7 @@ public record ApiArea(String tag, String description, List<Class<?>> declaration
             new ApiArea(
                     "cluster",
                     "Masters and their components",
-                    List.of(StatusApi.class, MembershipApi.class, DiscoveryApi.class)),
+                    List.of(StatusApi.class, MembershipApi.class, DiscoveryApi.class, CertificateApi.class)),
             new ApiArea("state", "The whole state and its changes", List.of(StateApi.class)),
             new ApiArea("agents", "Agents and draining", List.of(AgentApi.class)),
             new ApiArea("monitoring", "Prometheus targets and agent metrics", List.of(MetricsApi.class)),

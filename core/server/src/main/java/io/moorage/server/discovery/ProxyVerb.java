@@ -9,12 +9,16 @@ import io.moorage.cli.client.Surroundings;
 import io.moorage.cli.command.AskingVerb;
 import io.moorage.discovery.proxy.ProxyConfig;
 import io.moorage.discovery.proxy.ServiceProxy;
+import io.moorage.discovery.proxy.TrustedClients;
 import io.moorage.server.options.HostVerb;
 import io.moorage.server.process.Stopping;
 import java.io.IOException;
 import java.net.ConnectException;
+import java.net.InetSocketAddress;
 import java.net.SocketTimeoutException;
 import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.IntPredicate;
@@ -25,15 +29,17 @@ import picocli.CommandLine.Option;
 
 @Command(
         name = "proxy",
-        description = "Run a load balancer for services: TCP by service port, HTTP by host name.",
+        description = "Run a load balancer for services: TCP by service port, HTTP and HTTPS by host name and path.",
         footer = {
             "",
-            "Give an app a host name with the label HAPROXY_0_VHOST. The proxy learns the other masters by itself."
+            "Give an app a host name with the label HAPROXY_0_VHOST. The proxy learns the other masters by itself.",
+            "For HTTPS, the label MOORAGE_0_TLS_SECRET names a secret with the certificate and its key."
         })
 public final class ProxyVerb extends AskingVerb {
     /** The service framework waits no longer than this. */
     private static final int DRAIN_SECONDS_MAX = 300;
 
+    private static final int TIMEOUT_SECONDS_MAX = 86_400;
     private static final int PORT_MAX = 65_535;
     private static final Duration START_TIMEOUT = Duration.ofMinutes(1);
     private static final Duration RETRY_INTERVAL = Duration.ofSeconds(1);
@@ -43,6 +49,9 @@ public final class ProxyVerb extends AskingVerb {
             paramLabel = "HOST:PORT",
             description = "address for HTTP by host name; service ports use the same host (default: ${DEFAULT-VALUE})")
     private String http = "127.0.0.1:8000";
+
+    @Option(names = "--https", paramLabel = "HOST:PORT", description = "address for HTTPS by host name (default: none)")
+    private Optional<String> https = Optional.empty();
 
     @Option(
             names = "--service-ports",
@@ -64,6 +73,25 @@ public final class ProxyVerb extends AskingVerb {
                     "how long open requests and connections delay the stop of an instance (default: ${DEFAULT-VALUE})")
     private int drainTimeout = 60;
 
+    @Option(
+            names = "--client-timeout",
+            paramLabel = "SECONDS",
+            description = "how long a client may stall an HTTP request or response (default: ${DEFAULT-VALUE})")
+    private int clientTimeout = 60;
+
+    @Option(
+            names = "--server-timeout",
+            paramLabel = "SECONDS",
+            description = "how long an instance may take to respond (default: ${DEFAULT-VALUE})")
+    private int serverTimeout = 300;
+
+    @Option(
+            names = "--trust-forwarded",
+            paramLabel = "CIDR",
+            split = ",",
+            description = "keep the X-Forwarded-* headers of clients in these networks (default: none)")
+    private List<String> trusted = List.of();
+
     @Mixin
     private DnsOption dns = new DnsOption();
 
@@ -74,22 +102,31 @@ public final class ProxyVerb extends AskingVerb {
     @Override
     protected ExitCode run() throws InterruptedException {
         var address = DnsOption.listenAddress(http, "--http");
+        var secure = https.map(text -> DnsOption.listenAddress(text, "--https"));
         var config = new ProxyConfig(
                 address.host(),
                 address.port(),
+                secure.map(one -> new InetSocketAddress(one.host(), one.port())),
                 portRange(),
                 groups,
-                HostVerb.seconds("--drain-timeout", drainTimeout, DRAIN_SECONDS_MAX));
+                trustedClients(),
+                new ProxyConfig.Timeouts(
+                        HostVerb.seconds("--drain-timeout", drainTimeout, DRAIN_SECONDS_MAX),
+                        HostVerb.seconds("--client-timeout", clientTimeout, TIMEOUT_SECONDS_MAX),
+                        HostVerb.seconds("--server-timeout", serverTimeout, TIMEOUT_SECONDS_MAX)));
         var names = dns.listen(this);
         var proxy = start(config);
         var url = "http://%s:%d".formatted(address.host(), proxy.httpPort());
         var json = Json.object().put("url", url);
+        var httpsUrl = secure.map(one -> "https://%s:%d".formatted(one.host(), proxy.httpsPort()));
+        httpsUrl.ifPresent(text -> json.put("httpsUrl", text));
         names.ifPresent(server -> {
             server.follow(masters());
             json.put("dnsPort", server.port());
         });
         answerLine(json);
-        say("Proxy listening on %s. 'moor describe APP' shows an app's service ports and host names.".formatted(url));
+        say("Proxy listening on %s. 'moor describe APP' shows an app's service ports and host names."
+                .formatted(url + httpsUrl.map(" and "::concat).orElse("")));
         Stopping.onSignal(proxy, new CompletableFuture<>(), surroundings(), () -> "The proxy has stopped.");
         return ExitCode.OK;
     }
@@ -103,7 +140,7 @@ public final class ProxyVerb extends AskingVerb {
         long began = System.nanoTime();
         for (int attempt = 0; ; attempt++) {
             try {
-                return ServiceProxy.start(config, masters());
+                return ServiceProxy.start(config, this::masters);
             } catch (IOException e) {
                 boolean temporary = e instanceof RotatingMasters.UnavailableException
                         || (e.getCause() instanceof FailedException failed
@@ -113,7 +150,9 @@ public final class ProxyVerb extends AskingVerb {
                     throw e.getCause() instanceof FailedException unreachable
                             ? unreachable
                             : FailedException.refused(
-                                    "Cannot start the proxy on %s.".formatted(http),
+                                    "Cannot start the proxy on %s."
+                                            .formatted(http
+                                                    + https.map(" and "::concat).orElse("")),
                                     String.valueOf(e.getMessage()),
                                     "Fix the error above and retry.");
                 }
@@ -122,6 +161,15 @@ public final class ProxyVerb extends AskingVerb {
                 }
                 Thread.sleep(RETRY_INTERVAL);
             }
+        }
+    }
+
+    private TrustedClients trustedClients() {
+        try {
+            return TrustedClients.parse(trusted);
+        } catch (IllegalArgumentException e) {
+            throw FailedException.usage(
+                    "Invalid value for --trust-forwarded.", String.valueOf(e.getMessage()), "Example: 10.0.0.0/24");
         }
     }
 

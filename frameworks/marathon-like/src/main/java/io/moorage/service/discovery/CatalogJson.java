@@ -3,6 +3,8 @@ package io.moorage.service.discovery;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.moorage.api.discovery.ServiceAddresses;
 import io.moorage.api.discovery.ServiceHostName;
+import io.moorage.api.tenancy.Requester;
+import io.moorage.service.engine.HostRoutes;
 import io.moorage.service.engine.ServiceState;
 import io.moorage.service.engine.stored.App;
 import io.moorage.service.engine.stored.Instance;
@@ -23,7 +25,51 @@ final class CatalogJson {
     static ObjectNode writeAlone(ServiceState state, App app) {
         var json = write(state, app);
         writePublished(json.putObject("published"), AppAddresses.of(state, app));
+        if (HostRoutes.ignoresPaths(app)) {
+            json.put("pathLabelsIgnored", true);
+        }
         return json;
+    }
+
+    /** Lists the secrets that apps name as the certificates of their host names. */
+    static ObjectNode writeCertificates(Collection<App> visible, Requester caller) {
+        var json = JsonText.object();
+        var uses = json.putArray("certificates");
+        for (var app : visible) {
+            if (new ProxyLabels(app.definition()).namesCertificate()) {
+                var role = app.definition().roles().role();
+                var rules = caller.rules(role);
+                HostRoutes.of(app).stream()
+                        .filter(route -> !route.tlsSecret().isEmpty())
+                        .map(route -> JsonText.object()
+                                .put("host", route.host())
+                                .put("app", app.id().value())
+                                .put("role", role.value())
+                                .put("secret", route.tlsSecret())
+                                .put(
+                                        "granted",
+                                        rules.map(own -> own.allowsProxyHost(route.host()))
+                                                .orElse(true)))
+                        .distinct()
+                        .forEach(uses::add);
+            }
+        }
+        return json;
+    }
+
+    /** Only whole host names are in {@code hosts}, so that a proxy without path routing sends a port no other paths. */
+    private static void writeRoutes(ObjectNode json, List<HostRoutes.Route> routes) {
+        var hosts = json.putArray("hosts");
+        routes.stream().filter(route -> route.path().isEmpty()).forEach(route -> hosts.add(route.host()));
+        if (!routes.stream().allMatch(HostRoutes.Route::plain)) {
+            var written = json.putArray("routes");
+            routes.forEach(route -> written.addObject()
+                    .put("host", route.host())
+                    .put("path", route.path())
+                    .put("strip", route.strip())
+                    .put("tlsSecret", route.tlsSecret())
+                    .put("redirect", route.redirect()));
+        }
     }
 
     private static void writePublished(ObjectNode json, ServiceAddresses service) {
@@ -60,7 +106,13 @@ final class CatalogJson {
                 .put("createdAt", app.createdAt().toEpochMilli());
         var ports = json.putArray("ports");
         var labels = new ProxyLabels(app.definition());
-        labels.served().forEach(index -> writePort(ports.addObject(), labels, index, instances));
+        var routes = HostRoutes.of(app);
+        labels.served().forEach(index -> {
+            var port = ports.addObject();
+            writePort(port, labels, index, instances);
+            writeRoutes(
+                    port, routes.stream().filter(route -> route.port() == index).toList());
+        });
         var tasks = json.putArray("tasks");
         instances.forEach(address -> writeTask(tasks.addObject(), address));
         return json;
@@ -68,7 +120,6 @@ final class CatalogJson {
 
     private static void writePort(ObjectNode json, ProxyLabels labels, int index, List<InstanceAddress> instances) {
         json.put("servicePort", labels.servicePort(index)).put("http", labels.http(index));
-        labels.hosts(index).forEach(json.putArray("hosts")::add);
         labels.groups(index).forEach(json.putArray("groups")::add);
         var port = labels.app().networking().ports().get(index);
         var backends = json.putArray("backends");

@@ -60,6 +60,9 @@ public final class Discovery {
                     PrometheusTargets.write(engine.state(), engine.view(turn).apps(), call));
         }
         var view = engine.view(turn);
+        if (call.segments().equals(List.of("certificates"))) {
+            return Answer.json(200, CatalogJson.writeCertificates(view.apps(), turn.caller()));
+        }
         return AppId.parse(String.join("/", call.rest()))
                 .flatMap(id -> switch (call.resource()) {
                     case "apps" -> view.app(id).map(app -> CatalogJson.writeAlone(engine.state(), app));

@@ -317,7 +317,25 @@ final class JointChange {
                         .map(App::definition)
                         .flatMap(restarts::check)
                         .ifPresent(this::refuse));
+        checkRoutes(steps);
         return Result.unless(refusal, changes::staged);
+    }
+
+    /** Looks at the result of the whole change, so that one request can move a route between apps. */
+    private void checkRoutes(Collection<Step> steps) {
+        var changed = steps.stream()
+                .filter(step -> refusal.isEmpty() && step.action() != Action.ScaleApplication)
+                .flatMap(step -> changes.app(step.appId()).stream())
+                .toList();
+        changed.forEach(app -> RouteRules.checkLabels(app, state.app(app.id())).ifPresent(this::refuse));
+        var rules = new RouteRules(
+                turn.caller(),
+                () -> Stream.concat(state.apps().stream().map(App::id), listed.stream())
+                        .distinct()
+                        .flatMap(id -> changes.app(id).stream()));
+        changed.stream()
+                .filter(app -> refusal.isEmpty())
+                .forEach(app -> rules.checkConflicts(app, state.app(app.id())).ifPresent(this::refuse));
     }
 
     /** Returns why {@link #apply} would reject the change, without changing anything. */

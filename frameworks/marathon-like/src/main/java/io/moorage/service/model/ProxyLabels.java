@@ -2,15 +2,57 @@ package io.moorage.service.model;
 
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** The labels of marathon-lb that the proxy understands. The index is that of a port of the app. */
+/** The labels that the proxy understands, most of them marathon-lb's. The index is that of a port of the app. */
 public record ProxyLabels(AppDefinition app) {
+    private static final String PATH = "PATH";
+    private static final String STRIPPED_PATH = "HTTP_BACKEND_PROXYPASS_PATH";
 
     public List<String> hosts(int index) {
         return split(label(index, "VHOST").orElse("").toLowerCase(Locale.ROOT));
+    }
+
+    /** Returns the path prefixes without trailing slashes; the empty one stands for all paths. */
+    public List<String> paths(int index) {
+        return Stream.of(label(index, PATH).orElse("").strip().split("\\s+", -1))
+                .map(ProxyLabels::withoutFinalSlash)
+                .distinct()
+                .toList();
+    }
+
+    /** Returns the prefix that the proxy removes from paths, or the empty string. */
+    public String strippedPath(int index) {
+        return withoutFinalSlash(label(index, STRIPPED_PATH).orElse("").strip());
+    }
+
+    /** Returns the path labels of the ports that have a host name. */
+    public Map<String, String> pathLabels() {
+        var found = new TreeMap<String, String>();
+        served().filter(index -> !hosts(index).isEmpty())
+                .forEach(index -> Stream.of(PATH, STRIPPED_PATH)
+                        .forEach(name -> label(index, name).ifPresent(value -> found.put(index + name, value))));
+        return found;
+    }
+
+    /** Returns the name of the secret with the certificate for the port's host names, or the empty string. */
+    public String tlsSecret(int index) {
+        var name = app.labels()
+                .getOrDefault("MOORAGE_" + index + "_TLS_SECRET", "")
+                .strip();
+        return name.length() > 1 && name.startsWith("/") ? name.substring(1) : name;
+    }
+
+    public boolean namesCertificate() {
+        return app.labels().keySet().stream().anyMatch(name -> name.endsWith("_TLS_SECRET"));
+    }
+
+    public boolean redirects(int index) {
+        return label(index, "REDIRECT_TO_HTTPS").orElse("").equalsIgnoreCase("true");
     }
 
     public List<String> groups(int index) {
@@ -42,6 +84,10 @@ public record ProxyLabels(AppDefinition app) {
 
     private Optional<String> label(int index, String name) {
         return Optional.ofNullable(app.labels().get("HAPROXY_" + index + "_" + name));
+    }
+
+    private static String withoutFinalSlash(String path) {
+        return path.endsWith("/") ? path.substring(0, path.length() - 1) : path;
     }
 
     private static List<String> split(String text) {

@@ -9,7 +9,6 @@ import io.moorage.cli.tasks.client.Task;
 import io.moorage.cli.text.Table;
 import io.moorage.cli.text.TaskResources;
 import io.moorage.cli.text.Words;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
@@ -89,16 +88,7 @@ record AppDescription(Verb verb, Services services, App app) {
         names.shortenedSrvName().ifPresent(name -> field("SRV name", name));
         names.warnings().forEach(verb::warn);
         PublishedAddresses.print(service, this::field);
-        for (var port : service.path("ports")) {
-            var addresses = new ArrayList<String>();
-            if (port.path("servicePort").asInt() != 0) {
-                addresses.add("service port " + port.path("servicePort").asInt());
-            }
-            port.path("hosts").forEach(host -> addresses.add("host " + host.asText()));
-            if (!addresses.isEmpty()) {
-                field("proxy", String.join(", ", addresses));
-            }
-        }
+        ProxyRoutes.print(services.master(), service, this::field);
     }
 
     private void autoscaling(JsonNode state) {

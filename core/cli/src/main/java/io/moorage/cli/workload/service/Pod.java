@@ -16,6 +16,7 @@ import io.moorage.cli.workload.kind.WorkloadReport;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 
 /** A pod: a workload in the shared format, with the commands of an app. */
@@ -42,10 +43,11 @@ public final class Pod extends WorkloadReport implements Deployable {
     @Override
     public void describe(Verb verb) {
         super.describe(verb);
-        services()
-                .discovery(id())
-                .ifPresent(found ->
-                        PublishedAddresses.print(found, (name, value) -> verb.say("%s: %s".formatted(name, value))));
+        BiConsumer<String, String> field = (name, value) -> verb.say("%s: %s".formatted(name, value));
+        services().discovery(id()).ifPresent(found -> {
+            PublishedAddresses.print(found, field);
+            ProxyRoutes.print(client().master(), found, field);
+        });
         services().warnOfDnsConflicts(id(), verb);
     }
 

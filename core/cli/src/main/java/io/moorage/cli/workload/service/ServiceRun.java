@@ -189,7 +189,9 @@ final class ServiceRun implements Submission {
                 answer,
                 definition,
                 "Cannot deploy '%s' from '%s'.".formatted(id, definition.file()),
-                answer.conflict() ? Services.conflictRemedy(id) : "Fix the file and retry.");
+                answer.conflict() && answer.json().has("deployments")
+                        ? Services.conflictRemedy(id)
+                        : "Fix the file and retry.");
     }
 
     private void printRetained(JsonNode plan) {

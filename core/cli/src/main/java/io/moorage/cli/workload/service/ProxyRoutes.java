@@ -1,0 +1,70 @@
+package io.moorage.cli.workload.service;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.moorage.cli.client.ApiRequest;
+import io.moorage.cli.client.MasterClient;
+import io.moorage.protocol.api.CertificateApi;
+import java.util.ArrayList;
+import java.util.function.BiConsumer;
+
+/** The lines of {@code moor describe} about the routes and certificates of an app or pod at the proxy. */
+final class ProxyRoutes {
+    private ProxyRoutes() {}
+
+    /** Prints labelled lines for a response of {@code /v2/discovery/apps/ID}. */
+    static void print(MasterClient master, JsonNode service, BiConsumer<String, String> field) {
+        for (var port : service.path("ports")) {
+            var addresses = new ArrayList<String>();
+            if (port.path("servicePort").asInt() != 0) {
+                addresses.add("service port " + port.path("servicePort").asInt());
+            }
+            if (port.path("routes").isEmpty()) {
+                port.path("hosts").forEach(host -> addresses.add("host " + host.asText()));
+            }
+            port.path("routes").forEach(route -> addresses.add(route(route)));
+            if (!addresses.isEmpty()) {
+                field.accept("proxy", String.join(", ", addresses));
+            }
+        }
+        if (service.path("pathLabelsIgnored").asBoolean()) {
+            field.accept("proxy", "path labels have no effect until you add the label MOORAGE_PATH_ROUTING=true");
+        }
+        if (service.findValuesAsText("tlsSecret").stream().anyMatch(name -> !name.isEmpty())) {
+            certificates(master, service.path("id").asText(), field);
+        }
+    }
+
+    private static String route(JsonNode route) {
+        var notes = new ArrayList<String>();
+        if (!route.path("strip").asText().isEmpty()) {
+            notes.add("strips " + route.path("strip").asText());
+        }
+        if (route.path("redirect").asBoolean()) {
+            notes.add("redirects to HTTPS");
+        }
+        var address = "host " + route.path("host").asText() + route.path("path").asText();
+        return notes.isEmpty() ? address : "%s (%s)".formatted(address, String.join("; ", notes));
+    }
+
+    private static void certificates(MasterClient master, String id, BiConsumer<String, String> field) {
+        var request = ApiRequest.of(CertificateApi.LIST_CERTIFICATES).query("app", id);
+        var answer = master.send(request);
+        if (!answer.ok()) {
+            field.accept("TLS", "unknown: " + answer.reason());
+            return;
+        }
+        for (var one : request.read(answer).certificates()) {
+            field.accept(
+                    "TLS",
+                    one.problem()
+                            .map(problem -> problem + " A proxy keeps the certificate that it has, if any.")
+                            .orElseGet(() -> "%s from secret '%s', serial %s, expires %s"
+                                    .formatted(
+                                            one.host(),
+                                            one.secret(),
+                                            one.serial().orElse(""),
+                                            one.expiresAt().orElseThrow())));
+            one.denial().ifPresent(denial -> field.accept("TLS", "A request for the key failed: " + denial));
+        }
+    }
+}

@@ -1,0 +1,279 @@
+package io.moorage.discovery.proxy;
+
+import io.netty.handler.codec.http.DefaultFullHttpResponse;
+import io.netty.handler.codec.http.HttpContent;
+import io.netty.handler.codec.http.HttpHeaderNames;
+import io.netty.handler.codec.http.HttpHeaderValues;
+import io.netty.handler.codec.http.HttpObject;
+import io.netty.handler.codec.http.HttpResponse;
+import io.netty.handler.codec.http.HttpUtil;
+import io.netty.handler.codec.http.HttpVersion;
+import io.netty.handler.codec.http.LastHttpContent;
+import io.netty.util.ReferenceCountUtil;
+import java.util.Objects;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** Streams one request to an instance, and its response back. Confined to the event loop. */
+@SuppressWarnings("FutureReturnValueIgnored") // A failed write ends the connection, which its handler reports.
+final class Exchange {
+    /** A client that closed its half has usually left, which only a write can reveal. */
+    private static final long HALF_CLOSED_MILLIS = 30_000;
+
+    private final ClientConnection client;
+    private final RequestHead request;
+    private final Balancer.Lease lease;
+    private final ConnectionPool pool;
+    private @Nullable InstanceConnection instance;
+
+    /** The informational response whose end the decoder has yet to report. */
+    private @Nullable HttpResponse interim;
+
+    private Body body = Body.NOT_STARTED;
+    private boolean requestSent;
+    private boolean unflushed;
+    private boolean instanceReusable;
+    private boolean clientReusable;
+    private boolean done;
+
+    /** How the client recognizes the end of the response. */
+    private enum Body {
+        NOT_STARTED,
+        SIZED,
+        CHUNKED,
+        UNTIL_CLOSE
+    }
+
+    Exchange(ClientConnection client, RequestHead request, Balancer.Lease lease, ConnectionPool pool) {
+        this.client = client;
+        this.request = request;
+        this.lease = lease;
+        this.pool = pool;
+    }
+
+    /**
+     * A pooled connection may turn out to be closed. Like HAProxy's {@code http-reuse safe}, that risk is taken only if
+     * somebody can handle it: the proxy by repeating the request, or a client that reused a connection itself.
+     */
+    void start(boolean firstOfClient) {
+        connect(request.repeatable() || !firstOfClient);
+    }
+
+    private void connect(boolean mayReuse) {
+        var backend = lease.next().orElse(null);
+        if (backend == null) {
+            fail(502, "The service did not respond.");
+            return;
+        }
+        if (request.authority().isEmpty()) {
+            var host = backend.host().contains(":") ? "[" + backend.host() + "]" : backend.host();
+            request.message().headers().set(HttpHeaderNames.HOST, host + ":" + backend.port());
+        }
+        var pooled = mayReuse ? pool.take(backend) : Optional.<InstanceConnection>empty();
+        if (pooled.isPresent()) {
+            send(pooled.get());
+            return;
+        }
+        pool.open(backend, this::send, () -> {
+            lease.failed();
+            if (!done) {
+                connect(mayReuse);
+            }
+        });
+    }
+
+    private void send(InstanceConnection connection) {
+        if (done) {
+            connection.close();
+            return;
+        }
+        instance = connection;
+        connection.attach(this, request.isHead());
+        connection.channel.write(request.message());
+        if (requestSent) {
+            connection.channel.write(LastHttpContent.EMPTY_LAST_CONTENT);
+        }
+        unflushed = true;
+        client.progress();
+    }
+
+    boolean requestSent() {
+        return requestSent;
+    }
+
+    boolean acceptsBody() {
+        return !requestSent && instance != null && (instance.channel.isWritable() || !request.hasBody());
+    }
+
+    void requestPart(HttpContent part) {
+        if (part.decoderResult().isFailure()) {
+            part.release();
+            fail(400, "The body of the request is malformed.");
+            return;
+        }
+        if (part instanceof LastHttpContent last) {
+            ForwardedHeaders.rewriteRequestTrailers(last.trailingHeaders());
+            requestSent = true;
+        }
+        unflushed = true;
+        Objects.requireNonNull(instance).channel.write(part);
+    }
+
+    void flushRequest() {
+        if (unflushed && instance != null) {
+            unflushed = false;
+            instance.channel.flush();
+        }
+    }
+
+    void instanceWritable() {
+        client.progress();
+    }
+
+    void clientWritable() {
+        if (instance != null) {
+            instance.channel.config().setAutoRead(true);
+        }
+    }
+
+    void responsePart(HttpObject part) {
+        if (part.decoderResult().isFailure() || (part instanceof HttpResponse head && !isValid(head))) {
+            ReferenceCountUtil.release(part);
+            fail(502, "The response of the service is malformed.");
+        } else if (part instanceof HttpResponse head) {
+            if (head.status().code() < 200) {
+                interim = head;
+            } else {
+                respond(head);
+            }
+        } else if (interim != null) {
+            ReferenceCountUtil.release(part);
+            inform(interim);
+        } else if (part instanceof LastHttpContent) {
+            client.write(part);
+            end(instanceReusable && requestSent);
+            client.exchangeEnded(clientReusable);
+        } else {
+            client.write(part);
+        }
+        if (instance != null && !client.isWritable()) {
+            instance.channel.config().setAutoRead(false);
+        }
+    }
+
+    void flushResponse() {
+        client.flush();
+    }
+
+    private boolean isValid(HttpResponse head) {
+        int status = head.status().code();
+        boolean upgrades = request.webSocket()
+                && HttpHeaderValues.WEBSOCKET.contentEqualsIgnoreCase(
+                        head.headers().get(HttpHeaderNames.UPGRADE));
+        return HttpCodecs.isHttp1(head)
+                && HttpCodecs.hasPlainFraming(head)
+                && status >= 100
+                && status <= 999
+                && (status != 101 || upgrades);
+    }
+
+    private void inform(HttpResponse head) {
+        interim = null;
+        var response = new DefaultFullHttpResponse(HttpVersion.HTTP_1_1, head.status());
+        ForwardedHeaders.removeHopByHop(response.headers().set(head.headers()));
+        if (head.status().code() == 101) {
+            ForwardedHeaders.upgrade(response.headers());
+            client.write(response);
+            var channel = Objects.requireNonNull(instance).upgrade();
+            instance = null;
+            done = true;
+            client.upgrade(channel, lease);
+        } else if (request.http11()) {
+            client.write(response);
+        }
+    }
+
+    private void respond(HttpResponse head) {
+        var headers = head.headers();
+        boolean sized =
+                request.isHead() || HttpCodecs.isBodiless(head) || headers.contains(HttpHeaderNames.CONTENT_LENGTH);
+        instanceReusable = HttpUtil.isKeepAlive(head)
+                && (sized || headers.contains(HttpHeaderNames.TRANSFER_ENCODING))
+                && !request.webSocket()
+                && !authenticatesConnection();
+        body = sized ? Body.SIZED : request.http11() ? Body.CHUNKED : Body.UNTIL_CLOSE;
+        clientReusable = request.keepAlive() && requestSent && body != Body.UNTIL_CLOSE && !request.webSocket();
+        ForwardedHeaders.removeHopByHop(headers);
+        if (body == Body.CHUNKED) {
+            headers.set(HttpHeaderNames.TRANSFER_ENCODING, HttpHeaderValues.CHUNKED);
+        }
+        clientReusable =
+                client.writeHead(head.setProtocolVersion(HttpVersion.HTTP_1_1), clientReusable, request.http11());
+    }
+
+    /** With these schemes, the next request on the connection would act as this user. */
+    private boolean authenticatesConnection() {
+        var credentials = request.message().headers().get(HttpHeaderNames.AUTHORIZATION);
+        return credentials != null
+                && (credentials.regionMatches(true, 0, "NTLM", 0, 4)
+                        || credentials.regionMatches(true, 0, "Negotiate", 0, 9));
+    }
+
+    /** The connection ended before the response did. The instance may have acted on the request. */
+    void instanceFailed() {
+        boolean stale = instance != null && instance.stale();
+        instance = null;
+        if (stale && request.repeatable()) {
+            connect(false);
+        } else if (stale) {
+            // The client sees what it would see without a proxy, and applies its own rules for repeating.
+            abort();
+            client.exchangeEnded(false);
+        } else {
+            if (body == Body.NOT_STARTED && request.repeatable()) {
+                lease.failed();
+            }
+            fail(502, "The service did not respond.");
+        }
+    }
+
+    /** Applies the timeout of the side that is due to send. */
+    void checkTimeout(long idleMillis, ProxyConfig.Timeouts timeouts, boolean halfClosed) {
+        if (body == Body.NOT_STARTED && acceptsBody()) {
+            if (idleMillis > timeouts.client().toMillis()) {
+                fail(408, "The body of the request did not arrive in time.");
+            }
+            return;
+        }
+        boolean streams = body == Body.CHUNKED || body == Body.UNTIL_CLOSE;
+        long streamMillis = halfClosed ? HALF_CLOSED_MILLIS : ProxyConfig.Timeouts.STREAM_MILLIS;
+        if (idleMillis > (streams ? streamMillis : timeouts.server().toMillis())) {
+            fail(504, "The service did not respond in time.");
+        }
+    }
+
+    /** Responds with an error, or cuts the response short in a way that the client notices. */
+    void fail(int status, String message) {
+        abort();
+        switch (body) {
+            case NOT_STARTED -> client.reject(new Rejection(status, message), false, request.http11());
+            case SIZED, CHUNKED -> client.exchangeEnded(false);
+            case UNTIL_CLOSE -> client.reset();
+        }
+    }
+
+    void abort() {
+        end(false);
+    }
+
+    private void end(boolean reusable) {
+        done = true;
+        lease.release();
+        if (instance != null && reusable) {
+            instance.release();
+        } else if (instance != null) {
+            instance.close();
+        }
+        instance = null;
+    }
+}

@@ -1,0 +1,116 @@
+package io.moorage.discovery.proxy;
+
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelInboundHandlerAdapter;
+import io.netty.handler.codec.http.HttpObject;
+import io.netty.handler.codec.http.HttpRequestEncoder;
+import io.netty.util.ReferenceCountUtil;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** An HTTP connection to an instance, which serves one {@link Exchange} at a time. */
+@SuppressWarnings("FutureReturnValueIgnored") // Closing cannot fail in a way that matters.
+final class InstanceConnection extends ChannelInboundHandlerAdapter {
+    private static final Logger LOG = LoggerFactory.getLogger(InstanceConnection.class);
+
+    final Channel channel;
+
+    private final HttpCodecs.ResponseDecoder decoder = new HttpCodecs.ResponseDecoder();
+    private final Consumer<InstanceConnection> pool;
+    private @Nullable Exchange exchange;
+    private boolean returning;
+    private boolean reused;
+
+    InstanceConnection(Channel channel, Consumer<InstanceConnection> pool) {
+        this.channel = channel;
+        this.pool = pool;
+    }
+
+    InstanceConnection install() {
+        channel.pipeline().addLast(decoder, new HttpRequestEncoder(), this);
+        return this;
+    }
+
+    void attach(Exchange user, boolean head) {
+        exchange = user;
+        decoder.expect(head);
+    }
+
+    /** Returns whether a failure looks as if the instance had closed the idle connection before the request came. */
+    boolean stale() {
+        return reused && !decoder.received();
+    }
+
+    /** Returns to the pool after the current read, because bytes that follow the response rule that out. */
+    void release() {
+        exchange = null;
+        returning = true;
+        reused = true;
+        channel.config().setAutoRead(true);
+    }
+
+    /** Gives up the channel, whose decoder passes bytes on after status 101. */
+    Channel upgrade() {
+        exchange = null;
+        channel.pipeline().remove(this).remove(HttpRequestEncoder.class);
+        return channel;
+    }
+
+    void close() {
+        exchange = null;
+        returning = false;
+        channel.close();
+    }
+
+    @Override
+    public void channelRead(ChannelHandlerContext context, Object message) {
+        if (exchange != null && message instanceof HttpObject part) {
+            exchange.responsePart(part);
+        } else {
+            ReferenceCountUtil.release(message);
+            fail();
+        }
+    }
+
+    @Override
+    public void channelReadComplete(ChannelHandlerContext context) {
+        if (exchange != null) {
+            exchange.flushResponse();
+        } else if (returning && !decoder.inMessage()) {
+            returning = false;
+            pool.accept(this);
+        } else {
+            close();
+        }
+    }
+
+    @Override
+    public void channelWritabilityChanged(ChannelHandlerContext context) {
+        if (exchange != null && channel.isWritable()) {
+            exchange.instanceWritable();
+        }
+    }
+
+    @Override
+    public void channelInactive(ChannelHandlerContext context) {
+        fail();
+    }
+
+    /** Comes before the decoder sees the end, which would complete a response that has no length. */
+    @Override
+    public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
+        LOG.debug("The connection to {} failed.", channel.remoteAddress(), cause);
+        fail();
+    }
+
+    private void fail() {
+        var user = exchange;
+        close();
+        if (user != null) {
+            user.instanceFailed();
+        }
+    }
+}

@@ -1,0 +1,71 @@
+package io.moorage.discovery.proxy;
+
+import java.util.Optional;
+import java.util.function.Function;
+
+/** Finds the service for the requests of one connection. */
+interface Router {
+    /** Rewrites the request for its service, and returns the lease that chooses instances. */
+    Balancer.Lease route(RequestHead head, ForwardedHeaders.Client client) throws Rejection;
+
+    private static void checkHealthy(Routes.Route route) throws Rejection {
+        if (route.port.backends().isEmpty()) {
+            throw new Rejection(503, "The service has no healthy instance.");
+        }
+    }
+
+    /** A service port, which sends all requests to one service. */
+    record ByPort(Balancer balancer, Function<Routes, Optional<Routes.Route>> lookup) implements Router {
+        @Override
+        public Balancer.Lease route(RequestHead head, ForwardedHeaders.Client client) throws Rejection {
+            checkHealthy(
+                    lookup.apply(balancer.routes()).orElseThrow(() -> new Rejection(404, "No service has this port.")));
+            ForwardedHeaders.rewrite(head, client, head.uri(), "");
+            return balancer.lease(lookup);
+        }
+    }
+
+    /**
+     * The HTTP or HTTPS port.
+     *
+     * @param tls the connection's handshake, on the HTTPS port
+     * @param httpsPort the target of redirects; 0 for none
+     */
+    record ByHost(Balancer balancer, Optional<TlsHandshake> tls, int httpsPort) implements Router {
+        @Override
+        public Balancer.Lease route(RequestHead head, ForwardedHeaders.Client client) throws Rejection {
+            var host = head.host();
+            if (tls.isPresent() && !tls.get().serverName().equals(host)) {
+                throw new Rejection(421, "The Host header differs from the server name of the TLS connection.");
+            }
+            var site = balancer.routes().byHost().get(host);
+            if (site == null) {
+                throw new Rejection(404, "No service has this host name. Set the app's label HAPROXY_0_VHOST.");
+            }
+            if (tls.isPresent() && !site.hasTls()) {
+                throw new Rejection(421, "This host name no longer has a certificate.");
+            }
+            var match = site.match(head.uri());
+            var rule = match.entry().rule();
+            if (rule.redirect()
+                    && site.hasTls()
+                    && httpsPort != 0
+                    && !client.secure(head.message().headers())) {
+                throw new Rejection(308, "Use HTTPS.", httpsUrl(head));
+            }
+            var service = match.entry().route().service;
+            checkHealthy(match.entry().route());
+            ForwardedHeaders.rewrite(head, client, match.uri(), match.stripped());
+            return balancer.lease(routes -> Optional.ofNullable(routes.byHost().get(host))
+                    .flatMap(current -> current.entry(rule.path()))
+                    .map(Site.Entry::route)
+                    .filter(route -> route.service.equals(service)));
+        }
+
+        /** A client that named no port used 80, perhaps through a port mapping, and so can use 443. */
+        private String httpsUrl(RequestHead head) {
+            var port = head.namesPort() && httpsPort != 443 ? ":" + httpsPort : "";
+            return "https://" + head.host() + port + (head.uri().equals("*") ? "/" : head.uri());
+        }
+    }
+}

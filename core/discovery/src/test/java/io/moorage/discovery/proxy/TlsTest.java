@@ -1,0 +1,122 @@
+package io.moorage.discovery.proxy;
+
+import static io.moorage.discovery.proxy.ProxyFixture.GET;
+import static io.moorage.discovery.proxy.ProxyFixture.OK;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.moorage.discovery.catalog.Service.HostRoute;
+import io.moorage.testing.TestCertificate;
+import java.io.IOException;
+import java.security.cert.Certificate;
+import javax.net.ssl.SSLException;
+import javax.net.ssl.SSLSocket;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+@Timeout(60)
+class TlsTest {
+    private static final HostRoute WEB = new HostRoute("web.test", "", "", "tls", true);
+    private static final HostRoute OTHER = new HostRoute("other.test", "/api", "/api", "tls", false);
+
+    private final ProxyFixture through = new ProxyFixture(TrustedClients.NONE, ProxyFixture.PATIENT);
+    private final TestCertificate first = TestCertificate.of("web.test");
+    private final TestCertificate second = TestCertificate.of("web.test", "other.test");
+
+    TlsTest() throws Exception {
+        through.serve(WEB, OTHER, new HostRoute("plain.test", "", "", "", true));
+        through.offer("web.test", "red", first);
+        through.offer("other.test", "blue", second);
+    }
+
+    @AfterEach
+    void stop() throws IOException {
+        through.close();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"TLSv1.2", "TLSv1.3"})
+    void shouldReplaceACertificateWithoutDisturbingARequest(String protocol) throws Exception {
+        var client = through.https(TestCertificate.trusting(first), "WEB.test", protocol)
+                .send(GET);
+        var server = through.accept();
+        assertThat(server.head()).contains("X-Forwarded-Proto: https");
+
+        through.offer("web.test", "red", second);
+        through.proxy.pollCertificates();
+
+        assertThat(served("web.test")).isEqualTo(second.certificate());
+        assertThat(through.keyRequests).hasValue(3);
+        server.send(OK);
+        assertThat(client.until("ok")).isEqualTo(OK);
+    }
+
+    @Test
+    void shouldKeepACertificateUntilItsHostOrRoleGoes() throws Exception {
+        through.offerInvalid("web.test", "red");
+        assertThat(served("web.test")).isEqualTo(first.certificate());
+
+        through.offerInvalid("web.test", "blue");
+        assertThatThrownBy(() -> served("web.test")).isInstanceOf(SSLException.class);
+
+        through.serve(WEB);
+        through.proxy.pollCertificates();
+        assertThatThrownBy(() -> served("other.test")).isInstanceOf(SSLException.class);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", "unknown.test", "plain.test"})
+    void shouldHaveNoDefaultCertificate(String name) {
+        assertThatThrownBy(() -> served(name)).hasMessageContaining("unrecognized_name");
+    }
+
+    @Test
+    void shouldServeOnlyTheHostOfTheHandshake() throws Exception {
+        var client = https("other.test").send(GET + "GET /api/a HTTP/1.1|Host: other.test||");
+        assertThat(client.head()).startsWith("HTTP/1.1 421");
+
+        var server = through.accept();
+        assertThat(server.head()).startsWith("GET /a ").contains("X-Forwarded-Prefix: /api|");
+        client.halfClose();
+        server.send(OK);
+        assertThat(client.rest()).endsWith(OK);
+    }
+
+    @Test
+    void shouldCarryAWebSocket() throws Exception {
+        var client = https("web.test").send("GET / HTTP/1.1|Host: web.test|Connection: Upgrade|Upgrade: websocket||");
+        var server = through.accept();
+        server.head();
+        server.send("HTTP/1.1 101 Switching Protocols|Upgrade: websocket||");
+        client.head();
+
+        client.send("ping");
+        server.until("ping");
+        server.send("pong").close();
+
+        assertThat(client.rest()).isEqualTo("pong");
+    }
+
+    @Test
+    void shouldRedirectOnlyAHostThatNamesACertificate() throws IOException {
+        assertThat(through.http("POST /a?b HTTP/1.1|Host: web.test:8000|X-Forwarded-Proto: https||")
+                        .head())
+                .startsWith("HTTP/1.1 308")
+                .contains("location: https://web.test:%d/a?b|".formatted(through.proxy.httpsPort()));
+        assertThat(through.http(GET).head()).contains("location: https://web.test/|");
+
+        through.http("GET / HTTP/1.1|Host: plain.test||");
+        assertThat(through.accept().head()).contains("plain.test");
+    }
+
+    private Peer https(String name) throws Exception {
+        return through.https(TestCertificate.trusting(first, second), name, "TLSv1.3");
+    }
+
+    private Certificate served(String name) throws Exception {
+        return ((SSLSocket) https(name).socket()).getSession().getPeerCertificates()[0];
+    }
+}

@@ -1,0 +1,207 @@
+package io.moorage.master.certificates;
+
+import io.moorage.api.Blob;
+import io.moorage.api.tenancy.Requester;
+import io.moorage.engine.change.SecretId;
+import io.moorage.master.certificates.NamedCertificates.Use;
+import io.moorage.master.identity.Caller;
+import io.moorage.master.secrets.SecretResolver;
+import io.moorage.master.secrets.ValueCheck;
+import io.moorage.master.server.Answers;
+import io.moorage.master.server.AuditLog;
+import io.moorage.master.server.Call;
+import io.moorage.master.server.Feature;
+import io.moorage.master.server.MasterContext;
+import io.moorage.master.server.Routes;
+import io.moorage.protocol.Empty;
+import io.moorage.protocol.api.CertificateApi;
+import io.vertx.core.Future;
+import io.vertx.core.WorkerExecutor;
+import io.vertx.core.json.JsonObject;
+import java.io.IOException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Base64;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The only routes that return a part of a stored secret. The caller names a host, never a secret, and gets only the
+ * chain and key of a certificate that an app names for that host and that is valid for it.
+ */
+public final class CertificateRoutes implements Feature, ValueCheck {
+    private static final Logger LOG = LoggerFactory.getLogger(CertificateRoutes.class);
+
+    /** Longer than the pause between a proxy's attempts. */
+    private static final Duration DENIAL_SHOWN_FOR = Duration.ofMinutes(2);
+
+    private static final String NOT_GRANTED = "the launch policy rule 'proxy_hosts' does not allow the host name";
+
+    private final MasterContext master;
+    private final NamedCertificates named;
+    private final CertificateSecrets secrets;
+    /** Its own threads, because they wait for the service framework and for secret stores. */
+    private final WorkerExecutor workers;
+
+    private final Map<String, Denial> denials = new ConcurrentHashMap<>();
+
+    private record Denial(String message, Instant shownUntil) {}
+
+    public CertificateRoutes(MasterContext master, NamedCertificates named, SecretResolver resolver) {
+        this.master = master;
+        this.named = named;
+        secrets = new CertificateSecrets(master.loop(), resolver);
+        workers = master.vertx().createSharedWorkerExecutor("moorage-certificates", 4);
+    }
+
+    @Override
+    public void mount(Routes routes) {
+        routes.handle(CertificateApi.LIST_CERTIFICATES, call -> {
+            var app = call.query("app");
+            workers.executeBlocking(() -> list(call.caller(), app), false)
+                    .onSuccess(call::respond)
+                    .onFailure(error -> fail(call, error));
+        });
+        routes.handle(CertificateApi.READ_CERTIFICATE_KEY, call -> {
+            var host = call.query("host").orElse("").toLowerCase(Locale.ROOT);
+            AuditLog.asked(call.context(), JsonObject.of("host", "%.253s".formatted(host)));
+            workers.executeBlocking(() -> uses(call.caller()), false)
+                    .onSuccess(uses -> uses.stream()
+                            .filter(use -> use.host().equals(host))
+                            .findFirst()
+                            .ifPresentOrElse(
+                                    use -> sendKey(call, use),
+                                    () -> Answers.refuse(
+                                            call.context(), 404, "No app names a certificate for this host name.")))
+                    .onFailure(error -> fail(call, error));
+        });
+    }
+
+    /** Rejects a value that no host name can use, or that one of them cannot use although it can use the current one. */
+    @Override
+    public Future<Optional<String>> problem(SecretId id, Blob value) {
+        return workers.executeBlocking(() -> replacementProblem(id, value), false)
+                .otherwise(error -> {
+                    // Secrets must not depend on the service framework. Proxies still get no invalid certificate.
+                    LOG.debug("Cannot find out whether {} is a certificate.", id, error);
+                    return Optional.empty();
+                });
+    }
+
+    private Optional<String> replacementProblem(SecretId id, Blob value) throws IOException {
+        var uses = named.list(Requester.UNRESTRICTED).stream()
+                .filter(use -> use.secret().equals(id))
+                .toList();
+        if (uses.isEmpty()) {
+            return Optional.empty();
+        }
+        var now = Instant.now();
+        try {
+            var chain = PemBundle.parse(value.toUtf8()).chain();
+            boolean useful =
+                    uses.stream().anyMatch(use -> chain.problem(use.host(), now).isEmpty());
+            return uses.stream()
+                    .filter(use -> !useful
+                            || secrets.inspect(id, now).problem(use.host(), now).isEmpty())
+                    .flatMap(use -> chain.problem(use.host(), now).map(cause -> rejection(use, cause)).stream())
+                    .findFirst();
+        } catch (PemBundle.InvalidException e) {
+            return Optional.of(rejection(uses.getFirst(), String.valueOf(e.getMessage())));
+        }
+    }
+
+    private List<Use> uses(Caller caller) throws IOException {
+        var authority = master.authority();
+        return authority.mayUse(caller, NamedCertificates.PLUGIN, true)
+                ? named.list(authority.requester(caller))
+                : List.of();
+    }
+
+    private CertificateApi.CertificateList list(Caller caller, Optional<String> app) throws IOException {
+        var now = Instant.now();
+        denials.values().removeIf(denial -> denial.shownUntil().isBefore(now));
+        return new CertificateApi.CertificateList(uses(caller).stream()
+                .filter(use -> app.map(use.app()::equals).orElse(true))
+                .map(use -> describe(use, now))
+                .toList());
+    }
+
+    private CertificateApi.HostCertificate describe(Use use, Instant now) {
+        var reading = secrets.inspect(use.secret(), now);
+        var problem = use.granted() ? reading.problem(use.host(), now) : Optional.of(NOT_GRANTED);
+        var chain = reading.chain().filter(any -> problem.isEmpty());
+        return new CertificateApi.HostCertificate(
+                use.host(),
+                use.app(),
+                use.secret().role().value(),
+                use.secret().name(),
+                problem.map(cause -> unusable(use, cause)),
+                chain.map(CertificateChain::digest),
+                chain.map(CertificateChain::serial),
+                chain.map(CertificateChain::notAfter),
+                Optional.ofNullable(denials.get(use.host())).map(Denial::message));
+    }
+
+    private void sendKey(Call<Empty, CertificateApi.CertificateKey> call, Use use) {
+        var context = call.context();
+        var role = use.secret().role();
+        AuditLog.asked(
+                context, JsonObject.of("host", use.host(), "name", use.secret().name(), "role", role.value()));
+        if (!master.authority().readsCertificateKeys(call.caller(), role)) {
+            var message =
+                    "'%s' may not read the certificate keys of role '%s'. Add a rule to the ACL 'read_certificate_keys'."
+                            .formatted(call.caller().principal().orElse("anonymous"), role.value());
+            denials.put(use.host(), new Denial(message, Instant.now().plus(DENIAL_SHOWN_FOR)));
+            Answers.refuse(context, 403, message);
+        } else if (!use.granted()) {
+            Answers.refuse(context, 403, unusable(use, NOT_GRANTED));
+        } else {
+            workers.executeBlocking(() -> key(use), false)
+                    .onSuccess(key -> {
+                        denials.remove(use.host());
+                        context.response().putHeader("cache-control", "no-store");
+                        call.respond(key);
+                    })
+                    .onFailure(error -> {
+                        if (error instanceof PemBundle.InvalidException) {
+                            Answers.refuse(context, 409, unusable(use, String.valueOf(error.getMessage())));
+                        } else {
+                            context.fail(error);
+                        }
+                    });
+        }
+    }
+
+    private CertificateApi.CertificateKey key(Use use) throws PemBundle.InvalidException {
+        var bundle = secrets.read(use.secret());
+        var chain = bundle.chain();
+        var problem = chain.problem(use.host(), Instant.now());
+        if (problem.isPresent()) {
+            throw new PemBundle.InvalidException(problem.get());
+        }
+        var key = Base64.getEncoder().encodeToString(bundle.key().getEncoded());
+        return new CertificateApi.CertificateKey(use.secret().role().value(), chain.digest(), chain.encoded(), key);
+    }
+
+    private static String unusable(Use use, String cause) {
+        return "Cannot use %s for host name '%s': %s.".formatted(use.secret(), use.host(), cause);
+    }
+
+    private static String rejection(Use use, String cause) {
+        return "%s App '%s' names it as its certificate, so it was not changed."
+                .formatted(unusable(use, cause), use.app());
+    }
+
+    private static void fail(Call<?, ?> call, Throwable error) {
+        if (error instanceof IOException) {
+            Answers.later(call.context(), String.valueOf(error.getMessage()));
+        } else {
+            call.context().fail(error);
+        }
+    }
+}

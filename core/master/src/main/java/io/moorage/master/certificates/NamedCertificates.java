@@ -1,0 +1,63 @@
+package io.moorage.master.certificates;
+
+import io.moorage.api.Blob;
+import io.moorage.api.PluginId;
+import io.moorage.api.Role;
+import io.moorage.api.SecretRules;
+import io.moorage.api.scheduler.Request;
+import io.moorage.api.scheduler.Response;
+import io.moorage.api.tenancy.Requester;
+import io.moorage.engine.change.SecretId;
+import io.moorage.master.plugins.PluginHost;
+import io.moorage.workload.json.JsonText;
+import io.moorage.workload.json.Parsed;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BiFunction;
+
+/** Reads from the service framework which secrets its apps name as certificates. */
+public record NamedCertificates(
+        PluginHost plugins, BiFunction<PluginHost.Answerer, Request, CompletableFuture<Response>> send) {
+    static final PluginId PLUGIN = new PluginId("service");
+
+    private static final Duration TIMEOUT = Duration.ofSeconds(3);
+
+    /** @param granted whether the launch policy still allows the host name for the app's role */
+    record Use(String host, String app, SecretId secret, boolean granted) {}
+
+    /** Returns the uses by the caller's apps, in the order of their IDs. Blocks. */
+    List<Use> list(Requester caller) throws IOException {
+        var answerer =
+                plugins.answerer(PLUGIN).orElseThrow(() -> new IOException("The service framework is not running."));
+        var request = new Request("GET", "/v2/discovery/certificates", Map.of(), Map.of(), Blob.EMPTY, caller);
+        Response response;
+        try {
+            response = send.apply(answerer, request)
+                    .orTimeout(TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
+                    .join();
+        } catch (CompletionException e) {
+            throw new IOException("The service framework did not respond.", e);
+        }
+        if (response.status() != 200
+                || !(JsonText.parseBytes(response.body().toBytes()) instanceof Parsed.Document(var json))) {
+            throw new IOException("The service framework responded with status %d.".formatted(response.status()));
+        }
+        return json.path("certificates")
+                .valueStream()
+                .filter(use ->
+                        SecretRules.nameProblem(use.path("secret").asText()).isEmpty())
+                .map(use -> new Use(
+                        use.path("host").asText(),
+                        use.path("app").asText(),
+                        new SecretId(
+                                new Role(use.path("role").asText()),
+                                use.path("secret").asText()),
+                        use.path("granted").asBoolean()))
+                .toList();
+    }
+}

@@ -1,0 +1,151 @@
+package io.moorage.service.engine;
+
+import io.moorage.api.SecretRules;
+import io.moorage.api.tenancy.Requester;
+import io.moorage.framework.model.Refusal;
+import io.moorage.service.engine.HostRoutes.Route;
+import io.moorage.service.engine.stored.App;
+import io.moorage.service.model.ProxyLabels;
+import io.moorage.service.model.Refusals;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Supplier;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Rejects invalid and conflicting routes. What a stored app already has is exempt. Create one for each change. */
+final class RouteRules {
+    static final int ROUTES_MAX = 1_000;
+
+    private static final int PATH_LENGTH_MAX = 256;
+    private static final Pattern PATH = Pattern.compile("(/(?!\\.\\.?(/|$))[\\w.~:@+=-]+)*");
+
+    private final Requester caller;
+    private final Supplier<Stream<App>> appsAfterwards;
+    private @Nullable Map<String, List<Claim>> byHost;
+
+    private record Claim(App app, Route route) {}
+
+    RouteRules(Requester caller, Supplier<Stream<App>> appsAfterwards) {
+        this.caller = caller;
+        this.appsAfterwards = appsAfterwards;
+    }
+
+    /** Checks the labels by themselves. Call it for all changed apps first, because it bounds their routes. */
+    static Optional<Refusal> checkLabels(App app, Optional<App> stored) {
+        var labels = new ProxyLabels(app.definition());
+        var before = stored.map(old -> new ProxyLabels(old.definition()).pathLabels())
+                .orElse(Map.of());
+        if (!HostRoutes.routesByPath(app)
+                && !before.entrySet().containsAll(labels.pathLabels().entrySet())) {
+            return invalid(
+                    "This app predates routing by path, so its path labels have no effect. Add the label %s=true."
+                            .formatted(HostRoutes.OPT_IN));
+        }
+        boolean byPath = HostRoutes.routesByPath(app) && !labels.pathLabels().isEmpty();
+        long routes = labels.served()
+                .mapToLong(port ->
+                        (long) labels.hosts(port).size() * labels.paths(port).size())
+                .sum();
+        if (byPath && routes > ROUTES_MAX) {
+            return invalid("The app has %d pairs of host name and path (limit %d).".formatted(routes, ROUTES_MAX));
+        }
+        return labels.served()
+                .mapToObj(port -> (byPath ? pathProblem(labels, port) : Optional.<String>empty())
+                        .or(() -> secretProblem(labels, port)))
+                .flatMap(Optional::stream)
+                .findFirst()
+                .flatMap(RouteRules::invalid);
+    }
+
+    Optional<Refusal> checkConflicts(App app, Optional<App> stored) {
+        var role = app.definition().roles().role();
+        var kept = stored.map(HostRoutes::of).orElse(List.of());
+        // In another role, the same name is another secret.
+        boolean sameRole = stored.filter(old -> old.definition().roles().role().equals(role))
+                .isPresent();
+        return HostRoutes.of(app).stream()
+                .filter(route -> !sameRole || !kept.contains(route))
+                .flatMap(route -> claims(route.host()).stream()
+                        .filter(other -> !(other.app().id().equals(app.id())
+                                && other.route().equals(route)))
+                        .flatMap(other -> conflict(new Claim(app, route), other, kept).stream()))
+                .findFirst()
+                .map(message -> Refusal.of(Refusal.Kind.CONFLICT, message));
+    }
+
+    private Optional<String> conflict(Claim own, Claim other, List<Route> kept) {
+        var route = own.route();
+        var role = other.app().definition().roles().role();
+        if (!caller.owns(role)) {
+            boolean had = kept.stream()
+                    .anyMatch(old -> old.host().equals(route.host())
+                            && old.path().equals(route.path())
+                            && old.tlsSecret().equals(route.tlsSecret()));
+            return had
+                    ? Optional.empty()
+                    : Optional.of("The host name '%s' is in use in another role. Ask an operator to change its routes."
+                            .formatted(route.host()));
+        }
+        if (route.collidesWith(other.route())
+                && kept.stream().filter(other.route()::collidesWith).count() <= selfCount(own, other)) {
+            return Optional.of("The route '%s%s' belongs to port %d of '%s'. Choose another host name or path."
+                    .formatted(
+                            route.host(),
+                            route.path(),
+                            other.route().port(),
+                            other.app().id()));
+        }
+        var secret = other.route().tlsSecret();
+        boolean same = secret.equals(route.tlsSecret())
+                && role.equals(own.app().definition().roles().role());
+        return same || secret.isEmpty() || route.tlsSecret().isEmpty()
+                ? Optional.empty()
+                : Optional.of(
+                        "'%s' gives host name '%s' the certificate in secret '%s' of role '%s'. A host name has one certificate; remove one of the labels."
+                                .formatted(other.app().id(), route.host(), secret, role.value()));
+    }
+
+    /** A stored route of the same app collides with itself, which is not an earlier conflict. */
+    private static int selfCount(Claim own, Claim other) {
+        return own.app().id().equals(other.app().id()) ? 1 : 0;
+    }
+
+    private List<Claim> claims(String host) {
+        if (byHost == null) {
+            byHost = appsAfterwards
+                    .get()
+                    .flatMap(app -> HostRoutes.of(app).stream().map(route -> new Claim(app, route)))
+                    .collect(Collectors.groupingBy(claim -> claim.route().host()));
+        }
+        return byHost.getOrDefault(host, List.of());
+    }
+
+    private static Optional<String> pathProblem(ProxyLabels labels, int port) {
+        return Stream.concat(labels.paths(port).stream(), Stream.of(labels.strippedPath(port)))
+                .filter(path -> !labels.hosts(port).isEmpty())
+                .filter(path ->
+                        path.length() > PATH_LENGTH_MAX || !PATH.matcher(path).matches())
+                .findFirst()
+                .map(path ->
+                        "Invalid path '%.60s' for port %d. Start with '/', and use up to %d letters, digits and '_.~:@+=-/' without empty, '.' or '..' segments."
+                                .formatted(path, port, PATH_LENGTH_MAX));
+    }
+
+    private static Optional<String> secretProblem(ProxyLabels labels, int port) {
+        if (labels.tlsSecret(port).isEmpty()) {
+            return Optional.empty();
+        }
+        return labels.hosts(port).isEmpty()
+                ? Optional.of("Port %d has a certificate but no host name. Set the label HAPROXY_%d_VHOST."
+                        .formatted(port, port))
+                : SecretRules.nameProblem(labels.tlsSecret(port));
+    }
+
+    private static Optional<Refusal> invalid(String message) {
+        return Optional.of(Refusals.invalidObject("/labels", message));
+    }
+}
