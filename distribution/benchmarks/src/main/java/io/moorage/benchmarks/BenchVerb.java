@@ -21,6 +21,7 @@ import picocli.CommandLine.Spec;
             ExecutorCommand.class,
             FailoverCommand.class,
             GridCommand.class,
+            IngressCommand.class,
             IsolatorCommand.class,
             LagCommand.class,
             LaunchCommand.class,
