@@ -229,6 +229,7 @@ public final class Moor {
         verbs.put("login", LoginVerb::new);
         verbs.put("logout", LogoutVerb::new);
         verbs.put("token", new ExternalCommand("io.moorage.server.tokens.TokenVerb"));
+        verbs.put("rules", new ExternalCommand("io.moorage.server.rules.RulesVerb"));
         verbs.put("secret", SecretVerb::new);
         verbs.put("cluster", ClusterVerb::new);
         verbs.put("backup", new ExternalCommand("io.moorage.server.backup.BackupVerb"));

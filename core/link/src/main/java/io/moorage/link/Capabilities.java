@@ -26,6 +26,9 @@ public final class Capabilities {
     /** An agent receives the addresses of services. */
     public static final String ADDRESSES = "addresses";
 
+    /** A master reads the launch policy, ACLs and credentials from the registry. */
+    public static final String RULES = "rules";
+
     public static final SortedSet<String> MASTER = sorted(Set.of(
             ADVERTISED,
             RECLAIM,
@@ -40,6 +43,7 @@ public final class Capabilities {
             "membership",
             "plugin-settings",
             "restore",
+            RULES,
             "networks",
             SecretReference.UPDATES_CAPABILITY,
             "secrets",

@@ -106,6 +106,10 @@ final class DataDirectory implements AutoCloseable {
         return dir.resolve("plugin-logs");
     }
 
+    Path ruleFlags() {
+        return dir.resolve("rule-flags.json");
+    }
+
     Path audit() {
         return dir.resolve("audit.log");
     }

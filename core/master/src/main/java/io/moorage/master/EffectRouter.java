@@ -87,6 +87,7 @@ final class EffectRouter implements LoopOutlet {
         features.replication.released(epoch, released);
         features.plugins.host().released(features.context.loop().published());
         features.usage.recorder().released(released.turn());
+        features.rules.released(epoch, released.turn().after().decided());
         features.checkReady();
     }
 

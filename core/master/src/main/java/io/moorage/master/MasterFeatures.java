@@ -8,6 +8,7 @@ import io.moorage.engine.command.CapabilityGate;
 import io.moorage.engine.offer.Allocators;
 import io.moorage.engine.state.Decided;
 import io.moorage.engine.turn.DecidedImage;
+import io.moorage.link.Capabilities;
 import io.moorage.master.agents.AgentFeature;
 import io.moorage.master.backup.BackupRoutes;
 import io.moorage.master.certificates.CertificateRoutes;
@@ -20,6 +21,7 @@ import io.moorage.master.explain.ExplainRoutes;
 import io.moorage.master.files.FileRoutes;
 import io.moorage.master.frameworks.FrameworkRoutes;
 import io.moorage.master.history.Chronicle;
+import io.moorage.master.identity.ActiveRules;
 import io.moorage.master.identity.Authority;
 import io.moorage.master.identity.Gate;
 import io.moorage.master.identity.Visible;
@@ -47,6 +49,8 @@ import io.moorage.master.plugins.http.PluginFeature;
 import io.moorage.master.plugins.replication.PluginReplication;
 import io.moorage.master.roles.RoleRoutes;
 import io.moorage.master.roles.SharesRoute;
+import io.moorage.master.rules.RuleRoutes;
+import io.moorage.master.rules.RuleUpdates;
 import io.moorage.master.secrets.KeyExchange;
 import io.moorage.master.secrets.SecretRoutes;
 import io.moorage.master.secrets.Secrets;
@@ -74,8 +78,10 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.time.Clock;
 import java.time.Instant;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
@@ -96,6 +102,7 @@ final class MasterFeatures {
     final AgentFeature agents;
     final PluginFeature plugins;
     final UsageHistory usage;
+    final RuleUpdates rules;
 
     private final MasterConfig config;
     private final EffectRouter effects;
@@ -125,7 +132,7 @@ final class MasterFeatures {
                 image,
                 codec,
                 limits.engine().enforcing(config.identity().launchPolicy()),
-                CapabilityGate.among(membership::commonCapabilities),
+                CapabilityGate.among(this::registryCapabilities),
                 this::allocators,
                 new SteadyClock(clock),
                 effects);
@@ -133,7 +140,7 @@ final class MasterFeatures {
         streams = new FrameworkStreams(loop);
         operators = new OperatorStreams(loop);
         chronicle = new Chronicle(operators::tell);
-        var authority = new Authority(config.identity(), loop, chronicle::role);
+        var authority = new Authority(new ActiveRules(config.identity(), loop, image::decided), loop, chronicle::role);
         context = new MasterContext(
                 vertx,
                 loop,
@@ -156,6 +163,7 @@ final class MasterFeatures {
                 replication.changes(),
                 resources.trust().map(shared -> new PluginReplication(vertx, peers, data.plugins(), this::committed)),
                 this::checkReady);
+        rules = new RuleUpdates(context, resources.ruleFlags(), plugins.host(), plugins.responses()::ask);
         usage = new UsageHistory(data.usage(), clock);
         usageReports = new UsageReports(usage.store());
         agents.links().usage().observe(usage.recorder()::reported);
@@ -231,7 +239,12 @@ final class MasterFeatures {
                 new SecretRoutes(context, secrets, certificates),
                 certificates,
                 new TokenRoutes(new TokenIssuer(resources.tokens(), Clock.systemUTC())),
-                new LoginRoutes(context, resources.tokens(), config.identity().oidc(), Clock.systemUTC()),
+                new LoginRoutes(
+                        context,
+                        resources.tokens(),
+                        config.identity().oidc().map(authority.rules()::withStoredGroups),
+                        Clock.systemUTC()),
+                new RuleRoutes(context, resources.ruleFlags()),
                 new AccessRoute(loop, authority, context.gate()),
                 new RightsRoute(plugins.host()),
                 new MembershipRoutes(membership, loop, secrets.exchange()),
@@ -294,6 +307,15 @@ final class MasterFeatures {
 
     int port() {
         return port;
+    }
+
+    /** Every master can read the rules once they are stored, so a master that is down does not block a revocation. */
+    private Set<String> registryCapabilities() {
+        var common = new HashSet<>(membership.commonCapabilities());
+        if (image.decided().rules().version() > 0) {
+            common.add(Capabilities.RULES);
+        }
+        return common;
     }
 
     private Allocators allocators(Epoch epoch) {

@@ -3,6 +3,7 @@ package io.moorage.master;
 import io.moorage.engine.registry.Registry;
 import io.moorage.master.identity.Tokens;
 import io.moorage.master.plugins.allocator.AllocatorZip;
+import io.moorage.master.rules.FlagFiles;
 import io.moorage.master.secrets.ExternalStores;
 import io.moorage.master.server.AuditLog;
 import io.moorage.trust.Keyring;
@@ -12,6 +13,7 @@ import io.vertx.core.VertxOptions;
 import io.vertx.core.file.FileSystemOptions;
 import java.io.IOException;
 import java.time.Clock;
+import java.time.Instant;
 import java.util.Optional;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -25,6 +27,7 @@ record MasterResources(
         Optional<MasterTrust> trust,
         Tokens tokens,
         Keyring keys,
+        FlagFiles ruleFlags,
         Optional<AllocatorZip> allocator,
         ExternalStores secretStores,
         Registry registry,
@@ -45,6 +48,7 @@ record MasterResources(
             var allocator = allocator(config, data);
             var tokens = new Tokens(data.secret(config.identity().secret()));
             var keys = data.keyring(config.identity().secret());
+            var ruleFlags = FlagFiles.open(data.ruleFlags(), config.identity().ruleFlags(), Instant.now());
             stores.load(data.secretStores(), config.plugins().settings());
             int registryPort = config.group().isPresent()
                     ? config.group().get().own().member().port() // the others know it
@@ -52,7 +56,7 @@ record MasterResources(
             var registry = registryMaker.make(data.registry(), registryPort);
             var audit = new AuditLog(vertx, data.audit(), data.auditOfTasks(), Clock.systemUTC());
             return new MasterResources(
-                    data, trust, tokens, keys, allocator, stores, registry, registryPort, vertx, audit);
+                    data, trust, tokens, keys, ruleFlags, allocator, stores, registry, registryPort, vertx, audit);
         } catch (IOException | RuntimeException e) {
             vertx.close();
             stores.close();

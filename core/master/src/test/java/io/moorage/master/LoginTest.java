@@ -164,6 +164,21 @@ class LoginTest {
     }
 
     @Test
+    void shouldUseAChangedGroupMappingForTheNextSignIn() throws IOException {
+        try (var master = startMaster()) {
+            var rules = JsonObject.of("oidcGroups", "{\"groups\": {\"sales\": {\"roles\": [\"sales\"]}}}");
+
+            assertThat(Asker.basic(master, "ops")
+                            .ask("POST", ROOT + "/rules", rules.encode())
+                            .statusCode())
+                    .isEqualTo(200);
+
+            assertThat(finish(master, begin(master), "sales").body()).contains("\"roles\":[\"sales\"]");
+            assertRejected(finish(master, begin(master), "shop"), 403, "none of the user's groups (shop)");
+        }
+    }
+
+    @Test
     @Tag("full")
     @Tag("faults")
     void shouldFinishOnAStandbyAndAcrossAFailoverButOnlyOnce() throws IOException {

@@ -78,7 +78,15 @@ class RightsRouteTest {
         // given
         var credentials = Credentials.parse("ops opssecret");
         var identity = new IdentityConfig(
-                false, true, false, credentials, Acls.NONE, Optional.empty(), LaunchPolicy.NONE, Optional.empty());
+                false,
+                true,
+                false,
+                credentials,
+                Acls.NONE,
+                Optional.empty(),
+                LaunchPolicy.NONE,
+                Optional.empty(),
+                List.of());
         try (var master =
                 RunningMaster.start(RunningMaster.config(data, Map.of()).asking(identity))) {
 

@@ -28,6 +28,8 @@ public enum Permission {
     MANAGE_MASTERS(Scheme.NATIVE),
     /** The right to view everything and to manage all plugins and tokens. */
     MANAGE_BACKUPS(Scheme.NATIVE),
+    /** The same rights, or the master's secret even where nobody is authenticated. */
+    MANAGE_RULES(Scheme.NATIVE),
     /** Any valid token. The handler authorizes and audits the request for the plugin that serves the path. */
     PLUGIN(Scheme.NATIVE),
 

@@ -53,6 +53,13 @@ public abstract class TurnScheduler implements Scheduler, IoListener {
      */
     public static final String VOLUMES_PATH = "/moorage/internal/volumes/";
 
+    /**
+     * The path of the master's request to declare the stored workloads again, because the launch policy has changed.
+     *
+     * @since 0.3
+     */
+    public static final String POLICY_PATH = "/moorage/internal/launch-policy";
+
     /** A week, as Marathon's and Chronos' default. */
     private static final Duration FAILOVER_TIMEOUT = Duration.ofDays(7);
 
@@ -209,6 +216,11 @@ public abstract class TurnScheduler implements Scheduler, IoListener {
                         requested.requestId(), explain(turn, request.path().substring(EXPLAIN_PATH.length()))));
             } else if (request.path().startsWith(VOLUMES_PATH)) {
                 turn.call(new Respond(requested.requestId(), answerVolumes(turn, request)));
+            } else if (request.path().equals(POLICY_PATH)) {
+                if (this instanceof AdmittedWorkloads stored) {
+                    turn.call(stored.declaration());
+                }
+                turn.call(new Respond(requested.requestId(), Answer.json(200, JsonText.object())));
             } else if (!takeRequest(turn, requested)) {
                 turn.call(new Respond(requested.requestId(), answer(turn, request)));
             }

@@ -120,6 +120,7 @@ class OpenApiResponsesTest {
                 "/workloads/engine/tiny",
                 "/explain/roles/shop?cpus=999",
                 "/explain/workloads/engine/tiny",
+                "/rules",
                 "/secrets?role=shop")) {
             api.get(target);
         }

@@ -40,6 +40,7 @@ class ExecTest {
     private static final List<MoorProcess> processes = new ArrayList<>();
     private static final Map<String, String> environment = new HashMap<>();
     private static String secret;
+    private static List<String> masters;
     private static Path auditLog;
 
     @BeforeAll
@@ -52,7 +53,7 @@ class ExecTest {
         environment.put("HOME", home.toString());
         moor("cluster", "init");
         secret = home.resolve(".moor/cluster.secret").toString();
-        var masters = List.of(address(), address(), address());
+        masters = List.of(address(), address(), address());
         var all = String.join(",", masters);
         // Two of the three are a majority.
         for (int i = 0; i < 2; i++) {
@@ -136,6 +137,26 @@ class ExecTest {
     }
 
     @Test
+    void shouldCloseASessionThatNewAclsDeny() throws Exception {
+        // A change of the rules needs the capabilities of every master.
+        startProcess("m2", "master", masters.get(2), "--masters=" + String.join(",", masters));
+        var acls = Files.writeString(home.resolve("acls.json"), "{}");
+        await(
+                "the rules are stored",
+                () -> !moor("rules", "apply", "--acls", acls.toString()).isEmpty());
+        var client = spawn("MOOR_TOKEN=%s ./moor exec web -- sleep 605".formatted(token("eve")));
+        awaitSleep("605", true);
+
+        Files.writeString(acls, """
+                {"exec_tasks": [{"principals": {"values": ["eve"]}, "users": {"type": "NONE"}}]}""");
+        moor("rules", "apply", "--acls", acls.toString());
+
+        assertThat(output(client)).contains("revoked");
+        awaitSleep("605", false);
+        processes.removeLast().stop();
+    }
+
+    @Test
     void shouldKillTheCommandsOfACrashedAgentWhenItRestarts() throws Exception {
         var client = spawn("./moor exec web -- sleep 604");
         awaitSleep("604", true);
@@ -152,13 +173,13 @@ class ExecTest {
         return "127.0.0.1:" + Ports.free();
     }
 
-    private static void startProcess(String name, String command, String http, String masters) throws IOException {
+    private static void startProcess(String name, String command, String http, String mastersFlag) throws IOException {
         processes.add(new MoorProcess(
                 home,
                 name,
                 command,
                 "--http=" + http,
-                masters,
+                mastersFlag,
                 "--cluster-secret=" + secret,
                 "--data=" + home.resolve(name)));
     }

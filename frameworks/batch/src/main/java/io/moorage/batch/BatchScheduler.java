@@ -20,6 +20,7 @@ import java.time.Instant;
 import java.util.Comparator;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /** One life of the framework: each event becomes one turn of the engine and one batch. */
@@ -62,6 +63,19 @@ final class BatchScheduler extends BundledScheduler {
     public Stream<Map.Entry<String, TaskSpec>> storedSpecs() {
         return engine.state().jobs().stream()
                 .map(each -> Map.entry(each.id(), each.definition().spec()));
+    }
+
+    @Override
+    protected Map<String, String> violations(Turn turn) {
+        var found = new TreeMap<>(super.violations(turn));
+        engine.state()
+                .stored()
+                .all(turn.caller())
+                .forEach(stored -> turn.caller()
+                        .policy()
+                        .idViolation(stored.role(), stored.id())
+                        .ifPresent(message -> found.putIfAbsent(stored.id(), message)));
+        return found;
     }
 
     @Override

@@ -251,6 +251,11 @@ public sealed interface DurableChange extends Change {
     @Requires("secrets")
     record SecretRemoved(SecretId id) implements DurableChange {}
 
+    /** The launch policy, ACLs or credentials were replaced. */
+    @TypeName("RulesChanged")
+    @Requires("rules")
+    record RulesChanged(ClusterRules rules) implements DurableChange {}
+
     /** Starts the hold of a restored cluster. {@code tasks} has a hash of each task that existed at the backup. */
     @TypeName("RestoreStarted")
     @Requires("restore")

@@ -20,7 +20,9 @@ import io.moorage.api.TaskKey;
 import io.moorage.api.allocation.Grant;
 import io.moorage.api.scheduler.Batch;
 import io.moorage.api.scheduler.Incarnation;
+import io.moorage.api.tenancy.LaunchPolicy;
 import io.moorage.engine.change.IssuedToken;
+import io.moorage.engine.change.RuleFile;
 import io.moorage.engine.change.SecretId;
 import io.moorage.engine.change.StoredSecret;
 import io.moorage.engine.effect.Ticket;
@@ -215,6 +217,15 @@ public sealed interface Command {
 
     /** Stores a secret; if {@code replaces} is present, only while that version is the stored one. */
     record SetSecret(Ticket ticket, StoredSecret secret, Optional<StoredSecret> replaces) implements Command {}
+
+    /** Replaces some files of the rules; if {@code replaces} is present, only while that is the stored version. */
+    record ChangeRules(
+            Ticket ticket, Map<String, RuleFile> files, Optional<LaunchPolicy> launchPolicy, Optional<Long> replaces)
+            implements Command {
+        public ChangeRules {
+            files = Map.copyOf(files);
+        }
+    }
 
     /** Sends a signal to the main process of a running task. */
     record SignalTask(Ticket ticket, TaskKey task, int signal) implements Command {}

@@ -5,6 +5,7 @@ import io.moorage.api.Epoch;
 import io.moorage.api.FrameworkId;
 import io.moorage.api.Role;
 import io.moorage.api.TaskKey;
+import io.moorage.api.tenancy.LaunchPolicy;
 import io.moorage.engine.EngineConfig;
 import io.moorage.engine.change.MadeOffer;
 import io.moorage.engine.change.OfferEnd;
@@ -41,6 +42,11 @@ public record View(ClusterState state, EngineConfig config, Allocation allocatio
 
     public Live live() {
         return state.live();
+    }
+
+    /** Returns the stored launch policy, or else that of this master's flag. */
+    public LaunchPolicy launchPolicy() {
+        return decided().rules().launchPolicy().orElse(config.launchPolicy());
     }
 
     public Epoch epoch() {

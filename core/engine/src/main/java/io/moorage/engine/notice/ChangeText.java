@@ -102,6 +102,9 @@ public record ChangeText(Function<AgentId, String> hostname, Function<FrameworkI
                         "The %s was stored.".formatted(c.secret().id()));
             case DurableChange.SecretRemoved c ->
                 info(Subject.Type.SECRET, c.id().name(), "The %s was removed.".formatted(c.id()));
+            case DurableChange.RulesChanged c ->
+                cluster("The rules were changed to version %d."
+                        .formatted(c.rules().version()));
             case DurableChange.RestoreEditsAllowed c -> cluster("Edits were allowed in the restored cluster.");
             case DurableChange.RestoreConfirmed c -> cluster("The restore was confirmed.");
             default -> List.of();

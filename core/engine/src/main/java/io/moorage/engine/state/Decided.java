@@ -5,6 +5,7 @@ import io.moorage.api.FrameworkId;
 import io.moorage.api.PluginId;
 import io.moorage.api.Role;
 import io.moorage.api.TaskKey;
+import io.moorage.engine.change.ClusterRules;
 import io.moorage.engine.change.IssuedToken;
 import io.moorage.engine.change.SecretId;
 import io.moorage.engine.change.StoredSecret;
@@ -32,7 +33,8 @@ public record Decided(
         Maintenance maintenance,
         PMap<String, IssuedToken> tokens,
         Optional<RestoreHold> hold,
-        PMap<SecretId, StoredSecret> secrets) {
+        PMap<SecretId, StoredSecret> secrets,
+        ClusterRules rules) {
     /** Frameworks that are over and still known, the last ones; as many as Mesos' {@code --max_completed_frameworks}. */
     public static final int TORN_DOWN_MAX = 50;
 
@@ -50,7 +52,8 @@ public record Decided(
             Maintenance.NONE,
             HashTreePMap.empty(),
             Optional.empty(),
-            HashTreePMap.empty());
+            HashTreePMap.empty(),
+            ClusterRules.NONE);
 
     public Optional<AdmittedAgent> agent(AgentId id) {
         return Optional.ofNullable(agents.get(id));
@@ -161,6 +164,10 @@ public record Decided(
 
     Decided withSecrets(PMap<SecretId, StoredSecret> others) {
         return copy(next -> next.secrets = others);
+    }
+
+    Decided with(ClusterRules changed) {
+        return copy(next -> next.rules = changed);
     }
 
     private Decided copy(Consumer<DecidedDraft> change) {

@@ -133,6 +133,7 @@ public final class DecidedAppliers {
             case TokenIssued issued -> decided.with(issued.token());
             case TokenRevoked revoked -> decided.withTokens(decided.tokens().minus(revoked.id()));
             case DurableChange.SecretSet set -> decided.with(set.secret());
+            case DurableChange.RulesChanged changed -> decided.with(changed.rules());
             case DurableChange.SecretRemoved removed ->
                 decided.withSecrets(decided.secrets().minus(removed.id()));
         };

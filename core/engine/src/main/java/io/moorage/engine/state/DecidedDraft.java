@@ -5,6 +5,7 @@ import io.moorage.api.FrameworkId;
 import io.moorage.api.PluginId;
 import io.moorage.api.Role;
 import io.moorage.api.TaskKey;
+import io.moorage.engine.change.ClusterRules;
 import io.moorage.engine.change.IssuedToken;
 import io.moorage.engine.change.SecretId;
 import io.moorage.engine.change.StoredSecret;
@@ -24,6 +25,7 @@ final class DecidedDraft {
     PMap<String, IssuedToken> tokens;
     Optional<RestoreHold> hold;
     PMap<SecretId, StoredSecret> secrets;
+    ClusterRules rules;
 
     DecidedDraft(Decided decided) {
         nextAgentNumber = decided.nextAgentNumber();
@@ -37,6 +39,7 @@ final class DecidedDraft {
         tokens = decided.tokens();
         hold = decided.hold();
         secrets = decided.secrets();
+        rules = decided.rules();
     }
 
     Decided build() {
@@ -51,6 +54,7 @@ final class DecidedDraft {
                 maintenance,
                 tokens,
                 hold,
-                secrets);
+                secrets,
+                rules);
     }
 }

@@ -67,6 +67,9 @@ public final class PageAppliers {
             add(pages, new StatePage.Planned(maintenance.schedule(), List.copyOf(maintenance.down())));
         }
         decided.secrets().values().forEach(secret -> add(pages, new StatePage.OfSecret(secret)));
+        if (decided.rules().version() > 0) {
+            add(pages, new StatePage.Rules(decided.rules()));
+        }
         if (!decided.tokens().isEmpty()) {
             add(pages, new StatePage.Tokens(List.copyOf(decided.tokens().values())));
         }
@@ -185,6 +188,7 @@ public final class PageAppliers {
                 case StatePage.OfRole role -> new ClusterState(state.decided().with(role.role()), state.live());
                 case StatePage.OfSecret stored ->
                     new ClusterState(state.decided().with(stored.secret()), state.live());
+                case StatePage.Rules stored -> new ClusterState(state.decided().with(stored.rules()), state.live());
                 case StatePage.Tokens tokens -> withTokens(state, tokens);
                 case StatePage.Hold held ->
                     new ClusterState(state.decided().withHold(Optional.of(held.hold())), state.live());

@@ -8,6 +8,7 @@ import io.moorage.api.Resources;
 import io.moorage.api.Role;
 import io.moorage.api.TaskId;
 import io.moorage.api.TaskKey;
+import io.moorage.engine.change.ClusterRules;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -90,7 +91,8 @@ public final class SightApplier {
                 sight.maintenance() ? all.maintenance() : Maintenance.NONE,
                 HashTreePMap.empty(),
                 all.hold().map(RestoreHold::withoutDetails),
-                HashTreePMap.empty());
+                HashTreePMap.empty(),
+                ClusterRules.NONE);
     }
 
     private <T> PMap<FrameworkId, T> seen(PMap<FrameworkId, T> all) {

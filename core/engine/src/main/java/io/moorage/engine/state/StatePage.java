@@ -14,6 +14,7 @@ import io.moorage.api.Role;
 import io.moorage.api.TaskId;
 import io.moorage.api.format.TypeName;
 import io.moorage.api.scheduler.Incarnation;
+import io.moorage.engine.change.ClusterRules;
 import io.moorage.engine.change.IssuedToken;
 import io.moorage.engine.change.MadeOffer;
 import io.moorage.engine.change.PolicyExemption;
@@ -170,6 +171,15 @@ public sealed interface StatePage {
         @Override
         public String name() {
             return "secret/" + secret.id().role().value() + " " + secret.id().name();
+        }
+    }
+
+    /** The stored launch policy, ACLs and credentials. */
+    @TypeName("Rules")
+    record Rules(ClusterRules rules) implements StatePage {
+        @Override
+        public String name() {
+            return "rules";
         }
     }
 

@@ -188,6 +188,7 @@ final class Deadlines {
             case TokenIssued c -> {}
             case TokenRevoked c -> {}
             case DurableChange.SecretSet c -> {}
+            case DurableChange.RulesChanged c -> {}
             case DurableChange.SecretRemoved c -> {}
         }
     }

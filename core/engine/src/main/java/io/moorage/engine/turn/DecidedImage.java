@@ -175,6 +175,9 @@ public final class DecidedImage implements CommittedImage {
                 .sorted(Comparator.comparing(IssuedToken::issuedAt).reversed())
                 .forEach(token -> changes.add(new DurableChange.TokenIssued(token)));
         decided.secrets().values().forEach(secret -> changes.add(new DurableChange.SecretSet(secret)));
+        if (decided.rules().version() > 0) {
+            changes.add(new DurableChange.RulesChanged(decided.rules()));
+        }
         decided.killIntents()
                 .values()
                 .forEach(kill -> changes.add(new DurableChange.KillIntended(

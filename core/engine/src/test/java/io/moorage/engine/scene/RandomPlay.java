@@ -46,6 +46,7 @@ import io.moorage.api.scheduler.SchedulerCall.ReconcileOperations;
 import io.moorage.api.scheduler.SchedulerCall.Revive;
 import io.moorage.api.scheduler.SchedulerCall.Suppress;
 import io.moorage.engine.change.IssuedToken;
+import io.moorage.engine.change.RuleFile;
 import io.moorage.engine.change.SecretId;
 import io.moorage.engine.change.StoredSecret;
 import io.moorage.engine.command.Command;
@@ -223,6 +224,9 @@ public final class RandomPlay {
             case 0 -> agent.shows(agent.hostname()).register();
             case 1 -> {
                 scene.submit(new Command.RevokeToken(new Ticket(12), id));
+                var acls = new RuleFile(Blob.utf8(id), "applied", "ann", scene.now());
+                scene.submit(new Command.ChangeRules(
+                        new Ticket(12), Map.of("acls", acls), Optional.empty(), Optional.empty()));
                 scene.submit(new Command.RemoveSecret(new Ticket(12), new SecretId(Role.DEFAULT, id)));
             }
             default -> {

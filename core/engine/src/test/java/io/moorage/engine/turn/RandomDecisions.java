@@ -23,6 +23,10 @@ import io.moorage.api.TaskId;
 import io.moorage.api.TaskKey;
 import io.moorage.api.Unavailability;
 import io.moorage.api.Value.Scalar;
+import io.moorage.api.tenancy.IdPrefix;
+import io.moorage.api.tenancy.LaunchPolicy;
+import io.moorage.api.tenancy.LaunchRules;
+import io.moorage.engine.change.ClusterRules;
 import io.moorage.engine.change.DurableChange;
 import io.moorage.engine.change.DurableChange.AgentAdmitted;
 import io.moorage.engine.change.DurableChange.AgentDeactivated;
@@ -62,6 +66,7 @@ import io.moorage.engine.change.DurableChange.TokenRevoked;
 import io.moorage.engine.change.IssuedToken;
 import io.moorage.engine.change.PolicyExemption;
 import io.moorage.engine.change.Preemption;
+import io.moorage.engine.change.RuleFile;
 import io.moorage.engine.change.SecretId;
 import io.moorage.engine.change.StoredSecret;
 import io.moorage.engine.state.Decided;
@@ -146,7 +151,7 @@ final class RandomDecisions {
             case 32 ->
                 chance()
                         ? new DurableChange.SecretRemoved(new SecretId(role(), "db"))
-                        : new TokenRevoked("t" + random.nextInt(5));
+                        : chance() ? new TokenRevoked("t" + random.nextInt(5)) : rulesChanged();
             case 18 -> new AgentDeactivated(agent(), instant());
             case 19 -> new AgentReactivated(agent());
             case 20 -> new AgentDrainStarted(agent(), new DrainConfig(grace(), chance()), instant());
@@ -262,5 +267,17 @@ final class RandomDecisions {
 
     private boolean chance() {
         return random.nextBoolean();
+    }
+
+    private DurableChange rulesChanged() {
+        var policy = new LaunchPolicy(
+                Map.of(role(), LaunchRules.RESTRICTED),
+                Optional.empty(),
+                chance(),
+                List.of(new IdPrefix("/a", role())));
+        return new DurableChange.RulesChanged(new ClusterRules(
+                1 + random.nextInt(9),
+                Map.of("acls", new RuleFile(Blob.utf8(key()), "applied", "ann", instant())),
+                Optional.of(policy)));
     }
 }

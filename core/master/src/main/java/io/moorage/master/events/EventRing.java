@@ -3,6 +3,7 @@ package io.moorage.master.events;
 import io.moorage.api.Epoch;
 import io.moorage.codec.RecordCodec;
 import io.moorage.engine.change.Change;
+import io.moorage.engine.change.DurableChange;
 import io.moorage.engine.change.LiveChange;
 import io.moorage.engine.turn.Turn;
 import io.moorage.master.loop.Weight;
@@ -35,6 +36,9 @@ public final class EventRing {
             // Estimates arrive from every agent all the time, and would push the other events out of the ring.
             changes = changes.stream()
                     .filter(change -> !(change instanceof LiveChange.ReclaimEstimated))
+                    .map(change -> change instanceof DurableChange.RulesChanged changed
+                            ? new DurableChange.RulesChanged(changed.rules().versionOnly())
+                            : change)
                     .toList();
         }
     }

@@ -64,6 +64,7 @@ record SeenChanges(Supplier<ClusterState> state, Sight sight) implements Predica
             case DurableChange.TokenIssued c -> false;
             case DurableChange.TokenRevoked c -> false;
             case DurableChange.SecretSet c -> false;
+            case DurableChange.RulesChanged c -> false;
             case DurableChange.SecretRemoved c -> false;
         };
     }

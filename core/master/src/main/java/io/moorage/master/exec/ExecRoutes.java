@@ -10,9 +10,11 @@ import io.moorage.api.containerizer.ExecRequest;
 import io.moorage.api.containerizer.Signals;
 import io.moorage.engine.command.Command;
 import io.moorage.engine.state.LiveAgent;
+import io.moorage.engine.state.LiveTask;
 import io.moorage.link.ExecFrame;
 import io.moorage.link.ToAgent;
 import io.moorage.master.agents.AgentLinks;
+import io.moorage.master.identity.ActiveRules;
 import io.moorage.master.identity.Caller;
 import io.moorage.master.identity.ExecPolicy;
 import io.moorage.master.server.Answers;
@@ -29,6 +31,7 @@ import io.vertx.ext.web.RoutingContext;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicLong;
 
 /** The routes of signals and exec sessions. A session starts with an audited POST that yields a WebSocket ticket. */
 public final class ExecRoutes implements Feature {
@@ -76,6 +79,7 @@ public final class ExecRoutes implements Feature {
                 new TreeMap<>(given.env().orElse(Map.of())),
                 given.tty().map(tty -> new TerminalSize(tty.rows(), tty.columns())));
         var key = task(context);
+        var rules = master.authority().rules().current();
         var published = master.loop().published();
         var state = published.state();
         var agent = state.live()
@@ -97,7 +101,7 @@ public final class ExecRoutes implements Feature {
                 key,
                 Optional.of(task.get().role()),
                 ExecPolicy.user(task.get().info()))) {
-            reserve(context, agent.orElseThrow(), key, request);
+            reserve(context, agent.orElseThrow(), task.get(), request, rules);
         }
     }
 
@@ -105,7 +109,12 @@ public final class ExecRoutes implements Feature {
         return new TaskKey(new FrameworkId(context.pathParam("frameworkId")), new TaskId(context.pathParam("taskId")));
     }
 
-    private void reserve(RoutingContext context, LiveAgent agent, TaskKey task, ExecRequest request) {
+    private void reserve(
+            RoutingContext context,
+            LiveAgent agent,
+            LiveTask task,
+            ExecRequest request,
+            ActiveRules.Version authorizedUnder) {
         var agentId = agent.id();
         if (!agent.info().capabilities().contains("exec")) {
             Answers.refuse(
@@ -114,15 +123,28 @@ public final class ExecRoutes implements Feature {
                     "Agent '%s' lacks the capability 'exec'. Upgrade the agent.".formatted(agentId.value()));
             return;
         }
-        var caller = Caller.of(context);
+        var checked = new AtomicLong(authorizedUnder.stored().version());
         relays.open(
-                        ticket -> agents.sendIfConnected(agentId, new ToAgent.OpenExec(ticket, task, request)),
-                        () -> master.loop().published().leads() && master.gate().stillValid(caller))
+                        ticket -> agents.sendIfConnected(agentId, new ToAgent.OpenExec(ticket, task.key(), request)),
+                        () -> master.loop().published().leads()
+                                && master.gate().stillValid(context)
+                                && stillAuthorized(context, task, checked))
                 .ifPresentOrElse(
                         ticket -> Answers.json(
                                 context, 201, new TaskApi.ExecTicket(ExecFrame.PATH + "?ticket=" + ticket)),
                         () -> Answers.later(
                                 context, "Too many exec sessions (limit %d).".formatted(ExecRelays.SESSIONS_MAX)));
+    }
+
+    /** Authorizes a session again, once for each new version of the rules. */
+    private boolean stillAuthorized(RoutingContext context, LiveTask task, AtomicLong checked) {
+        long version = master.authority().rules().current().stored().version();
+        if (version != checked.get()
+                && denial(Caller.of(context), task.key(), Optional.of(task.role()), ExecPolicy.user(task.info()))
+                        .isEmpty()) {
+            checked.set(version);
+        }
+        return version == checked.get();
     }
 
     /** An agent asks with the credentials of a client of its own API. */
@@ -140,7 +162,17 @@ public final class ExecRoutes implements Feature {
 
     private boolean authorize(RoutingContext context, TaskKey task, Optional<Role> role, String user) {
         var caller = Caller.of(context);
-        var denial = master.loop()
+        var denial = denial(caller, task, role, user);
+        denial.ifPresent(cause -> Answers.refuse(
+                context,
+                403,
+                "'%s' is not authorized to run commands in this task: %s."
+                        .formatted(caller.principal().orElse("anonymous"), cause)));
+        return denial.isEmpty();
+    }
+
+    private Optional<String> denial(Caller caller, TaskKey task, Optional<Role> role, String user) {
+        return master.loop()
                 .published()
                 .state()
                 .decided()
@@ -152,11 +184,5 @@ public final class ExecRoutes implements Feature {
                                 new ExecPolicy.Container(framework.info(), framework.plugin(), role, user),
                                 task))
                 .orElse(Optional.of("its framework is unknown"));
-        denial.ifPresent(cause -> Answers.refuse(
-                context,
-                403,
-                "'%s' is not authorized to run commands in this task: %s."
-                        .formatted(caller.principal().orElse("anonymous"), cause)));
-        return denial.isEmpty();
     }
 }

@@ -49,7 +49,7 @@ final class Relay {
     boolean checkAuthorized() {
         boolean valid = authorized.getAsBoolean();
         if (!valid) {
-            fail("The token has expired or been revoked, or the master is no longer the leader.");
+            fail("The token has expired, access has been revoked, or the master is no longer the leader.");
         }
         return valid;
     }

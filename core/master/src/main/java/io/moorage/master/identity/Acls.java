@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Mesos' access control lists: for each action rules of whom and what, of which the first that matches decides; where none does,
@@ -124,6 +125,20 @@ public record Acls(boolean permissive, Map<Action, List<Rule>> rules, Set<Role> 
     /** @throws IllegalArgumentException with a sentence if it is none */
     public static Acls parse(String json) {
         return AclReader.read(json);
+    }
+
+    /** Returns whether both have the same rules for a principal. */
+    boolean sameFor(Optional<String> principal, Acls other) {
+        return permissive == other.permissive
+                && Stream.of(Action.values())
+                        .allMatch(action -> rulesFor(action, principal).equals(other.rulesFor(action, principal)));
+    }
+
+    private List<Map.Entry<Boolean, Entity>> rulesFor(Action action, Optional<String> principal) {
+        return rules.getOrDefault(action, List.of()).stream()
+                .filter(rule -> rule.principals().matches(principal))
+                .map(rule -> Map.entry(rule.principals().allows(principal), rule.objects()))
+                .toList();
     }
 
     /** Returns the decisions of {@code run_tasks} for one caller, in a form that plugins can apply. */

@@ -5,7 +5,6 @@ import io.moorage.api.FrameworkInfo;
 import io.moorage.api.PluginId;
 import io.moorage.api.Role;
 import io.moorage.api.TaskKey;
-import io.moorage.api.tenancy.LaunchPolicy;
 import io.moorage.api.tenancy.Requester;
 import io.moorage.engine.command.Command;
 import io.moorage.engine.explain.Question.Subject;
@@ -33,34 +32,36 @@ public final class Authority {
             Action.GET_MAINTENANCE_SCHEDULE,
             Action.GET_MAINTENANCE_STATUS);
 
-    private final Acls acls;
+    private final ActiveRules rules;
     private final MasterLoop loop;
-    private final LaunchPolicy policy;
     private final Function<TaskKey, Optional<Role>> recordedRoles;
 
-    public Authority(IdentityConfig config, MasterLoop loop, Function<TaskKey, Optional<Role>> recordedRoles) {
-        this.acls = config.acls();
-        this.policy = config.launchPolicy();
+    public Authority(ActiveRules rules, MasterLoop loop, Function<TaskKey, Optional<Role>> recordedRoles) {
+        this.rules = rules;
         this.recordedRoles = recordedRoles;
         this.loop = loop;
     }
 
     Acls acls() {
-        return acls;
+        return rules.current().acls();
+    }
+
+    public ActiveRules rules() {
+        return rules;
     }
 
     /** Of something that no role has: a caller who is confined to roles has no part in it. */
     public boolean allows(Caller caller, Action action, Optional<String> object) {
-        return caller.owner() || (!caller.confined() && acls.allow(action, caller.principal(), object));
+        return caller.owner() || (!caller.confined() && acls().allow(action, caller.principal(), object));
     }
 
     private boolean allows(Caller caller, Action action, Role role) {
         return caller.owner()
-                || (caller.within(role) && acls.allow(action, caller.principal(), Optional.of(role.value())));
+                || (caller.within(role) && acls().allow(action, caller.principal(), Optional.of(role.value())));
     }
 
     private boolean allowsOf(Caller caller, Action action, FrameworkInfo framework, Optional<String> object) {
-        return caller.owner() || (caller.within(framework) && acls.allow(action, caller.principal(), object));
+        return caller.owner() || (caller.within(framework) && acls().allow(action, caller.principal(), object));
     }
 
     /** What they may see of the cluster. */
@@ -71,7 +72,7 @@ public final class Authority {
     /** They are shown what is made once for all of them. */
     private boolean seesAll(Caller caller) {
         return caller.owner()
-                || (!caller.confined() && VIEWS.stream().allMatch(view -> acls.allowAll(view, caller.principal())));
+                || (!caller.confined() && VIEWS.stream().allMatch(view -> acls().allowAll(view, caller.principal())));
     }
 
     private final class SightOf implements Sight {
@@ -151,7 +152,7 @@ public final class Authority {
 
     /** The same of one that shows everybody only what is theirs. */
     public boolean readsOwn(Caller caller, String path) {
-        return caller.owner() || acls.allow(Action.GET_ENDPOINT, caller.principal(), Optional.of(path));
+        return caller.owner() || acls().allow(Action.GET_ENDPOINT, caller.principal(), Optional.of(path));
     }
 
     public boolean sandbox(Caller caller, FrameworkId id) {
@@ -171,7 +172,7 @@ public final class Authority {
     }
 
     private boolean aclsAllow(Caller caller, Action action, FrameworkInfo framework) {
-        return acls.allow(action, caller.principal(), Optional.of(framework.user()));
+        return acls().allow(action, caller.principal(), Optional.of(framework.user()));
     }
 
     private boolean shares(Sight sight, FrameworkId id) {
@@ -185,19 +186,24 @@ public final class Authority {
 
     /** Returns the caller as plugins receive it. */
     public Requester requester(Caller caller) {
-        return new Requester(caller.principal(), caller.roles(), policy, acls.users(caller));
+        var current = rules.current();
+        return new Requester(
+                caller.principal(),
+                caller.roles(),
+                current.launchPolicy(),
+                current.acls().users(caller));
     }
 
     /** Whether they may read the files of all tasks that they see. */
     public boolean allSandboxes(Caller caller) {
-        return caller.owner() || (!caller.confined() && acls.allowAll(Action.ACCESS_SANDBOX, caller.principal()));
+        return caller.owner() || (!caller.confined() && acls().allowAll(Action.ACCESS_SANDBOX, caller.principal()));
     }
 
     /** Returns why the caller may not run commands in a container; empty if it may. */
     public Optional<String> execDenial(Caller caller, ExecPolicy.Container container, TaskKey task) {
-        return ExecPolicy.denial(acls, caller, container)
-                .or(() ->
-                        ExecPolicy.launchDenial(policy, caller, loop.published().state(), task));
+        return ExecPolicy.denial(acls(), caller, container)
+                .or(() -> ExecPolicy.launchDenial(
+                        rules.current().launchPolicy(), caller, loop.published().state(), task));
     }
 
     private Optional<FrameworkInfo> framework(FrameworkId id) {
@@ -210,7 +216,7 @@ public final class Authority {
                 || (!caller.readOnly()
                         && seesAll(caller)
                         && Stream.of(Action.MANAGE_PLUGIN, Action.MANAGE_TOKEN)
-                                .allMatch(action -> acls.allowAll(action, caller.principal())));
+                                .allMatch(action -> acls().allowAll(action, caller.principal())));
     }
 
     /** Whether they may install, remove and restart plugins, or the named one. */
@@ -232,8 +238,10 @@ public final class Authority {
                 && (reads
                         || (!caller.readOnly()
                                 && (caller.owner()
-                                        || acls.allow(
-                                                Action.USE_PLUGIN, caller.principal(), Optional.of(plugin.value())))));
+                                        || acls().allow(
+                                                        Action.USE_PLUGIN,
+                                                        caller.principal(),
+                                                        Optional.of(plugin.value())))));
     }
 
     /** Whether this master has the state on which {@link #mayUse} depends. */
@@ -306,6 +314,7 @@ public final class Authority {
             case Command.StartMaintenance c -> allows(caller, Action.START_MAINTENANCE, Optional.empty());
             case Command.StopMaintenance c -> allows(caller, Action.STOP_MAINTENANCE, Optional.empty());
             case Command.SignalTask c -> mayKill(caller, state, c.task());
+            case Command.ChangeRules c -> managesBackups(caller);
             case Command.ConfirmRestore c -> managesBackups(caller);
             case Command.AllowRestoreEdits c -> managesBackups(caller);
             case Command.SetSecret c -> managesSecrets(caller, c.secret().id().role());
@@ -373,7 +382,7 @@ public final class Authority {
         return allows(caller, Action.READ_CERTIFICATE_KEY, role)
                 && (caller.owner()
                         || caller.principal().isEmpty()
-                        || acls.grants(Action.READ_CERTIFICATE_KEY, caller.principal(), role));
+                        || acls().grants(Action.READ_CERTIFICATE_KEY, caller.principal(), role));
     }
 
     public boolean managesSecrets(Caller caller, Role role) {
@@ -394,7 +403,7 @@ public final class Authority {
         return allows(caller, action, role)
                 && (!caller.confined()
                         || (withinParent && !caller.roles().contains(role))
-                        || acls.grants(action, caller.principal(), role));
+                        || acls().grants(action, caller.principal(), role));
     }
 
     private boolean sees(Caller caller, Subject subject) {
@@ -427,7 +436,7 @@ public final class Authority {
                 return caller.owner()
                         || (!caller.readOnly()
                                 && role.map(caller::within).orElse(!caller.confined() || deed == Deed.RUN_TASK)
-                                && acls.allow(Action.valueOf(deed.name()), caller.principal(), object));
+                                && acls().allow(Action.valueOf(deed.name()), caller.principal(), object));
             }
         };
     }

@@ -5,13 +5,16 @@ import io.moorage.codec.text.InvalidTextException;
 import io.moorage.codec.text.SourceMap;
 import io.moorage.codec.text.UserJson;
 import io.moorage.codec.text.UserText;
+import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.MessageDigest;
 import java.util.HashMap;
+import java.util.HexFormat;
 import java.util.Map;
+import java.util.UUID;
 
 /**
  * Principals and their secrets, from a file in either of Mesos' formats: {@code {"credentials": [{"principal": ..., "secret": ...}]}}, or
@@ -19,15 +22,19 @@ import java.util.Map;
  */
 public final class Credentials {
     /** Nobody has a secret. */
-    public static final Credentials NONE = new Credentials(Map.of());
+    public static final Credentials NONE = new Credentials("", Map.of());
 
     private static final int FILE_BYTES_MAX = 16 << 20;
     private static final String EXPECTED_JSON = "expected {\"credentials\": [{\"principal\": NAME, \"secret\": TEXT}]}";
     private static final byte[] NOBODYS = new byte[32];
 
+    /** Empty for the credentials of a file, which stay in memory. */
+    private final String salt;
+
     private final Map<String, byte[]> hashes;
 
-    private Credentials(Map<String, byte[]> hashes) {
+    private Credentials(String salt, Map<String, byte[]> hashes) {
+        this.salt = salt;
         this.hashes = Map.copyOf(hashes);
     }
 
@@ -45,7 +52,7 @@ public final class Credentials {
 
     /** @throws IllegalArgumentException with a sentence that quotes no secret */
     public static Credentials parse(String text) {
-        return new Credentials(UserJson.looksLikeJson(text) ? ofJson(text) : ofLines(text));
+        return new Credentials("", UserJson.looksLikeJson(text) ? ofJson(text) : ofLines(text));
     }
 
     private static Map<String, byte[]> ofJson(String text) {
@@ -99,8 +106,47 @@ public final class Credentials {
     /** Takes as long for a wrong secret as for an unknown principal. */
     boolean has(String principal, String secret) {
         var known = hashes.get(principal);
-        boolean equal = MessageDigest.isEqual(known == null ? NOBODYS : known, hash(secret));
+        boolean equal = MessageDigest.isEqual(known == null ? NOBODYS : known, salted(salt, principal, hash(secret)));
         return equal && known != null;
+    }
+
+    public int size() {
+        return hashes.size();
+    }
+
+    /** Returns the credentials of a file in the form that may be stored, with a new random salt. */
+    String encode() {
+        return encode(UUID.randomUUID().toString()).encode();
+    }
+
+    private JsonObject encode(String newSalt) {
+        var salted = new JsonObject();
+        hashes.forEach(
+                (principal, hash) -> salted.put(principal, HexFormat.of().formatHex(salted(newSalt, principal, hash))));
+        return JsonObject.of("salt", newSalt, "sha256", salted);
+    }
+
+    /** Reads the result of {@link #encode()}. */
+    static Credentials decode(String encoded) {
+        var json = new JsonObject(encoded);
+        var hashes = new HashMap<String, byte[]>();
+        json.getJsonObject("sha256")
+                .forEach(entry -> hashes.put(
+                        entry.getKey(), HexFormat.of().parseHex(entry.getValue().toString())));
+        return new Credentials(json.getString("salt"), hashes);
+    }
+
+    /** Returns whether these credentials of a file are the encoded ones. */
+    boolean matches(String encoded) {
+        var json = new JsonObject(encoded);
+        return json.equals(encode(json.getString("salt")));
+    }
+
+    /** The principal is part of the salt, so that equal passwords have different hashes. */
+    private static byte[] salted(String salt, String principal, byte[] hash) {
+        return salt.isEmpty()
+                ? hash
+                : hash(salt + ":" + principal + ":" + HexFormat.of().formatHex(hash));
     }
 
     private static byte[] hash(String secret) {

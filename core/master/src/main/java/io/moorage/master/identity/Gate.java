@@ -22,6 +22,7 @@ public final class Gate {
     private final Proofs proofs;
     private final Authority authority;
     private final OpenAnswers open = new OpenAnswers();
+    private final OpenStreams streams;
 
     /** What a request is to prove, and how a refusal names it. */
     private enum Realm {
@@ -45,8 +46,9 @@ public final class Gate {
 
     public Gate(IdentityConfig config, Tokens tokens, Authority authority, MasterLoop loop, InstantSource clock) {
         this.config = config;
-        this.proofs = new Proofs(config.credentials(), tokens, loop, clock);
+        this.proofs = new Proofs(authority.rules(), tokens, loop, clock);
         this.authority = authority;
+        streams = new OpenStreams(authority.rules());
     }
 
     /** Whether the method of the request changes nothing. */
@@ -57,13 +59,29 @@ public final class Gate {
     /** Identifies the caller and applies the checks that precede the audit log. Responds and returns false if they fail. */
     public boolean authenticate(RoutingContext context, Operation<?, ?> operation) {
         var realm = realm(operation.permission(), reads(context));
-        var caller = realm.isEmpty() ? Optional.of(Caller.ANYBODY) : identify(context, realm.get());
+        var rules = authority.rules().current();
+        var caller = realm.isEmpty()
+                ? Optional.of(Caller.ANYBODY)
+                : ruleOwner(context, operation).or(() -> identify(context, realm.get()));
         if (caller.isEmpty() || rejects(context, operation, caller.get())) {
             return false;
         }
         caller.get().remember(context);
         caller.get().token().ifPresent(token -> open.opened(token, context));
+        if (realm.isPresent() && !caller.get().owner()) {
+            streams.watch(context, rules);
+        }
         return true;
+    }
+
+    /** ACLs also bind callers who are not authenticated, so the secret must be able to repair them there too. */
+    private Optional<Caller> ruleOwner(RoutingContext context, Operation<?, ?> operation) {
+        return operation.permission() == Permission.MANAGE_RULES
+                        && proofs.of(context.request().getHeader(HttpHeaders.AUTHORIZATION))
+                                instanceof Proofs.Found.Known known
+                        && known.caller().owner()
+                ? Optional.of(known.caller())
+                : Optional.empty();
     }
 
     private static Optional<Realm> realm(Permission permission, boolean reads) {
@@ -71,7 +89,7 @@ public final class Gate {
             case PUBLIC, OWN_CREDENTIAL, MASTER -> Optional.empty();
             case READ, METRICS, AGENT_METRICS, PLUGIN ->
                 Optional.of(reads ? Realm.NATIVE_READONLY : Realm.NATIVE_READWRITE);
-            case WRITE, OWN_TOKEN, MANAGE_PLUGINS, MANAGE_MASTERS, MANAGE_BACKUPS ->
+            case WRITE, OWN_TOKEN, MANAGE_PLUGINS, MANAGE_MASTERS, MANAGE_BACKUPS, MANAGE_RULES ->
                 Optional.of(Realm.NATIVE_READWRITE);
             case MESOS_READ, MESOS_READ_ENDPOINT, MESOS_LOGS -> Optional.of(Realm.READONLY);
             case MESOS_WRITE, MESOS_WRITE_ENDPOINT -> Optional.of(Realm.READWRITE);
@@ -130,6 +148,10 @@ public final class Gate {
                 unless(
                         authority.managesBackups(caller),
                         "Backups and restores require an administrator, who may view everything and manage all plugins and tokens.");
+            case MANAGE_RULES ->
+                unless(
+                        authority.managesBackups(caller),
+                        "The rules require an administrator, who may view everything and manage all plugins and tokens.");
             // No default, so that a new permission does not compile until it is checked.
             case PUBLIC, OWN_CREDENTIAL, MASTER, READ, WRITE, OWN_TOKEN, METRICS, PLUGIN -> Optional.empty();
             case MESOS_READ, MESOS_WRITE, MESOS_FRAMEWORK, MESOS_READ_ENDPOINT, MESOS_WRITE_ENDPOINT, MESOS_LOGS ->
@@ -159,6 +181,10 @@ public final class Gate {
                 return Optional.of(known.caller());
             }
             case Proofs.Found.Nobody nobody -> refuse(context, realm);
+            case Proofs.Found.UnsettledPassword unsettled -> {
+                context.response().putHeader("retry-after", "1");
+                json(context, 503, "This master is not the leader and cannot validate your password yet.");
+            }
             case Proofs.Found.Unsettled unsettled -> {
                 context.response().putHeader("retry-after", "1");
                 json(context, 503, "This master is not the leader and cannot validate your token yet.");
@@ -186,14 +212,22 @@ public final class Gate {
                         && authority.manages(known.caller(), Optional.empty()));
     }
 
-    /** Returns false once the caller's token has expired or been revoked. */
-    public boolean stillValid(Caller caller) {
-        return caller.token().map(proofs::valid).orElse(true);
+    /** Returns false once the request's token has expired or been revoked, or its password has been changed or removed. */
+    public boolean stillValid(RoutingContext context) {
+        var caller = Caller.of(context);
+        if (caller.token().isPresent()) {
+            return proofs.valid(caller.token().get());
+        }
+        return caller.owner()
+                || caller.principal().isEmpty()
+                || !(proofs.ofScraper(context.request().getHeader(HttpHeaders.AUTHORIZATION))
+                        instanceof Proofs.Found.Nobody);
     }
 
     /** Ends what is still being answered to tokens that are not valid any more. Once in a while. */
     public void endExpired() {
         open.endUnless(proofs::valid);
+        streams.endUnless(this::stillValid);
     }
 
     private static void refuse(RoutingContext context, Realm realm) {

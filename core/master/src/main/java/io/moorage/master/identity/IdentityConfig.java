@@ -2,6 +2,7 @@ package io.moorage.master.identity;
 
 import io.moorage.api.tenancy.LaunchPolicy;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -14,6 +15,7 @@ import java.util.Optional;
  * @param secret the file that all masters of a cluster have: by it they take each other's tokens, and speak TLS; whoever has one asks
  *     everybody. Absent: one in the master's data, for tokens alone
  * @param oidc the identity provider for single sign-on
+ * @param ruleFlags what the flags of the credentials, ACLs and launch policy named at the start
  */
 public record IdentityConfig(
         boolean readonly,
@@ -23,32 +25,59 @@ public record IdentityConfig(
         Acls acls,
         Optional<Path> secret,
         LaunchPolicy launchPolicy,
-        Optional<OidcConfig> oidc) {
+        Optional<OidcConfig> oidc,
+
+        List<RuleContent> ruleFlags) {
     public IdentityConfig {
         readonly |= secret.isPresent();
         readwrite |= secret.isPresent();
         frameworks |= secret.isPresent();
+        ruleFlags = List.copyOf(ruleFlags);
     }
 
     /** Nobody is asked: for loopback. */
     public static final IdentityConfig OPEN = new IdentityConfig(
-            false, false, false, Credentials.NONE, Acls.NONE, Optional.empty(), LaunchPolicy.NONE, Optional.empty());
+            false,
+            false,
+            false,
+            Credentials.NONE,
+            Acls.NONE,
+            Optional.empty(),
+            LaunchPolicy.NONE,
+            Optional.empty(),
+            List.of());
 
     /** Everybody is asked. */
     public static IdentityConfig asking(Credentials credentials, Acls acls) {
         return new IdentityConfig(
-                true, true, true, credentials, acls, Optional.empty(), LaunchPolicy.NONE, Optional.empty());
+                true, true, true, credentials, acls, Optional.empty(), LaunchPolicy.NONE, Optional.empty(), List.of());
     }
 
     /** The same with the secret of a cluster. */
     public IdentityConfig with(Path clusterSecret) {
         return new IdentityConfig(
-                readonly, readwrite, frameworks, credentials, acls, Optional.of(clusterSecret), launchPolicy, oidc);
+                readonly,
+                readwrite,
+                frameworks,
+                credentials,
+                acls,
+                Optional.of(clusterSecret),
+                launchPolicy,
+                oidc,
+                ruleFlags);
     }
 
     public IdentityConfig signingInWith(OidcConfig provider) {
         return new IdentityConfig(
-                readonly, readwrite, frameworks, credentials, acls, secret, launchPolicy, Optional.of(provider));
+                readonly,
+                readwrite,
+                frameworks,
+                credentials,
+                acls,
+                secret,
+                launchPolicy,
+                Optional.of(provider),
+                ruleFlags);
     }
 
     public boolean asksSomebody() {

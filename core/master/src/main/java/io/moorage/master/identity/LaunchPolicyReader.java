@@ -3,21 +3,27 @@ package io.moorage.master.identity;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.moorage.api.Role;
+import io.moorage.api.tenancy.IdPrefix;
 import io.moorage.api.tenancy.LaunchPolicy;
 import io.moorage.api.tenancy.LaunchRules;
 import io.moorage.codec.text.InvalidTextException;
 import io.moorage.codec.text.SourceMap;
 import io.moorage.codec.text.UserJson;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Reads the launch policy. Rejects misspelled keys, which would silently disable a rule. */
 public final class LaunchPolicyReader {
+    private static final int PREFIXES_MAX = 500;
+    private static final int PREFIX_LENGTH_MAX = 63;
+    private static final Pattern PREFIX = Pattern.compile("/?[a-z0-9]+([-./][a-z0-9]+)*");
     private static final Set<String> PATH_RULES = Set.of("host_paths", "read_only_host_paths", "file_uris");
 
     private final SourceMap source = new SourceMap();
@@ -33,14 +39,59 @@ public final class LaunchPolicyReader {
     }
 
     private LaunchPolicy policy(JsonNode file) {
-        requireKnown(file, Stream.of("roles", "default", "enforce_stored"));
+        requireKnown(file, Stream.of("roles", "default", "enforce_stored", "id_prefixes"));
         var entries = field(file, "roles", JsonNode::isObject, "an object");
         var roles = new HashMap<Role, LaunchRules>();
-        entries.fieldNames().forEachRemaining(name -> roles.put(new Role(name), rules(entries, name)));
+        entries.fieldNames().forEachRemaining(name -> roles.put(role(entries, name), rules(entries, name)));
         return new LaunchPolicy(
                 roles,
                 file.has("default") ? Optional.of(rules(file, "default")) : Optional.empty(),
-                flag(file, "enforce_stored", false));
+                flag(file, "enforce_stored", false),
+                prefixes(
+                        field(file, "id_prefixes", JsonNode::isObject, "an object that maps roles to lists of names")));
+    }
+
+    private Role role(JsonNode parent, String name) {
+        try {
+            return new Role(name);
+        } catch (IllegalArgumentException e) {
+            throw new InvalidTextException(source.line(parent, name), "'%s' is not a valid role name".formatted(name));
+        }
+    }
+
+    private List<IdPrefix> prefixes(JsonNode entries) {
+        var prefixes = new ArrayList<IdPrefix>();
+        entries.fieldNames().forEachRemaining(role -> {
+            int line = source.line(entries, role);
+            for (var name : values(entries, role)) {
+                if (name.length() > PREFIX_LENGTH_MAX || !PREFIX.matcher(name).matches()) {
+                    throw new InvalidTextException(
+                            line,
+                            "'%.80s' must be a name or path of at most %d lower-case letters, digits and inner dashes or dots, such as 'red' or '/shop/red'"
+                                    .formatted(name, PREFIX_LENGTH_MAX));
+                }
+                if (prefixes.size() == PREFIXES_MAX) {
+                    throw new InvalidTextException(line, "too many ID prefixes (limit %d)".formatted(PREFIXES_MAX));
+                }
+                var added = new IdPrefix(name.startsWith("/") ? name : "/" + name, role(entries, role));
+                prefixes.forEach(other -> requireSeparate(added, other, line));
+                prefixes.add(added);
+            }
+        });
+        return prefixes;
+    }
+
+    private static void requireSeparate(IdPrefix added, IdPrefix other, int line) {
+        if (added.conflictsWith(other) || other.conflictsWith(added)) {
+            throw new InvalidTextException(
+                    line,
+                    "prefix '%s' of role '%s' overlaps prefix '%s' of role '%s' in IDs or DNS names"
+                            .formatted(
+                                    added.path(),
+                                    added.role().value(),
+                                    other.path(),
+                                    other.role().value()));
+        }
     }
 
     private LaunchRules rules(JsonNode parent, String name) {

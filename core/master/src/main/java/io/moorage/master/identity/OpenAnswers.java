@@ -32,11 +32,11 @@ final class OpenAnswers {
         }
     }
 
-    private static boolean over(HttpServerResponse response) {
+    static boolean over(HttpServerResponse response) {
         return response.ended() || response.closed();
     }
 
-    private static void end(RoutingContext context) {
+    static void end(RoutingContext context) {
         var connection = context.request().connection();
         context.vertx().runOnContext(nothing -> connection.close());
     }

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * taken as the secret of a Basic one, too, for tools that know nothing else.
  */
 final class Proofs {
-    private final Credentials credentials;
+    private final ActiveRules rules;
     private final Tokens tokens;
     private final MasterLoop loop;
     private final InstantSource clock;
@@ -27,10 +27,13 @@ final class Proofs {
 
         /** The token is one of ours, and this master does not know yet whether it was revoked. */
         record Unsettled(String tokenId) implements Found {}
+
+        /** This master does not know whether the password has changed; {@code lastKnown} is the result if it has not. */
+        record UnsettledPassword(Found lastKnown) implements Found {}
     }
 
-    Proofs(Credentials credentials, Tokens tokens, MasterLoop loop, InstantSource clock) {
-        this.credentials = credentials;
+    Proofs(ActiveRules rules, Tokens tokens, MasterLoop loop, InstantSource clock) {
+        this.rules = rules;
         this.tokens = tokens;
         this.loop = loop;
         this.clock = clock;
@@ -63,12 +66,15 @@ final class Proofs {
         }
         var principal = said.substring(0, colon);
         var secret = said.substring(colon + 1);
-        if (credentials.has(principal, secret)) {
-            return new Found.Known(Caller.of(principal));
-        }
         // The principal of a single sign-on contains a colon, and a token never does.
         int last = said.lastIndexOf(':');
-        var found = bearer(said.substring(last + 1));
+        var token = said.substring(last + 1);
+        boolean listed = rules.current().credentials().has(principal, secret);
+        if (listed || tokens.read(token).isEmpty()) {
+            var lastKnown = listed ? new Found.Known(Caller.of(principal)) : new Found.Nobody();
+            return rules.settled() ? lastKnown : new Found.UnsettledPassword(lastKnown);
+        }
+        var found = bearer(token);
         boolean another = found instanceof Found.Known known
                 && !known.caller().principal().equals(Optional.of(said.substring(0, last)));
         return another ? new Found.Nobody() : found;
@@ -100,6 +106,9 @@ final class Proofs {
      */
     Found ofScraper(@Nullable String authorization) {
         var found = of(authorization);
+        if (found instanceof Found.UnsettledPassword password) {
+            return password.lastKnown();
+        }
         return found instanceof Found.Unsettled unsettled
                 ? loop.committed()
                         .flatMap(decided -> known(decided, unsettled.tokenId()))

@@ -61,6 +61,7 @@ public enum Lane {
             case Command.IssueToken c -> CALLS;
             case Command.RevokeToken c -> CALLS;
             case Command.SetSecret c -> CALLS;
+            case Command.ChangeRules c -> CALLS;
             case Command.RemoveSecret c -> CALLS;
             case Command.Explain c -> READS;
             case Command.SignalTask c -> CALLS;

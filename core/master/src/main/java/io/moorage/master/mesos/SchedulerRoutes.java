@@ -11,6 +11,7 @@ import io.moorage.engine.effect.Ticket;
 import io.moorage.master.history.Chronicle;
 import io.moorage.master.identity.Authority;
 import io.moorage.master.identity.Caller;
+import io.moorage.master.identity.OpenStreams;
 import io.moorage.master.loop.MasterLoop;
 import io.moorage.master.secrets.InlineSecrets;
 import io.moorage.master.secrets.Secrets;
@@ -176,6 +177,7 @@ public final class SchedulerRoutes implements Feature {
                         open(context, incarnation, streamId, encoding.get()),
                         () -> new Said(List.of(rejected.error()), true));
             case Verdict.Subscribe subscribe -> {
+                OpenStreams.keepWhile(context, () -> streams.subscriptions().authorized(incarnation, permissions));
                 // The loop may answer before this method returns.
                 streams.opened(incarnation, open(context, incarnation, streamId, encoding.get()));
                 boolean taken = loop.offer(

@@ -16,6 +16,7 @@ import io.moorage.protocol.api.PeerApi;
 import io.moorage.protocol.api.PluginApi;
 import io.moorage.protocol.api.RightsApi;
 import io.moorage.protocol.api.RoleApi;
+import io.moorage.protocol.api.RulesApi;
 import io.moorage.protocol.api.SecretApi;
 import io.moorage.protocol.api.SharingApi;
 import io.moorage.protocol.api.StateApi;
@@ -51,8 +52,8 @@ public record ApiArea(String tag, String description, List<Class<?>> declaration
             new ApiArea("plugins", "Plugins of the master and agents", List.of(PluginApi.class)),
             new ApiArea(
                     "security",
-                    "Access tokens and secrets",
-                    List.of(TokenApi.class, LoginApi.class, RightsApi.class, SecretApi.class)),
+                    "Access tokens, secrets and rules",
+                    List.of(TokenApi.class, LoginApi.class, RightsApi.class, SecretApi.class, RulesApi.class)),
             new ApiArea("backup", "Backup and restore", List.of(BackupApi.class)),
             new ApiArea("workloads", "Workloads of every kind", List.of(WorkloadApi.class)),
             new ApiArea("batch", "Batch jobs and workflows", List.of()),

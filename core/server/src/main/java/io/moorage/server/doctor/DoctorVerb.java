@@ -16,6 +16,7 @@ import io.moorage.cli.text.Words;
 import io.moorage.engine.state.RestoreHold;
 import io.moorage.protocol.api.LoginApi;
 import io.moorage.protocol.api.PluginApi;
+import io.moorage.protocol.api.RulesApi;
 import io.moorage.protocol.json.RecordReader;
 import io.moorage.server.backup.RestoreVerb;
 import io.moorage.server.plugins.LocalAgents;
@@ -96,6 +97,7 @@ public final class DoctorVerb extends AskingVerb {
         agents();
         grid(master.get("/moorage/v1/grid").json());
         if (ready.ok()) {
+            rules(master.get("/moorage/v1/rules"));
             PreemptionCheck.warning(master)
                     .ifPresent(warning -> findings.add(new Finding(true, true, "sharing", warning)));
         }
@@ -142,6 +144,19 @@ public final class DoctorVerb extends AskingVerb {
                     "sign-on",
                     "the identity provider '%s' responds."
                             .formatted(check.path("issuer").asText()));
+        }
+    }
+
+    /** Only administrators can read the rules, and older masters have no such route. */
+    private void rules(Answer answer) {
+        if (answer.ok()) {
+            var rules = RecordReader.RESPONSE.read(answer.json(), RulesApi.Rules.class);
+            if (rules.version() > 0) {
+                good("rules", "version %d; see 'moor rules'.".formatted(rules.version()));
+            }
+            rules.files().stream()
+                    .flatMap(file -> file.warning().stream())
+                    .forEach(warning -> findings.add(new Finding(true, true, "rules", warning)));
         }
     }
 

@@ -8,9 +8,13 @@ import io.moorage.master.identity.Acls;
 import io.moorage.master.identity.Credentials;
 import io.moorage.master.identity.IdentityConfig;
 import io.moorage.master.identity.LaunchPolicyReader;
+import io.moorage.master.identity.RuleContent;
+import io.moorage.master.identity.RuleKind;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -96,19 +100,30 @@ final class IdentityOptions {
 
     IdentityConfig config() {
         try {
+            var flags = new ArrayList<RuleContent>();
+            var passwords = credentials.isPresent() ? Credentials.read(path(credentials.get())) : Credentials.NONE;
+            credentials.ifPresent(
+                    file -> flags.add(new RuleContent(RuleKind.CREDENTIALS, "", passwords, regular(file))));
+            var lists = acls.map(given -> given.stripLeading().startsWith("{")
+                    ? RuleContent.parse(RuleKind.ACLS, given, Optional.empty())
+                    : read(RuleKind.ACLS, given));
+            var policy = launchPolicy.map(file -> read(RuleKind.LAUNCH_POLICY, file));
+            lists.ifPresent(flags::add);
+            policy.ifPresent(flags::add);
             return new IdentityConfig(
                     everybody || readonly,
                     everybody || readwrite,
                     everybody || frameworks,
-                    credentials.isPresent() ? Credentials.read(path(credentials.get())) : Credentials.NONE,
-                    (acls.isPresent() ? readAcls(acls.get()) : Acls.NONE)
+                    passwords,
+                    lists.map(RuleContent::text)
+                            .map(Acls::parse)
+                            .orElse(Acls.NONE)
                             .onlyIn(roles.stream().map(Role::new).collect(Collectors.toUnmodifiableSet()))
                             .submittingRoot(rootSubmissions),
                     clusterSecret,
-                    launchPolicy
-                            .map(file -> UserFile.read(path(file).toString(), LaunchPolicyReader::read))
-                            .orElse(LaunchPolicy.NONE),
-                    oidc.config(everybody || readwrite || clusterSecret.isPresent()));
+                    policy.map(RuleContent::text).map(LaunchPolicyReader::read).orElse(LaunchPolicy.NONE),
+                    oidc.config(everybody || readwrite || clusterSecret.isPresent(), flags::add),
+                    flags);
         } catch (NoSuchFileException missing) {
             throw FailedException.usage(
                     "Cannot load --credentials or --acls.",
@@ -122,10 +137,13 @@ final class IdentityOptions {
         }
     }
 
-    private static Acls readAcls(String fileOrJson) {
-        return fileOrJson.stripLeading().startsWith("{")
-                ? Acls.parse(fileOrJson)
-                : UserFile.read(path(fileOrJson).toString(), Acls::parse);
+    static RuleContent read(RuleKind kind, String file) {
+        return UserFile.read(path(file).toString(), text -> RuleContent.parse(kind, text, regular(file)));
+    }
+
+    /** A pipe cannot be read a second time. */
+    private static Optional<Path> regular(String file) {
+        return Optional.of(path(file).toAbsolutePath()).filter(Files::isRegularFile);
     }
 
     private static Path path(String said) {

@@ -6,6 +6,8 @@ import io.moorage.cli.command.Ttl;
 import io.moorage.codec.text.InvalidTextException;
 import io.moorage.master.identity.GroupMapping;
 import io.moorage.master.identity.OidcConfig;
+import io.moorage.master.identity.RuleContent;
+import io.moorage.master.identity.RuleKind;
 import io.moorage.master.tokens.TokenIssuer;
 import java.io.ByteArrayInputStream;
 import java.net.URI;
@@ -17,6 +19,7 @@ import java.security.cert.CertificateFactory;
 import java.security.cert.X509Certificate;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import picocli.CommandLine.Option;
 
@@ -69,7 +72,7 @@ final class OidcOptions {
     private String tokenTtl = "12h";
 
     /** Reads the files, but does not contact the provider. */
-    Optional<OidcConfig> config(boolean authenticatesChanges) {
+    Optional<OidcConfig> config(boolean authenticatesChanges, Consumer<RuleContent> ruleFlags) {
         if (Stream.of(issuer, clientId, clientSecret, groups, authorities).allMatch(Optional::isEmpty)) {
             return Optional.empty();
         }
@@ -86,7 +89,9 @@ final class OidcOptions {
         if (!scopes.stream().allMatch(scope -> scope.matches("[!-~]+"))) {
             throw invalid("--oidc-scopes must be names separated by commas.");
         }
-        var mapping = UserFile.read(groups.get().toString(), GroupMapping::parse);
+        var groupsFile = IdentityOptions.read(RuleKind.OIDC_GROUPS, groups.get().toString());
+        ruleFlags.accept(groupsFile);
+        var mapping = GroupMapping.parse(groupsFile.text());
         try {
             return Optional.of(new OidcConfig(
                     new URI(issuer.get()),

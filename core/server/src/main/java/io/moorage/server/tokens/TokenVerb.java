@@ -6,18 +6,12 @@ import io.moorage.cli.client.Credential;
 import io.moorage.cli.client.ExitCode;
 import io.moorage.cli.client.FailedException;
 import io.moorage.cli.client.Json;
-import io.moorage.cli.client.MasterClient;
 import io.moorage.cli.client.MasterSearch;
 import io.moorage.cli.client.Surroundings;
 import io.moorage.cli.command.AskingVerb;
 import io.moorage.cli.command.Ttl;
 import io.moorage.cli.text.Table;
 import io.moorage.protocol.api.TokenApi;
-import io.moorage.trust.Authority;
-import io.moorage.trust.Certificates;
-import io.moorage.trust.ClusterSecret;
-import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -39,8 +33,6 @@ import picocli.CommandLine.Parameters;
         })
 public final class TokenVerb extends AskingVerb {
     private static final ApiRequest<?, TokenApi.TokenList> LIST = ApiRequest.of(TokenApi.LIST_TOKENS);
-    private static final int UNAUTHORIZED = 401;
-    private static final int FORBIDDEN = 403;
 
     enum Action {
         create,
@@ -92,39 +84,8 @@ public final class TokenVerb extends AskingVerb {
         };
     }
 
-    /** As who one is, and if that is not enough, as the owner of the master's secret. */
     private Answer ask(ApiRequest<?, ?> request) {
-        var master = master();
-        var answer = master.send(request);
-        if (answer.status() != UNAUTHORIZED && answer.status() != FORBIDDEN) {
-            return answer;
-        }
-        try {
-            return OwnerToken.make(secret.or(() -> ofCluster(master)), surroundings())
-                    .map(token -> master.bearing(token).send(request))
-                    .orElse(answer);
-        } catch (IOException unusable) {
-            throw FailedException.refused(
-                    "Cannot load the master's secret.",
-                    String.valueOf(unusable.getMessage()),
-                    "Specify another file with --secret, or set MOOR_TOKEN.");
-        }
-    }
-
-    /** Where 'moor cluster init' puts the secret of masters that speak https. */
-    private Optional<Path> ofCluster(MasterClient master) {
-        return Optional.of(surroundings().moorHome().resolve("cluster.secret"))
-                .filter(file -> master.address().secure() && Files.isReadable(file))
-                .filter(file -> master.cluster().stream().allMatch(cluster -> isSecretOf(cluster, file)));
-    }
-
-    private static boolean isSecretOf(String cluster, Path file) {
-        try {
-            return cluster.equals(Certificates.fingerprint(
-                    Authority.of(ClusterSecret.read(file)).certificate()));
-        } catch (IOException unusable) {
-            return true; // The attempt to use it reports the error.
-        }
+        return new OwnerFallback(master(), secret, surroundings()).send(request);
     }
 
     private ExitCode create() {

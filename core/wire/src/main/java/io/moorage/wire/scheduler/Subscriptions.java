@@ -110,6 +110,12 @@ public final class Subscriptions {
         }
     }
 
+    /** Returns whether a stream's framework could still subscribe with its current roles. */
+    public synchronized boolean authorized(Incarnation incarnation, Permissions permissions) {
+        var subscription = byIncarnation.get(incarnation);
+        return subscription == null || forbidden(subscription.info, permissions).isEmpty();
+    }
+
     /** The roles of a framework, if one of them is not for its principal. */
     private static Optional<String> forbidden(FrameworkInfo info, Permissions permissions) {
         return info.roles().stream()

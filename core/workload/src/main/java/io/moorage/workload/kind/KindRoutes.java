@@ -166,6 +166,11 @@ public final class KindRoutes {
         turn.caller().violation(role).ifPresent(message -> {
             throw new RejectedException(403, message);
         });
+        if (existing.filter(old -> old.role().equals(role)).isEmpty()) {
+            turn.caller().policy().idViolation(role, id).ifPresent(message -> {
+                throw new RejectedException(403, message);
+            });
+        }
         if (!role.equals(Role.DEFAULT)) {
             json.put("role", role.value());
         }

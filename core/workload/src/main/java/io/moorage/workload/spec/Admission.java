@@ -74,6 +74,8 @@ public record Admission(TaskSpec spec, Optional<String> rejection) {
         workloads
                 .filter(workload -> caller.owns(workload.getValue().claim().role()))
                 .forEach(workload -> violation(caller, workload.getValue())
+                        .or(() -> caller.policy()
+                                .idViolation(workload.getValue().claim().role(), workload.getKey()))
                         .ifPresent(message -> found.put(workload.getKey(), message)));
         return found;
     }

@@ -29,6 +29,10 @@ public final class Commands {
     public Result<List<Job>> create(Turn turn, JsonNode body, boolean keep) {
         return DefinitionReader.read(body)
                 .flatMap(given -> JobAdmission.admit(turn.caller(), given, List.of()))
+                .flatMap(given -> JobAdmission.checkPrefixes(
+                        turn.caller(),
+                        given,
+                        state.stored().jobsOfRun(body.path("id").asText())))
                 .flatMap(given -> checkIds(List.of(body.path("id").asText()), given))
                 .flatMap(given -> checkIds(given.stream().map(JobDefinition::id).toList(), given))
                 .flatMap(given -> checkLimits(given, List.of()))
@@ -65,6 +69,7 @@ public final class Commands {
                 .flatMap(given -> body.path("id").asText().equals(id)
                         ? JobAdmission.admit(turn.caller(), given, previous)
                         : otherId(id))
+                .flatMap(given -> JobAdmission.checkPrefixes(turn.caller(), given, previous))
                 .flatMap(given -> checkLimits(given, jobs))
                 .flatMap(given -> Correction.plan(workflow.get(), given))
                 .flatMap(correction -> checkIds(

@@ -24,6 +24,25 @@ final class JobAdmission {
                 : body;
     }
 
+    /**
+     * Returns the jobs unless one of their IDs is reserved for another role.
+     *
+     * @param existing the jobs that they replace or are a run of, which may predate the reservation
+     */
+    static Result<List<JobDefinition>> checkPrefixes(
+            Requester caller, List<JobDefinition> jobs, List<JobDefinition> existing) {
+        var policy = caller.policy();
+        boolean predates = existing.stream()
+                .anyMatch(old -> old.role().equals(jobs.getFirst().role())
+                        && policy.idViolation(old.role(), old.id()).isPresent());
+        return jobs.stream()
+                .flatMap(job -> policy.idViolation(job.role(), job.id()).stream())
+                .filter(message -> !predates)
+                .findFirst()
+                .<Result<List<JobDefinition>>>map(message -> Result.refused(Kind.FORBIDDEN, "%s", message))
+                .orElseGet(() -> new Result.Ok<>(jobs));
+    }
+
     /** Returns the jobs with their role and user. They replace {@code previous}, which is empty for a new definition. */
     static Result<List<JobDefinition>> admit(
             Requester caller, List<JobDefinition> definitions, List<JobDefinition> previous) {

@@ -2,6 +2,7 @@ package io.moorage.batch.engine;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.moorage.api.tenancy.Requester;
+import io.moorage.batch.model.JobDefinition;
 import io.moorage.batch.model.JobLimits;
 import io.moorage.batch.model.StoredDefinition;
 import io.moorage.framework.model.Refusal.Kind;
@@ -42,6 +43,12 @@ public final class StoredDefinitions {
                 : Result.refused(Kind.NOT_FOUND, "Stored definition '%.80s' does not exist.", id);
     }
 
+    /** Returns the jobs of the definition whose runs have such an ID; empty if there is none. */
+    List<JobDefinition> jobsOfRun(String id) {
+        var stored = byId.get(id.substring(0, Math.max(0, id.lastIndexOf('-'))));
+        return stored == null ? List.of() : stored.jobs();
+    }
+
     /** Creates or replaces a definition. Unless {@code keep} is set, it is only validated. */
     public Result<StoredDefinition> put(Requester caller, String id, JsonNode body, boolean keep) {
         var old = Optional.ofNullable(byId.get(id));
@@ -59,7 +66,9 @@ public final class StoredDefinitions {
         return StoredDefinition.read(
                         old.map(one -> JobAdmission.withRole(body, one.role())).orElse(body))
                 .flatMap(given -> given.id().equals(id)
-                        ? JobAdmission.admit(caller, given.jobs(), previous).flatMap(given::withJobs)
+                        ? JobAdmission.admit(caller, given.jobs(), previous)
+                                .flatMap(jobs -> JobAdmission.checkPrefixes(caller, jobs, previous))
+                                .flatMap(given::withJobs)
                         : Commands.otherId(id))
                 .map(stored -> {
                     if (keep) {

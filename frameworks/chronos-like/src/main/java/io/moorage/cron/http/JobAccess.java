@@ -41,6 +41,11 @@ record JobAccess(CronState state, Requester caller) {
     /** Returns the definition to store. An unchanged task is exempt, so that a stored job can be disabled. */
     JobDefinition admit(JobDefinition given) {
         var job = admitTask(given);
+        if (state.job(job.name())
+                .filter(old -> old.definition().role().equals(job.role()))
+                .isEmpty()) {
+            caller.policy().idViolation(job.role(), job.name().value()).ifPresent(JobAccess::forbid);
+        }
         job.webhookViolation(caller).filter(violation -> !keepsWebhook(job)).ifPresent(JobAccess::forbid);
         return job;
     }

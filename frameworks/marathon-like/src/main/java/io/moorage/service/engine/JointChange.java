@@ -124,6 +124,7 @@ final class JointChange {
             }
             return;
         }
+        DefinitionRules.reservedGroup(turn.caller(), wanted, stored.isEmpty()).ifPresent(this::refuse);
         if (stored.isEmpty() && ++groups > GROUPS_MAX) {
             refuse(Refusal.of(
                     Kind.INVALID,
@@ -241,6 +242,13 @@ final class JointChange {
         var admission = Admission.of(turn.caller(), given.spec(), stored.map(AppDefinition::spec));
         var admitted = given.withSpec(admission.spec());
         DefinitionRules.policy(turn.caller(), admitted).ifPresent(this::refuse);
+        var role = admitted.roles().role();
+        if (stored.filter(old -> old.roles().role().equals(role)).isEmpty()) {
+            turn.caller()
+                    .policy()
+                    .idViolation(role, given.id().value())
+                    .ifPresent(message -> refuse(Refusal.of(Kind.FORBIDDEN, message)));
+        }
         return admitted;
     }
 

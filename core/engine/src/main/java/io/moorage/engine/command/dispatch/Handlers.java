@@ -77,6 +77,7 @@ import io.moorage.engine.command.plugins.SubscribePluginHandler;
 import io.moorage.engine.command.roles.SetPrioritiesHandler;
 import io.moorage.engine.command.roles.SetQuotasHandler;
 import io.moorage.engine.command.roles.SetWeightsHandler;
+import io.moorage.engine.command.rules.RulesHandler;
 import io.moorage.engine.command.scheduler.PluginPuts;
 import io.moorage.engine.command.scheduler.SchedulerCallHandler;
 import io.moorage.engine.command.scheduler.SchedulerCallHandler.Caller;
@@ -212,6 +213,7 @@ public final class Handlers {
             case RevokeToken c -> answer(parts, c.ticket(), revokeToken.handle(view, c, now));
             case Command.SetSecret c -> answer(parts, c.ticket(), SecretHandler.set(view, c));
             case Command.RemoveSecret c -> answer(parts, c.ticket(), SecretHandler.remove(view, c.id()));
+            case Command.ChangeRules c -> answer(parts, c.ticket(), RulesHandler.change(view, c));
             case Command.SignalTask c -> answer(parts, c.ticket(), SignalHandler.handle(view, c));
             case Explain c -> accept(parts, explain.handle(view, c, now));
             case DeactivateAgent c -> answer(parts, c.ticket(), deactivateAgent.handle(view, c, now));

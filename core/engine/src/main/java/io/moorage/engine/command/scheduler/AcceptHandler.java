@@ -68,7 +68,7 @@ final class AcceptHandler {
                 offers::contains,
                 () -> view.allocation().offersOf(first.agentId()));
         var use = new OfferUse(view, draft, frameworkId, role, agent.get(), offered, devices, caller.faults(), now);
-        var authorization = new LaunchAuthorization(view, draft, caller, role, stored.exempt(caller), now);
+        var authorization = new LaunchAuthorization(view, draft, caller, role, stored.declaration(caller), now);
         use.apply(authorization.filter(call.operations()), validation, alike);
         Rescinds.holding(view, draft, agent.get(), use.destroyed(), offers);
         boolean used = !use.left().equals(offered);

@@ -32,6 +32,10 @@ final class LaunchAuthorization {
     private final SchedulerCallHandler.Caller caller;
     private final Role role;
     private final Set<String> exempt;
+
+    /** The previous policy, until the plugin has declared the workloads that it accepted under that one. */
+    private final Optional<Requester> previous;
+
     private final Instant now;
     private final Requester requester;
 
@@ -40,15 +44,20 @@ final class LaunchAuthorization {
             Result.Draft draft,
             SchedulerCallHandler.Caller caller,
             Role role,
-            Optional<Set<String>> declared,
+            Optional<StoredWorkloads.Declaration> declared,
             Instant now) {
         this.view = view;
         this.draft = draft;
         this.caller = caller;
         this.role = role;
-        this.exempt = declared.orElse(Set.of());
+        var policy = view.launchPolicy();
+        var honored = declared.filter(declaration -> !policy.enforceStored());
+        exempt = honored.map(StoredWorkloads.Declaration::exempt).orElse(Set.of());
+        previous = honored.map(StoredWorkloads.Declaration::policy)
+                .filter(old -> !old.equals(policy))
+                .map(old -> Requester.of(List.of(), old));
         this.now = now;
-        var listed = Requester.of(caller.confinedTo(), view.config().launchPolicy());
+        var listed = Requester.of(caller.confinedTo(), policy);
         boolean unchecked = declared.isEmpty()
                 && view.framework(caller.frameworkId())
                         .filter(DecidedFramework::servesTenants)
@@ -74,7 +83,7 @@ final class LaunchAuthorization {
 
     /** The submitter of a plugin's task is unknown, so the role is restricted if any tenant could have used it. */
     private static LaunchPolicy restrictingTenants(View view, Role role) {
-        var policy = view.config().launchPolicy();
+        var policy = view.launchPolicy();
         var roles = new HashMap<Role, LaunchRules>();
         view.decided().tokens().values().stream()
                 .filter(token -> !token.readOnly())
@@ -86,7 +95,8 @@ final class LaunchAuthorization {
     }
 
     private boolean isExempt(TaskInfo task) {
-        return !exempt.isEmpty() && HostAccess.of(role, task).allMatch(exempt::contains);
+        return (!exempt.isEmpty() && HostAccess.of(role, task).allMatch(exempt::contains))
+                || previous.filter(old -> old.violation(role, task).isEmpty()).isPresent();
     }
 
     private Launch allowedTasks(Launch launch) {

@@ -16,18 +16,19 @@ import java.util.TreeSet;
 
 /** Decides which launches of a plugin are exempt from the launch policy because their workloads predate it. */
 final class StoredWorkloads {
-    private record Declaration(Incarnation incarnation, Set<String> exempt) {}
+    /** What a plugin declared, and the policy that was in force then. */
+    record Declaration(Incarnation incarnation, LaunchPolicy policy, Set<String> exempt) {}
 
     /** Also kept here, because the registry cannot store an exemption while a master lacks the capability. */
     private final Map<PluginId, Declaration> declarations = new HashMap<>();
 
     Result.Draft declare(View view, PluginId plugin, Incarnation incarnation, List<String> access) {
-        var policy = view.config().launchPolicy();
+        var policy = view.launchPolicy();
         var recorded = view.decided().plugin(plugin).exemption();
         var exempt = new TreeSet<>(policy.enforceStored() ? List.<String>of() : access);
         recorded.filter(old -> old.policy().equals(policy.fingerprint()))
                 .ifPresent(old -> exempt.retainAll(Set.copyOf(old.access())));
-        declarations.put(plugin, new Declaration(incarnation, exempt));
+        declarations.put(plugin, new Declaration(incarnation, policy, exempt));
 
         var change = new DurableChange.PluginExempted(
                 plugin, new PolicyExemption(policy.fingerprint(), List.copyOf(exempt)));
@@ -38,11 +39,10 @@ final class StoredWorkloads {
         return changed && view.capabilities().registryProblem(List.of(change)).isEmpty() ? draft.change(change) : draft;
     }
 
-    /** Returns the caller's exempt access, or empty if it has not declared its stored workloads. */
-    Optional<Set<String>> exempt(SchedulerCallHandler.Caller caller) {
+    /** Returns the caller's declaration, or empty if it has not declared its stored workloads. */
+    Optional<Declaration> declaration(SchedulerCallHandler.Caller caller) {
         return caller.plugin()
                 .map(declarations::get)
-                .filter(declared -> declared.incarnation().equals(caller.incarnation()))
-                .map(Declaration::exempt);
+                .filter(declared -> declared.incarnation().equals(caller.incarnation()));
     }
 }

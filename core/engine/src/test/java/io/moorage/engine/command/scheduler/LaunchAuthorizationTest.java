@@ -117,6 +117,47 @@ class LaunchAuthorizationTest {
                 .isEmpty();
     }
 
+    @Test
+    void shouldHonorTheOldPolicyUntilThePluginDeclaresItsWorkloadsUnderTheNewOne() {
+        restart(LaunchPolicy.NONE);
+        declare();
+
+        store(POLICY);
+        assertThat(launches("root")).isTrue();
+        declare("root");
+
+        assertThat(launches("root")).isTrue();
+        assertThat(launches("later")).isFalse();
+        store(new LaunchPolicy(POLICY.roles(), Optional.empty(), true));
+        assertThat(launches("root")).isFalse();
+    }
+
+    @Test
+    void shouldPreferTheStoredPolicyToTheFlagOfANewLeader() {
+        restart(POLICY);
+        store(LaunchPolicy.NONE);
+        assertThat(launches("root")).isTrue();
+        store(POLICY);
+        assertThat(launches("root")).isFalse();
+
+        restart(LaunchPolicy.NONE);
+
+        assertThat(launches("root")).isFalse();
+    }
+
+    @Test
+    void shouldStoreNoRulesAmongOldMasters() {
+        scene.gatedBy(CapabilityGate.among(Set::of));
+
+        store(POLICY);
+
+        assertThat(scene.state().decided().rules().version()).isZero();
+    }
+
+    private void store(LaunchPolicy policy) {
+        scene.submit(new Command.ChangeRules(new Ticket(1), Map.of(), Optional.of(policy), Optional.empty()));
+    }
+
     private void restart(LaunchPolicy policy) {
         scene.enforcing(policy);
         agent.register();

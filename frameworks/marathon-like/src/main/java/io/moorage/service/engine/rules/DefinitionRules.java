@@ -3,6 +3,7 @@ package io.moorage.service.engine.rules;
 import io.moorage.api.tenancy.Requester;
 import io.moorage.framework.model.Refusal;
 import io.moorage.service.engine.stored.App;
+import io.moorage.service.engine.stored.Group;
 import io.moorage.service.model.AppDefinition;
 import io.moorage.service.model.EveryAgent;
 import io.moorage.service.model.Refusals;
@@ -55,5 +56,21 @@ public final class DefinitionRules {
                 .map(used -> Refusals.invalidObject(
                         "/container/volumes",
                         "Another app uses volume '%s'. Choose another name, or set 'shared'.".formatted(used.name())));
+    }
+
+    /** Keeps a tenant from creating a group in another's ID prefix, or from giving settings to a group above one. */
+    public static Optional<Refusal> reservedGroup(Requester caller, Group group, boolean created) {
+        var path = group.path().value();
+        boolean hasSettings = group.enforceRole() || !group.dependencies().isEmpty();
+        return caller.policy().idPrefixes().stream()
+                .filter(prefix -> !caller.owns(prefix.role()))
+                .filter(prefix -> prefix.covers(path)
+                        ? created && caller.roles().stream().noneMatch(own -> own.within(prefix.role()))
+                        : hasSettings && prefix.path().startsWith(path + "/"))
+                .findFirst()
+                .map(prefix -> Refusal.of(
+                        Refusal.Kind.FORBIDDEN,
+                        "Cannot configure group '%s': launch policy rule 'id_prefixes' reserves the name '%s' for another role."
+                                .formatted(path, prefix.path())));
     }
 }

@@ -1,0 +1,95 @@
+package io.moorage.master.identity;
+
+import io.moorage.api.tenancy.LaunchPolicy;
+import io.moorage.engine.change.ClusterRules;
+import io.moorage.engine.state.Decided;
+import io.moorage.master.loop.MasterLoop;
+import java.util.Optional;
+import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** The rules in force on this master: the newest stored files that it knows, and its flags for the others. Thread-safe. */
+public final class ActiveRules {
+    private static final Logger LOG = LoggerFactory.getLogger(ActiveRules.class);
+
+    private final IdentityConfig flags;
+    private final MasterLoop loop;
+    private final Supplier<Decided> committed;
+    private volatile Version current;
+
+    /** One version of the rules, parsed. */
+    public record Version(ClusterRules stored, LaunchPolicy launchPolicy, Acls acls, Credentials credentials) {}
+
+    public ActiveRules(IdentityConfig flags, MasterLoop loop, Supplier<Decided> committed) {
+        this.flags = flags;
+        this.loop = loop;
+        this.committed = committed;
+        current = parse(ClusterRules.NONE);
+    }
+
+    /** Returns the same object until the rules change. */
+    public Version current() {
+        // On a standby, either of the two can be ahead.
+        advance(committed.get().rules());
+        advance(loop.readable().state().decided().rules());
+        return current;
+    }
+
+    /** Returns the provider's settings with the stored group mapping, whenever there is one. */
+    public OidcConfig withStoredGroups(OidcConfig oidc) {
+        return new OidcConfig(
+                oidc.issuer(),
+                oidc.clientId(),
+                oidc.clientSecret(),
+                oidc.authorities(),
+                oidc.scopes(),
+                oidc.nameClaim(),
+                oidc.groupsClaim(),
+                oidc.tokenLifetime(),
+                () -> text(current().stored(), RuleKind.OIDC_GROUPS)
+                        .map(GroupMapping::parse)
+                        .orElseGet(oidc.groups()));
+    }
+
+    /** Returns false if the stored rules may have changed without this master's knowledge. */
+    boolean settled() {
+        return loop.readable().leads()
+                || (loop.registryCaughtUp() && current().stored().version() == 0);
+    }
+
+    private void advance(ClusterRules stored) {
+        if (stored.version() > current.stored().version()) {
+            synchronized (this) {
+                if (stored.version() > current.stored().version()) {
+                    current = parse(stored);
+                }
+            }
+        }
+    }
+
+    private Version parse(ClusterRules stored) {
+        var acls = text(stored, RuleKind.ACLS).map(ActiveRules::acls).orElse(flags.acls());
+        return new Version(
+                stored,
+                stored.launchPolicy().orElse(flags.launchPolicy()),
+                acls.onlyIn(flags.acls().roles()).submittingRoot(flags.acls().root()),
+                text(stored, RuleKind.CREDENTIALS).map(Credentials::decode).orElse(flags.credentials()));
+    }
+
+    private static Optional<String> text(ClusterRules stored, RuleKind kind) {
+        return Optional.ofNullable(stored.files().get(kind.key()))
+                .map(file -> file.content().toUtf8());
+    }
+
+    /** A newer master may have stored an action that this one lacks. */
+    private static Acls acls(String text) {
+        try {
+            return Acls.parse(text);
+        } catch (IllegalArgumentException e) {
+            LOG.error(
+                    "Cannot read the stored ACLs, so this master denies every action. Upgrade it. {}", e.getMessage());
+            return Acls.parse("{\"permissive\": false}");
+        }
+    }
+}

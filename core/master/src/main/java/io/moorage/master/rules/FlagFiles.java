@@ -1,0 +1,123 @@
+package io.moorage.master.rules;
+
+import io.moorage.codec.DiskFiles;
+import io.moorage.codec.text.UserText;
+import io.moorage.engine.change.ClusterRules;
+import io.moorage.master.identity.RuleContent;
+import io.vertx.core.json.DecodeException;
+import io.vertx.core.json.JsonObject;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The rule files that this master's flags name. It remembers their contents across restarts, which tells a file that
+ * was edited from one that is only out of date.
+ */
+public final class FlagFiles {
+    private static final Logger LOG = LoggerFactory.getLogger(FlagFiles.class);
+    private static final int VERSION = 1;
+
+    private final List<Flag> flags;
+
+    /**
+     * A flag's content at the start.
+     *
+     * @param editedAt when it last changed between two starts of this master; the epoch if it never did
+     */
+    record Flag(RuleContent content, Instant editedAt) {
+
+        /** Returns whether this edit is newer than the stored file. */
+        boolean replaces(ClusterRules stored) {
+            var file = stored.files().get(content.kind().key());
+            return file != null
+                    && editedAt.isAfter(file.writtenAt())
+                    && !content.matches(file.content().toUtf8());
+        }
+    }
+
+    private FlagFiles(List<Flag> flags) {
+        this.flags = List.copyOf(flags);
+    }
+
+    /** Compares the flags with those of the previous start, which are kept in {@code record}, and updates that file. */
+    public static FlagFiles open(Path record, List<RuleContent> contents, Instant now) throws IOException {
+        var previous = read(record);
+        // The entry of a flag that is left out stays, so that the flag's return is no edit.
+        var next = previous.map(JsonObject::copy).orElseGet(() -> JsonObject.of("v", VERSION));
+        var flags = new ArrayList<Flag>();
+        for (var content : contents) {
+            var key = content.kind().key();
+            if (!next.containsKey(key)
+                    || !content.matches(next.getJsonObject(key).getString("content"))) {
+                var editedAt = previous.isEmpty() ? Instant.EPOCH : modifiedAt(content, now);
+                next.put(key, JsonObject.of("content", content.encode(), "editedAt", editedAt.toString()));
+            }
+            flags.add(new Flag(content, Instant.parse(next.getJsonObject(key).getString("editedAt"))));
+        }
+        if (!previous.equals(Optional.of(next))) {
+            write(record, next);
+        }
+        return new FlagFiles(flags);
+    }
+
+    List<Flag> atStart() {
+        return flags;
+    }
+
+    /** Returns a flag's content as it is now. Inline JSON and pipes cannot be read again. Blocks. */
+    static RuleContent reread(RuleContent flag) {
+        if (flag.file().isEmpty()) {
+            return flag;
+        }
+        var file = flag.file().get();
+        try {
+            if (Files.size(file) > RuleChanges.TEXT_BYTES_MAX) {
+                throw new IllegalArgumentException(RuleChanges.TOO_LARGE);
+            }
+            return RuleContent.parse(flag.kind(), UserText.read(file), flag.file());
+        } catch (IOException e) {
+            throw new IllegalArgumentException("Cannot read the leader's file '%s': %s.".formatted(file, e), e);
+        } catch (IllegalArgumentException e) {
+            throw new IllegalArgumentException(
+                    "Cannot load the leader's file '%s'. %s".formatted(file, e.getMessage()), e);
+        }
+    }
+
+    private static Instant modifiedAt(RuleContent content, Instant now) throws IOException {
+        var modified = content.file().isEmpty()
+                ? now
+                : Files.getLastModifiedTime(content.file().get()).toInstant();
+        return modified.isAfter(now) ? now : modified;
+    }
+
+    private static Optional<JsonObject> read(Path record) throws IOException {
+        try {
+            return Files.exists(record)
+                    ? Optional.of(new JsonObject(Files.readString(record)))
+                            .filter(json -> Objects.equals(json.getValue("v"), VERSION))
+                    : Optional.empty();
+        } catch (DecodeException e) {
+            LOG.warn("Ignoring the damaged file '{}'; edits of the rule files need 'moor rules reload'.", record);
+            return Optional.empty();
+        }
+    }
+
+    private static void write(Path record, JsonObject json) throws IOException {
+        var next = record.resolveSibling(record.getFileName() + ".new");
+        Files.deleteIfExists(next);
+        Files.createFile(next, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
+        Files.writeString(next, json.encode());
+        DiskFiles.sync(next);
+        Files.move(next, record, StandardCopyOption.ATOMIC_MOVE);
+    }
+}

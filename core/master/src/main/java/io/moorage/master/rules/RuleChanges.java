@@ -1,0 +1,49 @@
+package io.moorage.master.rules;
+
+import io.moorage.api.Blob;
+import io.moorage.api.tenancy.LaunchPolicy;
+import io.moorage.engine.change.RuleFile;
+import io.moorage.engine.command.Command;
+import io.moorage.engine.effect.Ticket;
+import io.moorage.master.identity.LaunchPolicyReader;
+import io.moorage.master.identity.RuleContent;
+import io.moorage.master.identity.RuleKind;
+import io.moorage.master.server.MasterContext;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/** Collects the files of one change of the rules. */
+final class RuleChanges {
+    static final int TEXT_BYTES_MAX = 512 << 10;
+    static final String TOO_LARGE = "The file is larger than %d KiB.".formatted(TEXT_BYTES_MAX >> 10);
+
+    private final Map<String, RuleFile> files = new TreeMap<>();
+    private Optional<LaunchPolicy> launchPolicy = Optional.empty();
+
+    void add(RuleContent content, String source, String author, Instant writtenAt) {
+        files.put(content.kind().key(), new RuleFile(Blob.utf8(content.encode()), source, author, writtenAt));
+        if (content.kind() == RuleKind.LAUNCH_POLICY) {
+            launchPolicy = Optional.of(LaunchPolicyReader.read(content.text()));
+        }
+    }
+
+    List<String> kinds() {
+        return List.copyOf(files.keySet());
+    }
+
+    Command command(Ticket ticket, Optional<Long> replaces) {
+        return new Command.ChangeRules(ticket, files, launchPolicy, replaces);
+    }
+
+    /** Returns the source of a master's flag, such as {@code /etc/moor/acls.json on 10.0.0.1:5050}. */
+    static String source(RuleContent flag, MasterContext master) {
+        return "%s on %s"
+                .formatted(
+                        flag.file().map(Path::toString).orElse(flag.kind().flag()),
+                        master.peers().self());
+    }
+}

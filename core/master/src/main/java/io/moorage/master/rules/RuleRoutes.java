@@ -1,0 +1,155 @@
+package io.moorage.master.rules;
+
+import io.moorage.api.Blob;
+import io.moorage.engine.change.RuleFile;
+import io.moorage.master.identity.ActiveRules;
+import io.moorage.master.identity.RuleContent;
+import io.moorage.master.identity.RuleKind;
+import io.moorage.master.server.AuditLog;
+import io.moorage.master.server.Call;
+import io.moorage.master.server.Feature;
+import io.moorage.master.server.MasterContext;
+import io.moorage.master.server.Routes;
+import io.moorage.protocol.api.RulesApi;
+import io.vertx.core.json.JsonObject;
+import java.time.Instant;
+import java.util.Collection;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/** Shows, applies and reloads the rules. A change takes all of its files or none. */
+public record RuleRoutes(MasterContext master, FlagFiles flags) implements Feature {
+
+    @Override
+    public void mount(Routes routes) {
+        routes.read(RulesApi.GET_RULES, call -> describe());
+        routes.handle(RulesApi.APPLY_RULES, call -> {
+            var body = call.body();
+            var texts = new EnumMap<RuleKind, String>(RuleKind.class);
+            body.launchPolicy().ifPresent(text -> texts.put(RuleKind.LAUNCH_POLICY, text));
+            body.acls().ifPresent(text -> texts.put(RuleKind.ACLS, text));
+            body.credentials().ifPresent(text -> texts.put(RuleKind.CREDENTIALS, text));
+            body.oidcGroups().ifPresent(text -> texts.put(RuleKind.OIDC_GROUPS, text));
+            if (texts.isEmpty()) {
+                throw new IllegalArgumentException(
+                        "The request must have 'launchPolicy', 'acls', 'credentials' or 'oidcGroups'.");
+            }
+            change(
+                    call,
+                    body.ifVersion(),
+                    body.dryRun().orElse(false),
+                    texts.keySet(),
+                    kind -> parse(kind, texts.getOrDefault(kind, "")));
+        });
+        routes.handle(RulesApi.RELOAD_RULES, call -> {
+            var kinds = Stream.of(RuleKind.values())
+                    .filter(kind -> flag(kind).flatMap(RuleContent::file).isPresent())
+                    .toList();
+            if (kinds.isEmpty()) {
+                throw new IllegalArgumentException(
+                        "The leader was started without a file for --launch-policy, --acls, --credentials or --oidc-groups. Use 'moor rules apply'.");
+            }
+            var body = call.body();
+            change(
+                    call,
+                    body.ifVersion(),
+                    body.dryRun().orElse(false),
+                    kinds,
+                    kind -> FlagFiles.reread(flag(kind).orElseThrow()));
+        });
+    }
+
+    private static RuleContent parse(RuleKind kind, String text) {
+        try {
+            if (Blob.utf8(text).length() > RuleChanges.TEXT_BYTES_MAX) {
+                throw new IllegalArgumentException(RuleChanges.TOO_LARGE);
+            }
+            return RuleContent.parse(kind, text, Optional.empty());
+        } catch (IllegalArgumentException e) {
+            throw new IllegalArgumentException("Cannot load '%s'. %s".formatted(kind.key(), e.getMessage()), e);
+        }
+    }
+
+    private void change(
+            Call<?, RulesApi.RulesChange> call,
+            Optional<Long> ifVersion,
+            boolean dryRun,
+            Collection<RuleKind> kinds,
+            Function<RuleKind, RuleContent> load) {
+        var context = call.context();
+        AuditLog.asked(
+                context,
+                JsonObject.of("files", kinds.stream().map(RuleKind::key).toList(), "dryRun", dryRun));
+        var author = call.caller().principal().orElse("anonymous");
+        master.vertx()
+                .executeBlocking(() -> collect(kinds.stream().map(load).toList(), author), false)
+                .onSuccess(changes -> {
+                    var response = new RulesApi.RulesChange(changes.kinds(), dryRun);
+                    if (dryRun) {
+                        call.respond(response);
+                    } else {
+                        call.submit(ticket -> changes.command(ticket, ifVersion), response);
+                    }
+                })
+                .onFailure(context::fail);
+    }
+
+    private RuleChanges collect(List<RuleContent> contents, String author) {
+        var changes = new RuleChanges();
+        for (var content : contents) {
+            var source = content.file().isPresent() ? RuleChanges.source(content, master) : "applied";
+            changes.add(content, source, author, Instant.now());
+        }
+        return changes;
+    }
+
+    private RulesApi.Rules describe() {
+        var rules = master.authority().rules().current();
+        return new RulesApi.Rules(
+                rules.stored().version(),
+                Stream.of(RuleKind.values()).map(kind -> describe(kind, rules)).toList());
+    }
+
+    private RulesApi.RuleStatus describe(RuleKind kind, ActiveRules.Version rules) {
+        var stored = Optional.ofNullable(rules.stored().files().get(kind.key()));
+        var flag = flag(kind);
+        var inForce = stored.map(file -> file.content().toUtf8()).or(() -> flag.map(RuleContent::encode));
+        boolean secret = kind == RuleKind.CREDENTIALS;
+        return new RulesApi.RuleStatus(
+                kind.key(),
+                stored.isPresent(),
+                stored.map(RuleFile::source)
+                        .or(() -> flag.map(content -> RuleChanges.source(content, master)))
+                        .orElse("none"),
+                stored.map(RuleFile::author),
+                stored.map(RuleFile::writtenAt),
+                secret ? Optional.empty() : inForce,
+                secret ? Optional.of(rules.credentials().size()) : Optional.empty(),
+                flag.flatMap(content -> warning(content, inForce.orElseThrow())));
+    }
+
+    private Optional<String> warning(RuleContent flag, String inForce) {
+        try {
+            return FlagFiles.reread(flag).matches(inForce)
+                    ? Optional.empty()
+                    : Optional.of("%s differs from the rules in force. %s"
+                            .formatted(
+                                    RuleChanges.source(flag, master),
+                                    flag.file().isPresent()
+                                            ? "Update the file, or load it with 'moor rules reload'."
+                                            : "Update or remove the flag."));
+        } catch (IllegalArgumentException e) {
+            return Optional.of(String.valueOf(e.getMessage()));
+        }
+    }
+
+    private Optional<RuleContent> flag(RuleKind kind) {
+        return flags.atStart().stream()
+                .map(FlagFiles.Flag::content)
+                .filter(content -> content.kind() == kind)
+                .findFirst();
+    }
+}

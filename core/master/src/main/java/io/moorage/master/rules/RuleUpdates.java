@@ -1,0 +1,125 @@
+package io.moorage.master.rules;
+
+import io.moorage.api.Blob;
+import io.moorage.api.Epoch;
+import io.moorage.api.PluginId;
+import io.moorage.api.scheduler.Request;
+import io.moorage.api.scheduler.Response;
+import io.moorage.engine.change.ClusterRules;
+import io.moorage.engine.effect.Ticket;
+import io.moorage.engine.state.Decided;
+import io.moorage.master.plugins.PluginHost;
+import io.moorage.master.server.MasterContext;
+import io.moorage.workload.TurnScheduler;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BiFunction;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** The leader's work that follows from the rules: it stores edited flag files, and tells plugins of a new policy. */
+public final class RuleUpdates {
+    private static final Logger LOG = LoggerFactory.getLogger(RuleUpdates.class);
+    private static final Ticket UNANSWERED = new Ticket(0);
+    private static final long RETRY_MILLIS = 1_000;
+
+    private final MasterContext master;
+    private final FlagFiles flags;
+    private final PluginHost plugins;
+    private final BiFunction<PluginHost.Answerer, Request, CompletableFuture<Response>> send;
+
+    /** The plugins that have not yet confirmed the launch policy of this version. */
+    private final Map<PluginId, Long> untold = new ConcurrentHashMap<>();
+
+    // Only the loop uses these.
+    private long term = -1;
+    private ClusterRules seen = ClusterRules.NONE;
+
+    public RuleUpdates(
+            MasterContext master,
+            FlagFiles flags,
+            PluginHost plugins,
+            BiFunction<PluginHost.Answerer, Request, CompletableFuture<Response>> send) {
+        this.master = master;
+        this.flags = flags;
+        this.plugins = plugins;
+        this.send = send;
+        master.vertx().setPeriodic(RETRY_MILLIS, timer -> retry());
+    }
+
+    /** Called on the loop after each turn. */
+    public void released(Epoch epoch, Decided decided) {
+        var rules = decided.rules();
+        if (epoch.term() != term) {
+            term = epoch.term();
+            untold.clear(); // Plugins declare their workloads when they start.
+            storeEdits();
+            warnOfIgnoredFlags(rules);
+        } else if (rules.version() != seen.version()) {
+            LOG.info("The rules were changed to version {}.", rules.version());
+            if (!rules.launchPolicy().equals(seen.launchPolicy())) {
+                decided.plugins()
+                        .forEach((id, plugin) -> plugin.frameworkId()
+                                .flatMap(decided::framework)
+                                .filter(framework -> framework.tornDownAt().isEmpty())
+                                .ifPresent(framework -> untold.put(id, rules.version())));
+                master.vertx().runOnContext(nothing -> untold.forEach(this::tell));
+            }
+        }
+        seen = rules;
+    }
+
+    /** A full queue may have dropped an edit, and a plugin that was starting may have missed its request. */
+    private void retry() {
+        if (master.loop().published().leads()) {
+            storeEdits();
+            untold.forEach(this::tell);
+        }
+    }
+
+    private void storeEdits() {
+        var published = master.loop().published();
+        var stored = published.state().decided().rules();
+        var changes = new RuleChanges();
+        flags.atStart().stream()
+                .filter(flag -> flag.replaces(stored))
+                .forEach(flag -> changes.add(
+                        flag.content(), RuleChanges.source(flag.content(), master), "restart", flag.editedAt()));
+        if (!changes.kinds().isEmpty()) {
+            LOG.info("Storing {}, which changed since this master's previous start.", changes.kinds());
+            published
+                    .epoch()
+                    .ifPresent(epoch ->
+                            master.loop().offer(epoch, changes.command(UNANSWERED, Optional.of(stored.version()))));
+        }
+    }
+
+    private void warnOfIgnoredFlags(ClusterRules stored) {
+        for (var flag : flags.atStart()) {
+            var file = stored.files().get(flag.content().kind().key());
+            if (file != null
+                    && !flag.replaces(stored)
+                    && !flag.content().matches(file.content().toUtf8())) {
+                LOG.warn(
+                        "Ignoring {}: it differs from the stored rules of {}, and is not a newer edit. See 'moor rules'.",
+                        flag.content().kind().flag(),
+                        file.writtenAt());
+            }
+        }
+    }
+
+    private void tell(PluginId plugin, long version) {
+        var answerer = plugins.answerer(plugin);
+        if (!untold.remove(plugin, version) || answerer.isEmpty()) {
+            return;
+        }
+        var request = new Request("POST", TurnScheduler.POLICY_PATH, Map.of(), Map.of(), Blob.EMPTY);
+        var unused = send.apply(answerer.get(), request).whenComplete((response, error) -> {
+            if (response != null && response.status() == 503) {
+                untold.putIfAbsent(plugin, version);
+            }
+        });
+    }
+}

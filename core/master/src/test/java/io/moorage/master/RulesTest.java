@@ -1,0 +1,231 @@
+package io.moorage.master;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.moorage.api.tenancy.LaunchPolicy;
+import io.moorage.master.identity.Acls;
+import io.moorage.master.identity.IdentityConfig;
+import io.moorage.master.identity.RuleContent;
+import io.moorage.master.identity.RuleKind;
+import io.moorage.master.identity.Tokens;
+import io.moorage.testing.Await;
+import io.moorage.trust.ClusterSecret;
+import io.moorage.wire.Encoding;
+import io.vertx.core.json.JsonObject;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.http.HttpResponse;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+@Timeout(value = 120, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+class RulesTest {
+    private static final String RULES = "/moorage/v1/rules";
+    private static final String STATE = "/moorage/v1/weights";
+
+    @TempDir
+    Path data;
+
+    @Test
+    void shouldReplaceAllFilesOrNoneAndShowNoPassword() throws IOException {
+        try (var master = Asker.start(data, Acls.NONE, "ops", "ann")) {
+            var ops = Asker.basic(master, "ops");
+            var events = stream(ops);
+            var credentials = "ops opssecret\nbob hunter2";
+
+            var bad = apply(ops, "credentials", credentials, "acls", "{\n\"run_task\": []}");
+            assertThat(bad).startsWith("400").contains("'acls'", "Line 2", "run_task");
+            assertThat(apply(ops, "credentials", credentials, "dryRun", true)).startsWith("200");
+            assertThat(apply(ops, "credentials", credentials, "ifVersion", 7)).startsWith("409");
+            assertThat(apply(ops, "acls", " ".repeat(512 << 10) + "{}"))
+                    .startsWith("400")
+                    .contains("512 KiB");
+            assertThat(ops.ask("POST", RULES + "/reload", "").body()).contains("without a file");
+            assertThat(status(Asker.basic(master, "ann"))).isEqualTo(200);
+
+            assertThat(apply(ops, "credentials", credentials, "ifVersion", 0)).startsWith("200");
+
+            assertThat(status(Asker.basic(master, "ann"))).isEqualTo(401);
+            assertThat(status(Asker.basic(master, "bob", "hunter2"))).isEqualTo(200);
+            assertThat(status(Asker.basic(master, "bob", "opssecret"))).isEqualTo(401);
+            assertThat(ops.ask("GET", RULES, "").body())
+                    .contains("\"version\":1", "\"principals\":2")
+                    .doesNotContain("salt", "bob");
+            try (var lines = events.body()) {
+                assertThat(lines.filter(line -> line.contains("RulesChanged"))
+                                .findFirst()
+                                .orElseThrow())
+                        .doesNotContain("credentials", "content");
+            }
+        }
+        assertThat(data.resolve("audit.log")).content().containsPattern("\"who\":\"ops\".*/rules.*credentials.*200");
+        try (var files = Files.walk(data)) {
+            for (var file : files.filter(Files::isRegularFile).toList()) {
+                assertThat(Files.readString(file, StandardCharsets.ISO_8859_1).contains("hunter2"))
+                        .as("%s", file)
+                        .isFalse();
+            }
+        }
+    }
+
+    @Test
+    void shouldEndOnlyTheStreamsThatLoseAccessAndLetTheSecretRepairALockOut() throws Exception {
+        try (var master = Asker.start(data, Acls.NONE, "ops", "ann", "bob", "eve");
+                var kept = subscribe(master, "bob", "blue");
+                var denied = subscribe(master, "bob", "red")) {
+            var ops = Asker.basic(master, "ops");
+            var keptId = kept.awaitId();
+            denied.awaitId();
+            var removed = stream(Asker.basic(master, "ann"));
+            var restricted = stream(Asker.basic(master, "bob"));
+            var unaffected = stream(Asker.basic(master, "eve"));
+            var acls = """
+                    {"register_frameworks": [{"principals": {"values": ["bob"]}, "roles": {"values": ["blue"]}},
+                                             {"principals": {"values": ["bob"]}, "roles": {"type": "NONE"}}],
+                     "manage_tokens": [{"principals": {"values": ["bob"]}, "token_principals": {"type": "NONE"}}]}""";
+
+            assertThat(apply(ops, "acls", acls, "credentials", "ops opssecret\nbob bobsecret\neve evesecret"))
+                    .startsWith("200");
+
+            assertThatThrownBy(() -> removed.body().count()).isInstanceOf(UncheckedIOException.class);
+            assertThatThrownBy(() -> restricted.body().count()).isInstanceOf(UncheckedIOException.class);
+            Await.eventually("the denied framework is disconnected", denied.ended::isDone);
+            assertThat(kept.call("{\"framework_id\":{\"value\":\"%s\"},\"type\":\"REVIVE\"}".formatted(keptId))
+                            .statusCode())
+                    .isEqualTo(202);
+            assertThat(apply(Asker.basic(master, "bob"), "acls", "{}")).startsWith("403");
+            assertThat(apply(ops, "launchPolicy", "{}")).startsWith("200");
+            try (var lines = unaffected.body()) {
+                assertThat(lines.filter(line -> line.contains("RulesChanged")).limit(2))
+                        .hasSize(2);
+            }
+
+            assertThat(apply(ops, "acls", "{\"permissive\": false}")).startsWith("200");
+            assertThat(apply(ops, "acls", "{}")).startsWith("403");
+            assertThat(apply(owner(master), "acls", "{}")).startsWith("200");
+            assertThat(apply(ops, "acls", "{}")).startsWith("200");
+        }
+    }
+
+    @Test
+    void shouldLetTheSecretRepairALockOutWithoutAuthentication() throws IOException {
+        try (var master = RunningMaster.start(data, Map.of())) {
+            var anybody = Asker.nobody(master);
+            assertThat(apply(anybody, "acls", "{\"permissive\": false}")).startsWith("200");
+            assertThat(apply(anybody, "acls", "{}")).startsWith("403");
+
+            assertThat(apply(owner(master), "acls", "{}")).startsWith("200");
+        }
+    }
+
+    @Test
+    @Tag("full")
+    @Tag("faults")
+    void shouldKeepTheRulesAcrossMastersUntilAFileIsEditedLater() throws IOException {
+        var file = Files.writeString(data.resolve("credentials"), "ops opssecret\nann annsecret");
+        try (var masters = new SeveralMasters(data, place -> Map.of(), config -> config.asking(identity(file)))) {
+            var first = masters.leader();
+            var standbys = masters.standbys();
+            var ops = Asker.basic(masters.at(first), "ops");
+            Await.eventually(
+                    "every master is known", () -> apply(ops, "acls", "{}").startsWith("200"));
+            masters.end(standbys.getFirst());
+            assertThat(apply(ops, "credentials", "ops opssecret\nbob bobsecret"))
+                    .startsWith("200");
+
+            // A master that missed the change starts with the old file, and the leader fails.
+            masters.start(standbys.getFirst());
+            masters.end(first);
+            standbys.forEach(place -> awaitOnly(masters.at(place), "bob", "ann"));
+            assertThat(Asker.basic(masters.at(masters.leader()), "ops")
+                            .ask("GET", RULES, "")
+                            .body())
+                    .contains("differs from the rules in force");
+
+            // The file is edited and the masters restart, but one stays down.
+            Files.writeString(file, "ops opssecret\neve evesecret");
+            standbys.forEach(masters::end);
+            for (var place : standbys) {
+                masters.start(place);
+            }
+            awaitOnly(masters.at(standbys.getFirst()), "eve", "bob");
+            masters.start(first);
+            awaitOnly(masters.at(first), "eve", "bob");
+
+            Files.writeString(file, "ops opssecret\nbroken");
+            var admin = Asker.basic(masters.at(first), "ops");
+            assertThat(admin.ask("POST", RULES + "/reload", "").body()).contains(file.toString(), "Line 2");
+            Files.writeString(file, "ops opssecret\nann annsecret");
+            assertThat(admin.ask("POST", RULES + "/reload", "").statusCode()).isEqualTo(200);
+            standbys.forEach(place -> awaitOnly(masters.at(place), "ann", "eve"));
+        }
+    }
+
+    private static void awaitOnly(RunningMaster master, String admitted, String removed) {
+        Await.eventually(
+                "only '%s' is admitted".formatted(admitted),
+                () -> status(Asker.basic(master, admitted)) == 200 && status(Asker.basic(master, removed)) == 401);
+    }
+
+    private static IdentityConfig identity(Path file) {
+        try {
+            var content = RuleContent.parse(RuleKind.CREDENTIALS, Files.readString(file), Optional.of(file));
+            return new IdentityConfig(
+                    true,
+                    true,
+                    true,
+                    content.credentials(),
+                    Acls.NONE,
+                    Optional.empty(),
+                    LaunchPolicy.NONE,
+                    Optional.empty(),
+                    List.of(content));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private Asker owner(RunningMaster master) throws IOException {
+        return Asker.bearer(master, new Tokens(ClusterSecret.read(data.resolve("secret"))).ownersFrom(Instant.now()));
+    }
+
+    private static MesosFramework subscribe(RunningMaster master, String principal, String role) {
+        var call = """
+                {"type":"SUBSCRIBE","subscribe":{"framework_info":{"user":"u","name":"f","role":"%s"}}}""".formatted(role);
+        return MesosFramework.subscribe(
+                master.port(),
+                Encoding.JSON,
+                call,
+                Asker.basic(master, principal).authorization());
+    }
+
+    private static HttpResponse<Stream<String>> stream(Asker who) {
+        return RunningMaster.HTTP
+                .sendAsync(who.request("GET", "/moorage/v1/events", "").build(), HttpResponse.BodyHandlers.ofLines())
+                .join();
+    }
+
+    private static String apply(Asker who, Object... fields) {
+        var body = new JsonObject();
+        for (int i = 0; i < fields.length; i += 2) {
+            body.put((String) fields[i], fields[i + 1]);
+        }
+        var response = who.ask("POST", RULES, body.encode());
+        return response.statusCode() + " " + response.body();
+    }
+
+    private static int status(Asker who) {
+        return who.ask("GET", STATE, "").statusCode();
+    }
+}

@@ -1,0 +1,84 @@
+package io.moorage.master.rules;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.moorage.api.Blob;
+import io.moorage.engine.change.ClusterRules;
+import io.moorage.engine.change.RuleFile;
+import io.moorage.master.identity.RuleContent;
+import io.moorage.master.identity.RuleKind;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class FlagFilesTest {
+    private static final Instant STORED_AT = Instant.parse("2026-01-02T00:00:00Z");
+    private static final Instant BEFORE = STORED_AT.minusSeconds(60);
+    private static final Instant AFTER = STORED_AT.plusSeconds(60);
+
+    @TempDir
+    Path directory;
+
+    @Test
+    void shouldReplaceStoredRulesOnlyWithALaterEdit() throws IOException {
+        assertThat(replacesAtStart("ops first", AFTER))
+                .as("a new or restored master")
+                .isFalse();
+        assertThat(replacesAtStart("ops first # touched", AFTER))
+                .as("the same content")
+                .isFalse();
+        assertThat(replacesAtStart("ops second", BEFORE))
+                .as("an edit before the change")
+                .isFalse();
+        assertThat(replacesAtStart("ops third", AFTER))
+                .as("an edit after the change")
+                .isTrue();
+        assertThat(replacesAtStart("ops third", AFTER))
+                .as("a second restart before it leads")
+                .isTrue();
+        assertThat(replacesAtStart("ops stored", AFTER))
+                .as("the stored content")
+                .isFalse();
+        assertThat(directory.resolve("record")).content().doesNotContain("stored");
+    }
+
+    @Test
+    void shouldTreatANewFlagAsAnEditButNotOneThatReturns() throws IOException {
+        FlagFiles.open(directory.resolve("record"), List.of(), AFTER);
+        assertThat(replacesAtStart("ops first", AFTER)).isTrue();
+        assertThat(replacesAtStart("ops second", BEFORE)).isFalse();
+
+        FlagFiles.open(directory.resolve("record"), List.of(), AFTER);
+
+        assertThat(replacesAtStart("ops second", AFTER)).isFalse();
+    }
+
+    @Test
+    void shouldStartWithADamagedRecord() throws IOException {
+        Files.writeString(directory.resolve("record"), "{");
+
+        assertThat(replacesAtStart("ops first", AFTER)).isFalse();
+    }
+
+    private boolean replacesAtStart(String text, Instant modified) throws IOException {
+        var file = Files.setLastModifiedTime(Files.writeString(directory.resolve("c"), text), FileTime.from(modified));
+        var content = RuleContent.parse(RuleKind.CREDENTIALS, text, Optional.of(file));
+        var hashes = RuleContent.parse(RuleKind.CREDENTIALS, "ops stored", Optional.empty())
+                .encode();
+        var stored = new ClusterRules(
+                1,
+                Map.of("credentials", new RuleFile(Blob.utf8(hashes), "applied", "ops", STORED_AT)),
+                Optional.empty());
+        return FlagFiles.open(directory.resolve("record"), List.of(content), AFTER.plusSeconds(60))
+                .atStart()
+                .getFirst()
+                .replaces(stored);
+    }
+}

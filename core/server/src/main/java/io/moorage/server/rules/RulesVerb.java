@@ -1,0 +1,171 @@
+package io.moorage.server.rules;
+
+import io.moorage.cli.client.Answer;
+import io.moorage.cli.client.ApiRequest;
+import io.moorage.cli.client.ExitCode;
+import io.moorage.cli.client.FailedException;
+import io.moorage.cli.client.Surroundings;
+import io.moorage.cli.client.UserFile;
+import io.moorage.cli.command.AskingVerb;
+import io.moorage.cli.text.Table;
+import io.moorage.cli.text.Words;
+import io.moorage.master.identity.RuleContent;
+import io.moorage.master.identity.RuleKind;
+import io.moorage.protocol.api.RulesApi;
+import io.moorage.server.tokens.OwnerFallback;
+import java.nio.file.Path;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+@Command(
+        name = "rules",
+        description = "Show and change the launch policy, ACLs and credentials without a restart.",
+        footer = {
+            "",
+            "show [NAME]    list the version and sources, or print launch-policy, acls or oidc-groups",
+            "apply [--launch-policy FILE] [--acls FILE] [--credentials FILE] [--oidc-groups FILE]",
+            "               replace these files with local ones",
+            "reload         read the leader's flag files again",
+            "",
+            "These commands need no token if you can read the master's secret (DATA/secret, or --secret)."
+        })
+public final class RulesVerb extends AskingVerb {
+
+    enum Action {
+        show,
+        apply,
+        reload
+    }
+
+    @Parameters(index = "0", arity = "0..1", paramLabel = "ACTION", description = "one of ${COMPLETION-CANDIDATES}")
+    private Action action = Action.show;
+
+    @Parameters(index = "1", arity = "0..1", paramLabel = "NAME", description = "the file to print")
+    private Optional<String> name = Optional.empty();
+
+    @Option(names = "--launch-policy", paramLabel = "FILE", description = "the new launch policy")
+    private Optional<String> launchPolicy = Optional.empty();
+
+    @Option(names = "--acls", paramLabel = "FILE", description = "the new access control lists")
+    private Optional<String> acls = Optional.empty();
+
+    @Option(names = "--credentials", paramLabel = "FILE", description = "all principals and their passwords")
+    private Optional<String> credentials = Optional.empty();
+
+    @Option(names = "--oidc-groups", paramLabel = "FILE", description = "the rights of single sign-on groups")
+    private Optional<String> oidcGroups = Optional.empty();
+
+    @Option(names = "--if-version", paramLabel = "N", description = "fail unless the rules still have this version")
+    private Optional<Long> ifVersion = Optional.empty();
+
+    @Option(names = "--dry-run", description = "only validate the files")
+    private boolean dryRun;
+
+    @Option(
+            names = "--secret",
+            paramLabel = "FILE",
+            description = "the master's secret file (default: the one created by 'moor up')")
+    private Optional<Path> secret = Optional.empty();
+
+    public RulesVerb(Surroundings surroundings) {
+        super(surroundings);
+    }
+
+    @Override
+    protected ExitCode run() {
+        boolean files = launchPolicy
+                .or(() -> acls)
+                .or(() -> credentials)
+                .or(() -> oidcGroups)
+                .isPresent();
+        if (files != (action == Action.apply) || (name.isPresent() && action != Action.show)) {
+            throw usage("Only 'apply' takes files, and it needs at least one. Only 'show' takes a name.");
+        }
+        switch (action) {
+            case show -> show();
+            case apply ->
+                change(ApiRequest.of(RulesApi.APPLY_RULES)
+                        .with(new RulesApi.RuleTexts(
+                                read(RuleKind.LAUNCH_POLICY, launchPolicy),
+                                read(RuleKind.ACLS, acls),
+                                read(RuleKind.CREDENTIALS, credentials),
+                                read(RuleKind.OIDC_GROUPS, oidcGroups),
+                                ifVersion,
+                                Optional.of(dryRun))));
+            case reload ->
+                change(ApiRequest.of(RulesApi.RELOAD_RULES)
+                        .with(new RulesApi.RulesReload(ifVersion, Optional.of(dryRun))));
+        }
+        return ExitCode.OK;
+    }
+
+    /** Validates the file here too, so that the error has its name. */
+    private static Optional<String> read(RuleKind kind, Optional<String> file) {
+        return file.map(path -> UserFile.read(path, text -> {
+            RuleContent.parse(kind, text, Optional.empty());
+            return text;
+        }));
+    }
+
+    private void change(ApiRequest<?, RulesApi.RulesChange> request) {
+        var response = send(request).orFail("Cannot change the rules.", "Run 'moor rules' to see the rules in force.");
+        var names =
+                request.read(response).replaced().stream().map(RulesVerb::name).collect(Collectors.joining(", "));
+        say((dryRun ? "Valid: %s. Nothing was changed." : "Replaced on all masters: %s.").formatted(names));
+        answer(response.json());
+    }
+
+    private void show() {
+        var request = ApiRequest.of(RulesApi.GET_RULES);
+        var response = send(request).orFail("Cannot read the rules.", "Use an administrator's token, or --secret.");
+        var rules = request.read(response);
+        if (name.isPresent()) {
+            say(rules.files().stream()
+                    .filter(file ->
+                            file.principals().isEmpty() && name(file.kind()).equals(name.get()))
+                    .findFirst()
+                    .orElseThrow(() -> usage("Only 'launch-policy', 'acls' and 'oidc-groups' can be printed."))
+                    .text()
+                    .orElse("{}")
+                    .stripTrailing());
+        } else {
+            list(rules);
+        }
+        answer(response.json());
+    }
+
+    private void list(RulesApi.Rules rules) {
+        say("Version %d".formatted(rules.version()));
+        var table = new Table("FILE", "KEPT IN", "SOURCE", "CHANGED", "BY");
+        for (var file : rules.files()) {
+            table.row(
+                    name(file.kind())
+                            + file.principals().map(" (%d)"::formatted).orElse(""),
+                    file.stored() ? "registry" : "flags",
+                    file.source(),
+                    file.writtenAt().map(at -> Words.relative(at, now())).orElse("-"),
+                    file.author().orElse("-"));
+        }
+        say(table);
+        rules.files().forEach(file -> file.warning().ifPresent(warning -> say("Warning: " + warning)));
+    }
+
+    private static String name(String kind) {
+        return kind.replaceAll("([A-Z])", "-$1").toLowerCase(Locale.ROOT);
+    }
+
+    private Answer send(ApiRequest<?, ?> request) {
+        return new OwnerFallback(master(), secret, surroundings()).send(request);
+    }
+
+    private FailedException usage(String problem) {
+        return FailedException.usage(
+                "Invalid arguments for 'moor rules %s'.".formatted(action),
+                problem,
+                "Example: moor rules apply --launch-policy policy.json");
+    }
+}

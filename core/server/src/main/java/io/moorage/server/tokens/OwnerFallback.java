@@ -1,0 +1,53 @@
+package io.moorage.server.tokens;
+
+import io.moorage.cli.client.Answer;
+import io.moorage.cli.client.ApiRequest;
+import io.moorage.cli.client.FailedException;
+import io.moorage.cli.client.MasterClient;
+import io.moorage.cli.client.Surroundings;
+import io.moorage.trust.Authority;
+import io.moorage.trust.Certificates;
+import io.moorage.trust.ClusterSecret;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Optional;
+
+/** Sends a request with the user's token, and if that is not enough, as the owner of the master's secret. */
+public record OwnerFallback(MasterClient master, Optional<Path> secret, Surroundings surroundings) {
+    private static final int UNAUTHORIZED = 401;
+    private static final int FORBIDDEN = 403;
+
+    public Answer send(ApiRequest<?, ?> request) {
+        var answer = master.send(request);
+        if (answer.status() != UNAUTHORIZED && answer.status() != FORBIDDEN) {
+            return answer;
+        }
+        try {
+            return OwnerToken.make(secret.or(this::ofCluster), surroundings)
+                    .map(token -> master.bearing(token).send(request))
+                    .orElse(answer);
+        } catch (IOException unusable) {
+            throw FailedException.refused(
+                    "Cannot load the master's secret.",
+                    String.valueOf(unusable.getMessage()),
+                    "Specify another file with --secret, or set MOOR_TOKEN.");
+        }
+    }
+
+    /** Where 'moor cluster init' puts the secret of masters that speak https. */
+    private Optional<Path> ofCluster() {
+        return Optional.of(surroundings.moorHome().resolve("cluster.secret"))
+                .filter(file -> master.address().secure() && Files.isReadable(file))
+                .filter(file -> master.cluster().stream().allMatch(cluster -> isSecretOf(cluster, file)));
+    }
+
+    private static boolean isSecretOf(String cluster, Path file) {
+        try {
+            return cluster.equals(Certificates.fingerprint(
+                    Authority.of(ClusterSecret.read(file)).certificate()));
+        } catch (IOException unusable) {
+            return true; // The attempt to use it reports the error.
+        }
+    }
+}
