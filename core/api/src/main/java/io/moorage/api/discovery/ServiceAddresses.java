@@ -75,10 +75,20 @@ public record ServiceAddresses(String name, Role role, List<Role> visibleTo, Lis
         return bytes;
     }
 
-    /** Returns whether tasks of a role may see the service. Those with the service's top-level role always may. */
+    /** Returns whether tasks of a role may see the service. Those of its {@link #tenant} always may. */
     public boolean isVisibleTo(Role reader) {
-        return reader.within(new Role(role.value().split("/", 2)[0]))
+        return tenantOf(reader).equals(tenant())
                 || visibleTo.stream().anyMatch(allowed -> allowed.equals(Role.DEFAULT) || reader.within(allowed));
+    }
+
+    /** Returns the service's top-level role. Workloads with volumes get {@code stateful} by default, so that counts as {@code *}. */
+    public Role tenant() {
+        return tenantOf(role);
+    }
+
+    private static Role tenantOf(Role role) {
+        var top = role.value().split("/", 2)[0];
+        return top.equals("stateful") ? Role.DEFAULT : new Role(top);
     }
 
     /**

@@ -46,7 +46,11 @@ class ServiceAddressesTest {
         "shop, billing/eu, billing, false",
         "shop, *, billing, true",
         "shop, other, *, false",
-        "*, other, shop, false"
+        "*, other, shop, false",
+        "stateful, other, *, true",
+        "*, other, stateful, true",
+        "stateful, other, shop, false",
+        "shop, other, stateful, false"
     })
     void shouldBeVisibleToItsTenantAndTheListedRoles(String role, String listed, String reader, boolean visible) {
         var service = new ServiceAddresses("/db", new Role(role), List.of(new Role(listed)), List.of());
