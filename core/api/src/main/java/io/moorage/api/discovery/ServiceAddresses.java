@@ -30,7 +30,7 @@ public record ServiceAddresses(String name, Role role, List<Role> visibleTo, Lis
     /** The addresses of all ports together. */
     public static final int ADDRESSES_MAX = 50_000;
 
-    /** The {@link #sizeBytes} of all services in a cluster. The master ignores further ones. */
+    /** The {@link #sizeBytes} of all services in a cluster. Beyond it, the master drops the largest tenant's newest. */
     public static final int CLUSTER_BYTES_MAX = 32 * 1024 * 1024;
 
     private static final Pattern NAME = Pattern.compile("(/[a-z0-9][a-z0-9._-]*)+");

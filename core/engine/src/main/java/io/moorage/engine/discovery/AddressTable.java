@@ -2,12 +2,15 @@ package io.moorage.engine.discovery;
 
 import io.moorage.api.FrameworkId;
 import io.moorage.api.FrameworkInfo;
+import io.moorage.api.Role;
 import io.moorage.api.discovery.ServiceAddresses;
 import io.moorage.api.scheduler.SchedulerCall.PublishAddresses;
 import io.moorage.link.PublishedService;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -25,7 +28,16 @@ final class AddressTable {
     private final Map<FrameworkId, Set<String>> unconfirmed = new HashMap<>();
     private final Map<String, PublishedService> held = new HashMap<>();
     private final Set<String> changed = new TreeSet<>();
+    private final Map<Role, Share> shares = new LinkedHashMap<>();
     private long bytes;
+
+    private record Key(FrameworkId publisher, String name) {}
+
+    /** The services of one tenant, in the order of their first publications. */
+    private static final class Share {
+        final LinkedHashSet<Key> keys = new LinkedHashSet<>();
+        long bytes;
+    }
 
     /** Applies a call, and returns the reason for the last service that it ignored. */
     Optional<String> publish(FrameworkId id, FrameworkInfo info, PublishAddresses call) {
@@ -43,6 +55,9 @@ final class AddressTable {
             if (reason.isPresent()) {
                 problem = Optional.of("Cannot publish service '%s' of framework '%s': %s."
                         .formatted(service.name(), info.name(), reason.get()));
+            }
+            while (bytes > ServiceAddresses.CLUSTER_BYTES_MAX) {
+                problem = Optional.of(evict());
             }
         }
         if (call.complete()) {
@@ -80,15 +95,17 @@ final class AddressTable {
     private Optional<String> put(FrameworkId id, ServiceAddresses service) {
         var own = published.computeIfAbsent(id, first -> new HashMap<>());
         var name = service.name();
-        long grown = bytes + size(service) - (own.containsKey(name) ? size(own.get(name)) : 0);
-        if (grown > ServiceAddresses.CLUSTER_BYTES_MAX) {
-            return reject(
-                    id,
-                    service,
-                    "the cluster's addresses would exceed %d bytes".formatted(ServiceAddresses.CLUSTER_BYTES_MAX));
+        var key = new Key(id, name);
+        var before = own.put(name, service);
+        if (before != null && !before.tenant().equals(service.tenant())) {
+            release(key, before);
+            before = null;
         }
-        bytes = grown;
-        own.put(name, service);
+        int growth = size(service) - (before == null ? 0 : size(before));
+        var share = shares.computeIfAbsent(service.tenant(), first -> new Share());
+        share.keys.add(key);
+        share.bytes += growth;
+        bytes += growth;
         Optional.ofNullable(unconfirmed.get(id)).ifPresent(names -> names.remove(name));
         var holder = find(name).map(PublishedService::publisher).orElse(id);
         if (!holder.equals(id)) {
@@ -99,6 +116,26 @@ final class AddressTable {
             changed.add(name);
         }
         return Optional.empty();
+    }
+
+    /** Removes the newest service of the largest tenant, so that no tenant can crowd out a smaller one. */
+    private String evict() {
+        var largest = shares.entrySet().stream()
+                .max(Comparator.comparingLong(share -> share.getValue().bytes))
+                .orElseThrow();
+        var newest = largest.getValue().keys.getLast();
+        remove(newest.publisher(), newest.name());
+        return "Cannot publish service '%s': the cluster's addresses would exceed %d bytes, and role '%s' has the most."
+                .formatted(newest.name(), ServiceAddresses.CLUSTER_BYTES_MAX, largest.getKey().value());
+    }
+
+    private void release(Key key, ServiceAddresses service) {
+        bytes -= size(service);
+        shares.computeIfPresent(service.tenant(), (tenant, share) -> {
+            share.bytes -= size(service);
+            share.keys.remove(key);
+            return share.keys.isEmpty() ? null : share;
+        });
     }
 
     /** The earlier addresses must go too, because nothing would ever correct them. */
@@ -113,7 +150,7 @@ final class AddressTable {
         if (service == null) {
             return;
         }
-        bytes -= size(service);
+        release(new Key(id, name), service);
         if (held.remove(name, new PublishedService(id, service))) {
             changed.add(name);
             published.forEach((other, services) -> {

@@ -192,5 +192,14 @@ class AddressFeedTest {
         assertThat(book(agent).orElseThrow()).hasSize(121);
         assertThat(agent.heard(ToAgent.Addresses.class)).hasSize(121);
         assertThat(notes()).anyMatch(note -> note.contains("would exceed"));
+
+        // Another tenant still gets room, at the cost of the largest one's newest service.
+        var other = new ServiceAddresses("/other", new Role("shop"), List.of(), ports);
+        publish(shop, false, other);
+        assertThat(book(agent).orElseThrow())
+                .map(ServiceAddresses::name)
+                .hasSize(121)
+                .contains("/other", "/s119")
+                .doesNotContain("/s120");
     }
 }
