@@ -144,6 +144,17 @@ class RunEndToEndTest {
     }
 
     @Test
+    void shouldNameRetainedFieldsOfServicesThatAreDeployedTogether() throws IOException {
+        var group = "{id: both, apps: [{id: a, %1$s%2$s}, {id: b, %1$s, dependencies: [/both/a]}]}";
+        var common = "cmd: \"x\\ny\\n\", instances: 0";
+        run(group.formatted(common, ", visibleTo: [other]"));
+
+        assertThat(run(group.formatted(common, "")).output()).containsOnlyOnce("left unchanged: visibleTo.");
+        assertThat(Terminal.at(up).run("describe", "/both/a").output())
+                .contains("  command     x\n              y\n  resources");
+    }
+
+    @Test
     void shouldWarnOfAJobThatRunsOnlyManually() throws IOException {
         assertThat(run("{name: manual, command: true, schedule: R0//PT1H}").errors())
                 .contains("no future run");

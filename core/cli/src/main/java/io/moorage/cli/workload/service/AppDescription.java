@@ -56,7 +56,7 @@ record AppDescription(Verb verb, Services services, App app) {
     }
 
     private void definition() {
-        field("command", command());
+        field("command", command().strip().replace("\n", "\n" + " ".repeat(14)));
         field(
                 "resources",
                 "%s per instance".formatted(TaskResources.of(app.json()).summary()));

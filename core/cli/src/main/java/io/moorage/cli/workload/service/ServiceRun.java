@@ -31,6 +31,7 @@ final class ServiceRun implements Submission {
     private final String id;
     private final Optional<App> current;
     private Optional<String> never = Optional.empty();
+    private Optional<JsonNode> validatedPlan = Optional.empty();
     private JsonNode response = Json.object();
 
     ServiceRun(Services services, RunRequest request) {
@@ -46,7 +47,7 @@ final class ServiceRun implements Submission {
 
     @Override
     public void validate() {
-        dryRun();
+        validatedPlan = dryRun();
     }
 
     @Override
@@ -122,6 +123,7 @@ final class ServiceRun implements Submission {
         var app = services.app(id);
         response = app.map(App::json).orElse(response);
         printSubmitted();
+        validatedPlan.ifPresent(this::printRetained);
         warnOfIgnoredMappings();
         return app.flatMap(known -> known.explanation().deployment())
                 .map(AppDeployment::step)
