@@ -29,6 +29,9 @@ public final class Capabilities {
     /** A master reads the launch policy, ACLs and credentials from the registry. */
     public static final String RULES = "rules";
 
+    /** An agent mounts a persistent volume at an absolute path for a task without an image. */
+    public static final String VOLUME_PATHS = "volume-paths";
+
     public static final SortedSet<String> MASTER = sorted(Set.of(
             ADVERTISED,
             RECLAIM,
@@ -70,7 +73,8 @@ public final class Capabilities {
             SecretReference.UPDATES_CAPABILITY,
             "secrets",
             "task-files",
-            "task-groups"));
+            "task-groups",
+            VOLUME_PATHS));
 
     static final int COUNT_MAX = 256;
     static final int NAME_LENGTH_MAX = 128;

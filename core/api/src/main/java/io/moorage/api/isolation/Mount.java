@@ -1,6 +1,7 @@
 package io.moorage.api.isolation;
 
 import io.moorage.api.Experimental;
+import java.util.regex.Pattern;
 
 /**
  * A host file or directory that is bind-mounted for one container. For a process task this needs an agent that runs as
@@ -12,12 +13,25 @@ import io.moorage.api.Experimental;
  */
 @Experimental(since = "0.2")
 public record Mount(String hostPath, String containerPath, boolean readOnly) {
+    private static final Pattern SYSTEM =
+            Pattern.compile("/(bin|sbin|lib(32|64|x32)?|usr|etc|proc|sys|dev|run)(/.*)?", Pattern.DOTALL);
+
     public Mount {
         if (!hostPath.startsWith("/") || containerPath.isEmpty()) {
             throw new IllegalArgumentException(
                     "Cannot mount '%s' at '%s': the host path must be absolute and the target must not be empty."
                             .formatted(hostPath, containerPath));
         }
+    }
+
+    /**
+     * Returns whether a normalized path is closed to the volumes of a task without an image. Privileged wrappers run after
+     * the mounts, so a task must not replace their programs or configuration.
+     *
+     * @since 0.3
+     */
+    public static boolean isSystemPath(String path) {
+        return SYSTEM.matcher(path).matches();
     }
 
     /** Returns a mount that hides a host device or file from a process task. */

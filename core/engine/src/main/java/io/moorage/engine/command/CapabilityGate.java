@@ -1,6 +1,8 @@
 package io.moorage.engine.command;
 
 import io.moorage.api.AgentInfo;
+import io.moorage.api.ContainerInfo;
+import io.moorage.api.Disk;
 import io.moorage.api.GroupMemberKind;
 import io.moorage.api.TaskInfo;
 import io.moorage.engine.change.Change;
@@ -97,6 +99,9 @@ public record CapabilityGate(
                 .isPresent()) {
             needed.add("process-volumes");
         }
+        if (mountsVolumeOverHost(task)) {
+            needed.add(Capabilities.VOLUME_PATHS);
+        }
         if (GroupMemberKind.of(task) != GroupMemberKind.MAIN) {
             needed.add(GroupMemberKind.CAPABILITY);
         }
@@ -106,6 +111,14 @@ public record CapabilityGate(
                 : Optional.of(
                         "Cannot launch task '%s': agent '%s' (version %s) lacks the capabilities %s. Upgrade the agent or use another one."
                                 .formatted(task.taskId().value(), agent.hostname(), agent.version(), missing));
+    }
+
+    private static boolean mountsVolumeOverHost(TaskInfo task) {
+        return !task.resources().special().isEmpty()
+                && task.container().filter(ContainerInfo::hasImage).isEmpty()
+                && task.resources().persistentVolumes().special().stream()
+                        .flatMap(resource -> resource.kind().disk().flatMap(Disk::volume).stream())
+                        .anyMatch(volume -> volume.containerPath().startsWith("/"));
     }
 
     /** Why the changes cannot be written to the registry, if they cannot. */

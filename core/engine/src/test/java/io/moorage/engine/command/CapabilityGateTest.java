@@ -2,12 +2,17 @@ package io.moorage.engine.command;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.moorage.api.AgentId;
+import io.moorage.api.AgentInfo;
 import io.moorage.api.CommandInfo;
+import io.moorage.api.Disk;
 import io.moorage.api.Filters;
 import io.moorage.api.MachineId;
 import io.moorage.api.MaintenanceSchedule;
 import io.moorage.api.MaintenanceWindow;
 import io.moorage.api.Reservation;
+import io.moorage.api.Resource;
+import io.moorage.api.ResourceKind;
 import io.moorage.api.ResourceOperation;
 import io.moorage.api.Resources;
 import io.moorage.api.Role;
@@ -15,6 +20,7 @@ import io.moorage.api.TaskId;
 import io.moorage.api.TaskInfo;
 import io.moorage.api.TaskState;
 import io.moorage.api.Unavailability;
+import io.moorage.api.Value.Scalar;
 import io.moorage.api.scheduler.SchedulerCall;
 import io.moorage.engine.change.DurableChange;
 import io.moorage.engine.change.LiveChange;
@@ -25,6 +31,8 @@ import io.moorage.engine.registry.Registry;
 import io.moorage.engine.scene.FakeAgent;
 import io.moorage.engine.scene.FakeFramework;
 import io.moorage.engine.scene.Scene;
+import io.moorage.link.Capabilities;
+import io.moorage.link.LaunchTerms;
 import io.moorage.link.ToAgent;
 import java.util.HashSet;
 import java.util.List;
@@ -32,6 +40,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
@@ -132,6 +141,26 @@ class CapabilityGateTest {
             assertThat(refusal.code()).isEqualTo(RefusalCode.CALLER_INVALID);
             assertThat(refusal.sentence()).contains("its registry record would have");
         });
+    }
+
+    @Test
+    void shouldKeepAProcessWithAVolumeAtAnAbsolutePathFromAnOlderAgent() {
+        assertThat(launchProblem("data", Set.of())).isEmpty();
+        assertThat(launchProblem("/var/lib/db", Set.of()).orElseThrow()).contains("[volume-paths]");
+        assertThat(launchProblem("/var/lib/db", Capabilities.AGENT)).isEmpty();
+    }
+
+    private static Optional<String> launchProblem(String path, Set<String> capabilities) {
+        var disk = new Disk(
+                Optional.of(new Disk.Persistence("id", Optional.empty())),
+                Optional.of(new Disk.Volume(path, Disk.Volume.Mode.RW)),
+                Optional.empty());
+        var kind = ResourceKind.reserved(Reservation.dynamic(WEB, Optional.empty()));
+        var volume = Resources.NONE.with(Resource.of(Resources.DISK, Scalar.of(1), kind.on(Optional.of(disk), false)));
+        var task = TaskInfo.process(new TaskId("a"), "a", new AgentId("a"), volume, CommandInfo.shell("true", Map.of()));
+        var agent = new AgentInfo(
+                "host", "10.0.0.1", 5051, volume, new TreeMap<>(), "test", Optional.empty(), new TreeSet<>(capabilities));
+        return CapabilityGate.SAME_VERSION.launchProblem(task, LaunchTerms.UNSTATED, agent);
     }
 
     private Scene sceneRequiring(Class<?> type) {

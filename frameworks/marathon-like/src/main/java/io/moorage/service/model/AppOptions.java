@@ -37,7 +37,7 @@ public record AppOptions(
                         .map(check -> CheckJson.read(check, networking.ports().size())),
                 ProcessOptions.read(app, spec),
                 ExternalVolume.readAll(app, spec),
-                PersistentVolumeJson.readAll(app),
+                PersistentVolumeJson.readAll(app, spec.image().isPresent()),
                 app.bool(EveryAgent.FIELD, false),
                 VisibleTo.read(app));
     }

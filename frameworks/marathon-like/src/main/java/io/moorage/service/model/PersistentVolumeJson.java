@@ -1,12 +1,13 @@
 package io.moorage.service.model;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.moorage.api.isolation.Mount;
 import io.moorage.workload.json.Cursor;
 import io.moorage.workload.spec.Constraint;
 import io.moorage.workload.spec.ConstraintReader;
 import io.moorage.workload.spec.SpecLimits;
-import io.moorage.workload.volume.VolumeSpec;
 import io.moorage.workload.volume.VolumeSpec.DiskType;
+import io.moorage.workload.volume.VolumeSpec;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -22,7 +23,7 @@ final class PersistentVolumeJson {
     private PersistentVolumeJson() {}
 
     /** Returns the volumes sorted by path, so that reordering them is no change. */
-    static List<VolumeSpec> readAll(Cursor app) {
+    static List<VolumeSpec> readAll(Cursor app, boolean hasImage) {
         var volumes = new TreeMap<String, VolumeSpec>();
         for (var entry : app.object("container")
                 .map(at -> at.objects("volumes", SpecLimits.VOLUMES_MAX))
@@ -32,6 +33,10 @@ final class PersistentVolumeJson {
                     .ifPresent(volume -> {
                         if (volumes.put(volume.containerPath(), volume) != null) {
                             entry.invalidAt("containerPath", "Two persistent volumes have this path. Rename one.");
+                        } else if (!hasImage && Mount.isSystemPath(volume.containerPath())) {
+                            entry.invalidAt(
+                                    "containerPath",
+                                    "Without an image, a volume cannot be in a system directory. Use a path such as '/var/lib/NAME'.");
                         }
                     });
         }

@@ -24,10 +24,6 @@ import java.util.stream.Stream;
 record MountPoints(ContainerConfig container, Optional<HostUser> user, Path agentDirectory) {
     private static final Duration COMMAND_TIMEOUT = Duration.ofSeconds(10);
 
-    /** Privileged wrappers run after the mounts, so a task must not replace their programs or configuration. */
-    private static final Pattern SYSTEM =
-            Pattern.compile("/(bin|sbin|lib(32|64|x32)?|usr|etc|proc|sys|dev|run)(/.*)?", Pattern.DOTALL);
-
     /** The switch of user looks up accounts here, as root. Some distributions keep their programs in the last two. */
     private static final List<Path> TRUSTED = Stream.of(
                     "/var/run",
@@ -179,7 +175,7 @@ record MountPoints(ContainerConfig container, Optional<HostUser> user, Path agen
             throw new IOException("the volume at '%s' overlaps another volume".formatted(volume.containerPath()));
         }
         if (Path.of(volume.containerPath()).isAbsolute()
-                && (SYSTEM.matcher(target.toString()).matches()
+                && (Mount.isSystemPath(target.toString())
                         || sandbox().startsWith(target)
                         || target.startsWith(agentDirectory.toRealPath()))) {
             throw new IOException(
