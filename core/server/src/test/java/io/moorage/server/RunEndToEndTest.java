@@ -155,6 +155,16 @@ class RunEndToEndTest {
     }
 
     @Test
+    void shouldSuggestARollbackInsteadOfARemovalIfAChangeCannotFit() throws IOException {
+        run("{id: grown, cmd: x, instances: 0}");
+
+        assertThat(run("{id: grown, cmd: x, instances: 1, mem: 100000000}").errors())
+                .contains("moor rollback /grown")
+                .doesNotContain("moor rm");
+        Terminal.at(up).run("rm", "/grown", "--force");
+    }
+
+    @Test
     void shouldWarnOfAJobThatRunsOnlyManually() throws IOException {
         assertThat(run("{name: manual, command: true, schedule: R0//PT1H}").errors())
                 .contains("no future run");

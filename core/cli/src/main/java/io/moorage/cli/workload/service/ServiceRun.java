@@ -160,7 +160,9 @@ final class ServiceRun implements Submission {
             throw FailedException.refused(
                     "'%s' cannot be placed on any agent.".formatted(id),
                     never.get(),
-                    "Request fewer resources and retry, or add a larger agent and the app will start automatically. To remove it, run 'moor rm %s'."
+                    (current.isPresent()
+                                    ? "Cancel the change with 'moor rollback %s'. Otherwise it waits for room."
+                                    : "Request fewer resources and retry, or add a larger agent and the app will start automatically. To remove it, run 'moor rm %s'.")
                             .formatted(id));
         }
         if (options.detach()) {
