@@ -80,7 +80,8 @@ final class MountRepair implements AutoCloseable {
             // A new task may not have entered its namespace yet.
             return i > 0 || !differs(proc, "ns/mnt");
         } catch (IOException e) {
-            if (process.isAlive()) {
+            // A process that has exited counts as alive until it is reaped, but has no namespace.
+            if (Files.exists(proc.resolve("ns/mnt"))) {
                 LOG.warn("Cannot restore the mounts of container '{}': {}", id.value(), e.toString());
             }
             return false;

@@ -9,6 +9,7 @@ import io.moorage.api.tenancy.RoleUser;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -36,19 +37,25 @@ record ProcessAccount(RoleAccount account, ContainerConfig container) {
         return files;
     }
 
-    /** Returns the mount of the home directory, if it needs one. */
-    List<Mount> mounts(Path agentDirectory) throws IOException {
-        var home = home(agentDirectory);
-        var sandbox = Path.of(container.sandbox());
-        return home.equals(sandbox)
-                ? List.of()
-                : List.of(new Mount(
-                        MountPoints.realSandbox(container).toString(),
-                        Files.createDirectories(home).toRealPath().toString(),
-                        false));
+    /** Returns the task's mounts with those of a separate home directory, which repeats the ones in the sandbox. */
+    List<Mount> withHome(List<Mount> mounts, Path agentDirectory) throws IOException {
+        if (RoleAccount.isValidHome(container.sandbox())) {
+            return mounts;
+        }
+        var home = Files.createDirectories(home(agentDirectory)).toRealPath();
+        var sandbox = MountPoints.realSandbox(container);
+        var all = new ArrayList<>(List.of(new Mount(sandbox.toString(), home.toString(), false)));
+        for (var mount : mounts) {
+            all.add(mount);
+            var target = Path.of(mount.containerPath());
+            if (target.startsWith(sandbox)) {
+                all.add(new Mount(mount.hostPath(), home.resolve(sandbox.relativize(target)).toString(), mount.readOnly()));
+            }
+        }
+        return all;
     }
 
-    /** The IDs of cron tasks, and so their sandboxes, contain colons. Such a sandbox gets a second path. */
+    /** A task's ID, and so its sandbox, can contain colons, as with Chronos. Such a sandbox gets a second path. */
     private Path home(Path agentDirectory) {
         return RoleAccount.isValidHome(container.sandbox())
                 ? Path.of(container.sandbox())

@@ -100,8 +100,7 @@ final class StartRequests {
         var variables = Isolation.environment(account.get().variables(), limits);
         var agentDirectory = config.keeperDirectory().resolveSibling("");
         try {
-            var all = new ArrayList<>(account.get().mounts(agentDirectory));
-            all.addAll(mounts);
+            var all = account.get().withHome(mounts, agentDirectory);
             return variables.withExecPrefix(
                     mountNamespace.prefix(container, account.get().files(agentDirectory), all));
         } catch (IOException e) {

@@ -85,11 +85,13 @@ class ProcessAccountTest {
 
     @Test
     void shouldHaveAHomeIfTheSandboxHasAColon() throws Exception {
-        var id = agent.launch(as(USER, "touch ~%s/file".formatted(NAME), Map.of()), "ct:1:");
+        var key = Files.writeString(directory.resolve("key"), "mounted");
+        agent.put("test", launch -> launch.unchanged().withMount(new Mount(key.toString(), "key", true)));
+        var id = agent.launch(as(USER, "cat ~%1$s/key >~%1$s/file".formatted(NAME), Map.of()), "ct:1:");
 
         agent.events.exited(id);
 
-        assertThat(agent.sandbox(id).resolve("file")).exists();
+        assertThat(agent.sandbox(id).resolve("file")).hasContent("mounted");
     }
 
     @Test
