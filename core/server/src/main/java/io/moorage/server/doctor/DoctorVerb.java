@@ -92,8 +92,11 @@ public final class DoctorVerb extends AskingVerb {
             bad("restore", RestoreHold.MESSAGE);
         }
         masters(Json.elements(master.get("/moorage/v1/masters").json().path("masters")));
-        agents = Json.elements(
-                master.get("/moorage/v1/state?partial=true").json().path("agents"));
+        Answer cluster = master.get("/moorage/v1/state?partial=true");
+        if (!cluster.unavailable()) {
+            cluster.orFail("Cannot list the agents.", "Check the master's log.");
+        }
+        agents = Json.elements(cluster.json().path("agents"));
         agents();
         grid(master.get("/moorage/v1/grid").json());
         if (ready.ok()) {

@@ -83,6 +83,15 @@ class DoctorVerbTest {
     }
 
     @Test
+    void shouldAskForATokenInsteadOfReportingNoAgents() throws IOException {
+        master.answerNow("GET /moorage/v1/state", 401, "{}");
+
+        assertThat(terminal.run("doctor").output())
+                .contains("Cannot authenticate to the master.")
+                .doesNotContain("none registered");
+    }
+
+    @Test
     void shouldSayWhatTheMasterIsStillMissing() throws IOException {
         // given
         master.answerNow("GET /moorage/v1/ready", 503, "{\"missing\":[\"no agent is registered\"]}");
