@@ -126,7 +126,10 @@ final class AddressTable {
         var newest = largest.getValue().keys.getLast();
         remove(newest.publisher(), newest.name());
         return "Cannot publish service '%s': the cluster's addresses would exceed %d bytes, and role '%s' has the most."
-                .formatted(newest.name(), ServiceAddresses.CLUSTER_BYTES_MAX, largest.getKey().value());
+                .formatted(
+                        newest.name(),
+                        ServiceAddresses.CLUSTER_BYTES_MAX,
+                        largest.getKey().value());
     }
 
     private void release(Key key, ServiceAddresses service) {

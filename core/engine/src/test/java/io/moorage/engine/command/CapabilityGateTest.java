@@ -157,9 +157,17 @@ class CapabilityGateTest {
                 Optional.empty());
         var kind = ResourceKind.reserved(Reservation.dynamic(WEB, Optional.empty()));
         var volume = Resources.NONE.with(Resource.of(Resources.DISK, Scalar.of(1), kind.on(Optional.of(disk), false)));
-        var task = TaskInfo.process(new TaskId("a"), "a", new AgentId("a"), volume, CommandInfo.shell("true", Map.of()));
+        var task =
+                TaskInfo.process(new TaskId("a"), "a", new AgentId("a"), volume, CommandInfo.shell("true", Map.of()));
         var agent = new AgentInfo(
-                "host", "10.0.0.1", 5051, volume, new TreeMap<>(), "test", Optional.empty(), new TreeSet<>(capabilities));
+                "host",
+                "10.0.0.1",
+                5051,
+                volume,
+                new TreeMap<>(),
+                "test",
+                Optional.empty(),
+                new TreeSet<>(capabilities));
         return CapabilityGate.SAME_VERSION.launchProblem(task, LaunchTerms.UNSTATED, agent);
     }
 

@@ -226,8 +226,11 @@ record MountPoints(ContainerConfig container, Optional<HostUser> user, Path agen
         var argument = path.startsWith(sandbox()) ? "./" + sandbox().relativize(path) : path.toString();
         if (!user.orElseThrow()
                 .perform(sandbox(), List.of("/bin/sh", "-c", script, action, argument), COMMAND_TIMEOUT)) {
+            var remedy = path.startsWith(agentDirectory) && !path.startsWith(sandbox())
+                    ? ". Let all users traverse the directories above the agent's data, or start it with --data outside /root"
+                    : "";
             throw new IOException(
-                    "user '%s' cannot %s '%s'".formatted(user.orElseThrow().name(), action, path));
+                    "user '%s' cannot %s '%s'%s".formatted(user.orElseThrow().name(), action, path, remedy));
         }
     }
 }

@@ -49,7 +49,10 @@ record ProcessAccount(RoleAccount account, ContainerConfig container) {
             all.add(mount);
             var target = Path.of(mount.containerPath());
             if (target.startsWith(sandbox)) {
-                all.add(new Mount(mount.hostPath(), home.resolve(sandbox.relativize(target)).toString(), mount.readOnly()));
+                all.add(new Mount(
+                        mount.hostPath(),
+                        home.resolve(sandbox.relativize(target)).toString(),
+                        mount.readOnly()));
             }
         }
         return all;

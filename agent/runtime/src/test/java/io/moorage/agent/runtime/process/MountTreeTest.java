@@ -211,6 +211,16 @@ class MountTreeTest {
                 .contains("more than 4096 entries", "Create it on the host");
     }
 
+    @Test
+    void shouldNameTheFixIfTheUserCannotReachTheAgentsData() throws Exception {
+        var closed = Files.setAttribute(Files.createDirectory(directory.resolve("a/closed")), "unix:mode", 0700);
+        var volume = new Volume(writable(closed.resolve("volume")).toString(), "/" + NAME, false);
+
+        var id = agent.launch(with(as("nobody", "true"), volume));
+
+        assertThat(agent.events.failed(id).toString()).contains("cannot access", "--data outside /root");
+    }
+
     private static boolean isOpen(Path target) {
         try (var descriptors = Files.list(Path.of("/proc/self/fd"))) {
             return descriptors.anyMatch(descriptor -> {
