@@ -43,6 +43,7 @@ public final class Capabilities {
             "drain-moves",
             "executors",
             "health-checks",
+            "key-rotation",
             "membership",
             "plugin-settings",
             "restore",

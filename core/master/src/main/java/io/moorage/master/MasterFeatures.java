@@ -52,6 +52,7 @@ import io.moorage.master.roles.SharesRoute;
 import io.moorage.master.rules.RuleRoutes;
 import io.moorage.master.rules.RuleUpdates;
 import io.moorage.master.secrets.KeyExchange;
+import io.moorage.master.secrets.KeyRotation;
 import io.moorage.master.secrets.SecretRoutes;
 import io.moorage.master.secrets.Secrets;
 import io.moorage.master.server.Feature;
@@ -184,7 +185,7 @@ final class MasterFeatures {
         allocator.ifPresent(AllocatorHost::start);
         context.loop().start();
         vertx.setPeriodic(TOKEN_CHECK_MILLIS, timer -> context.gate().endExpired());
-        trust.ifPresent(shared -> secrets.startReencryption(vertx, context.loop()));
+        secrets.startReencryption(vertx, context.loop(), trust.isPresent());
 
         var standby = new Standby(vertx, () -> context.loop().published().leads(), this::otherLeader, trust);
         var router = new RouterBuilder(context, standby, features(log));
@@ -238,6 +239,7 @@ final class MasterFeatures {
                 new VolumeRoutes(context, volumes),
                 new SecretRoutes(context, secrets, certificates),
                 certificates,
+                new KeyRotation(context, secrets, membership::commonCapabilities),
                 new TokenRoutes(new TokenIssuer(resources.tokens(), Clock.systemUTC())),
                 new LoginRoutes(
                         context,

@@ -21,18 +21,21 @@ import io.moorage.trust.ClusterSecret;
 import io.moorage.trust.Keyring;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class SecretsTest {
     private static final String ROOT = "/moorage/v1/secrets";
+    private static final String ROTATE = "/moorage/v1/secret-key/rotate";
     private static final String BODY = "{\"value\":\"hunter2\"}";
 
     private static final String HIDE_ROLES = """
@@ -72,13 +75,100 @@ class SecretsTest {
             expect(400, red, "PUT", "/", BODY);
 
             assertThat(red.json(ROOT).encode()).contains("db/pw").doesNotContain("theirs", "hunter2");
+            assertThat(red.ask("POST", ROTATE, "").statusCode()).isEqualTo(403);
+            assertThat(Asker.basic(master, "guest").ask("POST", ROTATE, "").statusCode())
+                    .isEqualTo(403);
+            assertThat(data.resolve("secret-keys")).doesNotExist();
+            var keyId = rotate(ops);
+            assertThat(ops.json(ROOT).encode()).contains(keyId);
+            assertThat(red.json(ROOT).encode()).doesNotContain(keyId);
             expect(200, ops, "DELETE", "/db/pw?role=red", "");
             expect(404, red, "DELETE", "/db/pw", "");
             assertThat(data.resolve("audit.log"))
                     .content()
                     .contains("\"asked\":{\"name\":\"b\",\"role\":\"red\"},\"status\":400")
+                    .contains(keyId)
                     .doesNotContain("hunter2");
         }
+    }
+
+    @Test
+    @Tag("full")
+    @Tag("scenarios")
+    void shouldFinishARotationAfterAFailoverAndOnAMasterThatWasDown() throws IOException {
+        var places = SeveralMasters.freePlaces(3);
+        var configs = new ArrayList<MasterConfig>();
+        for (var place : places) {
+            configs.add(RunningMaster.config(data.resolve("m" + place.port()), Map.of())
+                    .listeningOn(HttpConfig.on(place.host(), place.port())));
+        }
+        var thirdConfig = configs.get(2).joining(places.subList(0, 1));
+        try (var first = RunningMaster.start(configs.get(0));
+                var second = new RunningMaster(Master.start(configs.get(1).joining(places.subList(0, 1))));
+                var third = new RunningMaster(Master.start(thirdConfig))) {
+            // given a rotation before two masters join, and more secrets than one round encrypts
+            var leader = Asker.nobody(first);
+            var earlier = rotate(leader);
+            for (int i = 0; i < 210; i++) {
+                expect(200, leader, "PUT", "/s" + i, BODY);
+            }
+            for (var place : places.subList(1, 3)) {
+                Await.eventually(
+                        "the master is added",
+                        () -> leader.ask("PUT", "/moorage/v1/masters/" + place, "")
+                                        .statusCode()
+                                == 200);
+            }
+            assertThat(data.resolve(
+                            "m%d/secret-keys/%s.key".formatted(places.get(2).port(), earlier)))
+                    .exists();
+            third.master.close();
+
+            // when
+            var keyId = rotate(leader);
+            assertThat(leader.json(ROOT).getJsonObject("key").getJsonArray("mastersWithoutKey"))
+                    .containsExactly(places.get(2).toString());
+            first.master.close();
+
+            // then
+            try (var back = new RunningMaster(Master.start(thirdConfig))) {
+                var done = Pattern.compile(keyId + "[^}]*\"pending\":0");
+                Await.eventually(
+                        "all secrets have the new key",
+                        () -> done.matcher(back.get(ROOT).body()).find());
+                Await.eventually(
+                        "the master has the key",
+                        () -> Files.exists(data.resolve(
+                                "m%d/secret-keys/%s.key".formatted(places.get(2).port(), keyId))));
+                assertThat(second.get(ROOT).body()).doesNotContain("\"keyAvailable\":false");
+            }
+        }
+    }
+
+    @Test
+    @Tag("full")
+    @Tag("scenarios")
+    void shouldNeverFallBackToAnOlderKey() throws IOException {
+        var config = RunningMaster.config(data, Map.of());
+        try (var master = RunningMaster.start(config)) {
+            rotate(Asker.nobody(master));
+            expect(200, Asker.nobody(master), "PUT", "/db", BODY);
+        }
+        Files.move(data.resolve("secret-keys"), data.resolve("lost"));
+
+        try (var master = RunningMaster.start(config)) {
+            assertThat(master.get(ROOT).body()).contains("\"keyAvailable\":false");
+            expect(503, Asker.nobody(master), "PUT", "/db", BODY);
+            rotate(Asker.nobody(master));
+            expect(200, Asker.nobody(master), "PUT", "/db", BODY);
+            assertThat(master.get(ROOT).body()).contains("\"keyAvailable\":true");
+        }
+    }
+
+    private static String rotate(Asker caller) {
+        var response = caller.ask("POST", ROTATE, "");
+        assertThat(response.statusCode()).as(response.body()).isEqualTo(200);
+        return new JsonObject(response.body()).getString("id");
     }
 
     @Test

@@ -307,6 +307,8 @@ class SecretsEndToEndTest {
                 .doesNotContain("fixed");
         awaitLine("/web second pw=second");
 
+        moor("secret", "rotate-key");
+        await("the secret has the new key", () -> moor("secret", "list").contains("All secrets have it"));
         agent.destroyForcibly().waitFor();
         set("red");
         startAgent();

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.moorage.api.Blob;
 import io.moorage.api.Role;
 import io.moorage.engine.TestTier;
+import io.moorage.engine.change.RotatedKey;
 import io.moorage.engine.change.SecretId;
 import io.moorage.engine.change.StoredSecret;
 import io.moorage.engine.command.Command;
@@ -36,6 +37,11 @@ class SecretWorldsTest {
                 .boot();
         cluster.run(Duration.ofSeconds(10));
         setSecret(cluster, new Role("other"));
+        cluster.master().operate(ticket -> new Command.RotateSecretKey(ticket, "new"), () -> {});
+        cluster.runUntil(
+                "the key is rotated",
+                Duration.ofMinutes(1),
+                () -> cluster.master().image().decided().secretKey().isPresent());
         runWithFaults(cluster);
         assertThat(cluster.agents()).allMatch(agent -> agent.host().running().isEmpty());
 
@@ -51,6 +57,13 @@ class SecretWorldsTest {
         cluster.converge(Duration.ofMinutes(30));
 
         // then
+        assertThat(cluster.master()
+                        .image()
+                        .decided()
+                        .secrets()
+                        .get(new SecretId(Role.DEFAULT, KeepRunning.SECRET))
+                        .keyId())
+                .isEqualTo("new");
         assertThat(FRAMEWORKS).allMatch(name -> cluster.running(name) == 3);
     }
 
@@ -68,7 +81,12 @@ class SecretWorldsTest {
     private static void setSecret(SimCluster cluster, Role role) {
         var secret = new StoredSecret(
                 new SecretId(role, KeepRunning.SECRET),
-                "key",
+                cluster.master()
+                        .image()
+                        .decided()
+                        .secretKey()
+                        .map(RotatedKey::id)
+                        .orElse("key"),
                 Blob.utf8("value"),
                 cluster.world().now());
         cluster.master().operate(ticket -> new Command.SetSecret(ticket, secret, Optional.empty()), () -> {});

@@ -16,9 +16,9 @@ import javax.crypto.Cipher;
 import javax.crypto.spec.GCMParameterSpec;
 import javax.crypto.spec.SecretKeySpec;
 
-/** The AES-256-GCM keys of stored secrets: one that encrypts, and others that only decrypt. Thread-safe. */
+/** The AES-256-GCM keys of stored secrets: one derived from this master's secret, and others in files. Thread-safe. */
 public final class Keyring {
-    static final int KEYS_MAX = 64;
+    static final int KEYS_MAX = 256;
 
     private static final String PURPOSE = "secrets";
     private static final int NONCE_BYTES = 12;
@@ -45,8 +45,13 @@ public final class Keyring {
         }
     }
 
+    /** Returns the ID of the derived key, which encrypts until the first rotation. */
     public String currentId() {
         return currentId;
+    }
+
+    public boolean has(String id) {
+        return keys.containsKey(id);
     }
 
     public List<String> ids() {
@@ -58,26 +63,36 @@ public final class Keyring {
         return Optional.ofNullable(keys.get(id)).map(HEX::formatHex);
     }
 
-    /** Stores another master's key. It is never used to encrypt. */
+    /** Stores a new random key, which no other key or secret reveals, and returns its ID. Blocks. */
+    public String generate() throws IOException {
+        var key = new byte[Hkdf.KEY_BYTES];
+        random.nextBytes(key);
+        importKey(HEX.formatHex(key));
+        return id(key);
+    }
+
+    /** Stores a key, which is on disk when this returns. */
     public synchronized void importKey(String exported) throws IOException {
         var key = parse(exported, "The text");
         if (keys.containsKey(id(key))) {
             return;
         }
         if (keys.size() >= KEYS_MAX) {
-            throw new IOException("Too many keys in '%s' (limit %d).".formatted(directory, KEYS_MAX));
+            throw new IOException(
+                    "Too many keys in '%s' (limit %d). Move those of old backups away, and restart the master."
+                            .formatted(directory, KEYS_MAX));
         }
         OwnedFile.replace(directory.resolve(id(key) + ".key"), exported);
+        OwnedFile.syncDirectoryOf(directory);
         add(key);
     }
 
     /** Returns a random nonce followed by the ciphertext, which decrypts only with the same context. */
-    public byte[] encrypt(byte[] value, String context) {
+    public byte[] encrypt(String keyId, byte[] value, String context) {
         var nonce = new byte[NONCE_BYTES];
         random.nextBytes(nonce);
         try {
-            var encrypted =
-                    cipher(Cipher.ENCRYPT_MODE, currentId, nonce, context).doFinal(value);
+            var encrypted = cipher(Cipher.ENCRYPT_MODE, keyId, nonce, context).doFinal(value);
             return ByteBuffer.allocate(NONCE_BYTES + encrypted.length)
                     .put(nonce)
                     .put(encrypted)

@@ -50,6 +50,14 @@ final class OwnedFile {
                     .setOwner(Files.getOwner(file));
         }
         Files.move(fresh, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+        syncDirectoryOf(file);
+    }
+
+    /** Makes the name of a new file or directory survive a power failure. */
+    static void syncDirectoryOf(Path path) throws IOException {
+        try (var directory = FileChannel.open(path.toAbsolutePath().resolveSibling("."), StandardOpenOption.READ)) {
+            directory.force(true);
+        }
     }
 
     /** @throws IOException with a sentence if others than its owner may read or change it */

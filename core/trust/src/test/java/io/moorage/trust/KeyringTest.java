@@ -22,8 +22,8 @@ class KeyringTest {
         for (int length = 0; length < 100; length++) {
             var value = new byte[length];
             random.nextBytes(value);
-            var encrypted = keys.encrypt(value, "red db");
-            assertThat(encrypted).isNotEqualTo(keys.encrypt(value, "red db"));
+            var encrypted = keys.encrypt(keys.currentId(), value, "red db");
+            assertThat(encrypted).isNotEqualTo(keys.encrypt(keys.currentId(), value, "red db"));
             assertThat(keys.decrypt(keys.currentId(), encrypted, "red db")).contains(value);
             assertThat(keys.decrypt(keys.currentId(), encrypted, "blue db")).isEmpty();
             assertThat(keys.decrypt(keys.currentId(), Arrays.copyOf(encrypted, length), "red db"))
@@ -37,13 +37,27 @@ class KeyringTest {
     void shouldKeepAnImportedKeyAcrossARestart() throws IOException {
         var first = open(ClusterSecret.create(dir.resolve("a")));
         var second = ClusterSecret.create(dir.resolve("b"));
-        var encrypted = first.encrypt(new byte[] {7}, "");
+        var encrypted = first.encrypt(first.currentId(), new byte[] {7}, "");
         assertThat(open(second).decrypt(first.currentId(), encrypted, "")).isEmpty();
 
         open(second).importKey(first.exportKey(first.currentId()).orElseThrow());
 
         assertThat(open(second).decrypt(first.currentId(), encrypted, "")).contains(new byte[] {7});
         assertThatThrownBy(() -> first.importKey("x")).hasMessageContaining("is not a key");
+    }
+
+    @Test
+    void shouldGenerateKeysThatTheClusterSecretDoesNotReveal() throws IOException {
+        var secret = ClusterSecret.create(dir.resolve("a"));
+        var keys = open(secret);
+        var id = keys.generate();
+        var encrypted = keys.encrypt(id, new byte[] {7}, "");
+
+        var withoutFiles = new Keyring(secret, Optional.empty(), dir.resolve("other"));
+        assertThat(withoutFiles.generate()).isNotEqualTo(id);
+        assertThat(withoutFiles.ids())
+                .allMatch(other -> withoutFiles.decrypt(other, encrypted, "").isEmpty());
+        assertThat(open(secret).decrypt(id, encrypted, "")).contains(new byte[] {7});
     }
 
     private Keyring open(ClusterSecret secret) throws IOException {

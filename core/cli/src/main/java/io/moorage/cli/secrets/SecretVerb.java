@@ -32,7 +32,8 @@ import picocli.CommandLine.Parameters;
             "",
             "set NAME [--role ROLE]    store the value from standard input",
             "list [--role ROLE]        list names; values cannot be read back",
-            "rm NAME [--role ROLE]     remove a secret; running tasks keep its value"
+            "rm NAME [--role ROLE]     remove a secret; running tasks keep its value",
+            "rotate-key                encrypt all secrets with a new random key"
         })
 public final class SecretVerb extends AskingVerb {
     private static final String EXAMPLE = "Example: moor secret set db-password < password.txt";
@@ -40,7 +41,13 @@ public final class SecretVerb extends AskingVerb {
     enum Action {
         set,
         list,
-        rm
+        rm,
+        rotateKey {
+            @Override
+            public String toString() {
+                return "rotate-key";
+            }
+        }
     }
 
     @Parameters(index = "0", arity = "0..1", paramLabel = "ACTION", description = "one of ${COMPLETION-CANDIDATES}")
@@ -65,11 +72,15 @@ public final class SecretVerb extends AskingVerb {
     @Override
     protected ExitCode run() {
         // Checked here because the parser's error would print a value that was given as an argument.
-        if (names.size() != (action == Action.list ? 0 : 1)) {
-            throw usage("'set' and 'rm' take one name, and 'list' takes none. The value is read from standard input.");
+        if (names.size() != (action == Action.set || action == Action.rm ? 1 : 0)) {
+            throw usage(
+                    "'set' and 'rm' take one name, and the other actions take none. The value is read from standard input.");
         }
         if (action == Action.list) {
             return list();
+        }
+        if (action == Action.rotateKey) {
+            return rotateKey();
         }
         var name = names.getFirst();
         SecretRules.nameProblem(name).ifPresent(problem -> {
@@ -117,6 +128,37 @@ public final class SecretVerb extends AskingVerb {
         return role.map(given -> request.query("role", given)).orElse(request);
     }
 
+    private ExitCode rotateKey() {
+        if (role.isPresent()) {
+            throw usage("All roles share the key. Remove '--role'.");
+        }
+        var key =
+                call(request(SecretApi.ROTATE_SECRET_KEY), "Cannot rotate the key.", "Fix the error above and retry.");
+        say("Rotated to key '%s'. 'moor secret list' shows when all secrets have it.".formatted(key.id()));
+        printMastersWithoutKey(key.mastersWithoutKey());
+        say(
+                "Copy 'secret-keys' from the leader's data directory now. Without it, the secrets in later backups cannot be decrypted, not even with the cluster secret.");
+        return ExitCode.OK;
+    }
+
+    private void printKey(SecretApi.SecretKey key) {
+        say("Key '%s', rotated %s. %s"
+                .formatted(
+                        key.id(),
+                        Words.relative(key.rotatedAt(), now()),
+                        key.pending() == 0
+                                ? "All secrets have it."
+                                : "Secrets that still have an older key: %d.".formatted(key.pending())));
+        printMastersWithoutKey(key.mastersWithoutKey());
+    }
+
+    private void printMastersWithoutKey(List<String> masters) {
+        if (!masters.isEmpty()) {
+            say("Masters that have not confirmed the key: %s. They receive it from a master that has it."
+                    .formatted(String.join(", ", masters)));
+        }
+    }
+
     private ExitCode list() {
         var list = call(
                 request(SecretApi.LIST_SECRETS),
@@ -132,6 +174,7 @@ public final class SecretVerb extends AskingVerb {
         } else {
             say(table);
         }
+        list.key().ifPresent(this::printKey);
         list.waiting().stream().map(SecretApi.SecretWait::message).distinct().forEach(this::say);
         return ExitCode.OK;
     }

@@ -256,6 +256,11 @@ public sealed interface DurableChange extends Change {
     @Requires("rules")
     record RulesChanged(ClusterRules rules) implements DurableChange {}
 
+    /** Secrets are encrypted with another key from now on. */
+    @TypeName("SecretKeyRotated")
+    @Requires(RotatedKey.CAPABILITY)
+    record SecretKeyRotated(RotatedKey key) implements DurableChange {}
+
     /** Starts the hold of a restored cluster. {@code tasks} has a hash of each task that existed at the backup. */
     @TypeName("RestoreStarted")
     @Requires("restore")

@@ -230,6 +230,9 @@ public sealed interface Command {
     /** Sends a signal to the main process of a running task. */
     record SignalTask(Ticket ticket, TaskKey task, int signal) implements Command {}
 
+    /** Makes a key, which a majority of the masters must have, the only one for new ciphertexts. */
+    record RotateSecretKey(Ticket ticket, String keyId) implements Command {}
+
     /** Removes a secret. */
     record RemoveSecret(Ticket ticket, SecretId id) implements Command {}
 

@@ -105,6 +105,7 @@ public record ChangeText(Function<AgentId, String> hostname, Function<FrameworkI
             case DurableChange.RulesChanged c ->
                 cluster("The rules were changed to version %d."
                         .formatted(c.rules().version()));
+            case DurableChange.SecretKeyRotated c -> cluster("The encryption key of secrets was rotated.");
             case DurableChange.RestoreEditsAllowed c -> cluster("Edits were allowed in the restored cluster.");
             case DurableChange.RestoreConfirmed c -> cluster("The restore was confirmed.");
             default -> List.of();

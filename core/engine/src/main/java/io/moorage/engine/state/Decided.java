@@ -7,6 +7,7 @@ import io.moorage.api.Role;
 import io.moorage.api.TaskKey;
 import io.moorage.engine.change.ClusterRules;
 import io.moorage.engine.change.IssuedToken;
+import io.moorage.engine.change.RotatedKey;
 import io.moorage.engine.change.SecretId;
 import io.moorage.engine.change.StoredSecret;
 import java.util.Comparator;
@@ -21,6 +22,7 @@ import org.pcollections.PMap;
  * @param nextAgentNumber the slot of the next agent; never goes back, so slots and ids are not reused
  * @param nextFrameworkNumber the number in the id of the next framework
  * @param tokens by id, those that were issued and not revoked; some may have expired
+ * @param secretKey empty until the first rotation
  */
 public record Decided(
         int nextAgentNumber,
@@ -34,7 +36,8 @@ public record Decided(
         PMap<String, IssuedToken> tokens,
         Optional<RestoreHold> hold,
         PMap<SecretId, StoredSecret> secrets,
-        ClusterRules rules) {
+        ClusterRules rules,
+        Optional<RotatedKey> secretKey) {
     /** Frameworks that are over and still known, the last ones; as many as Mesos' {@code --max_completed_frameworks}. */
     public static final int TORN_DOWN_MAX = 50;
 
@@ -53,7 +56,8 @@ public record Decided(
             HashTreePMap.empty(),
             Optional.empty(),
             HashTreePMap.empty(),
-            ClusterRules.NONE);
+            ClusterRules.NONE,
+            Optional.empty());
 
     public Optional<AdmittedAgent> agent(AgentId id) {
         return Optional.ofNullable(agents.get(id));
@@ -168,6 +172,10 @@ public record Decided(
 
     Decided with(ClusterRules changed) {
         return copy(next -> next.rules = changed);
+    }
+
+    Decided with(RotatedKey key) {
+        return copy(next -> next.secretKey = Optional.of(key));
     }
 
     private Decided copy(Consumer<DecidedDraft> change) {

@@ -134,6 +134,7 @@ public final class DecidedAppliers {
             case TokenRevoked revoked -> decided.withTokens(decided.tokens().minus(revoked.id()));
             case DurableChange.SecretSet set -> decided.with(set.secret());
             case DurableChange.RulesChanged changed -> decided.with(changed.rules());
+            case DurableChange.SecretKeyRotated rotated -> decided.with(rotated.key());
             case DurableChange.SecretRemoved removed ->
                 decided.withSecrets(decided.secrets().minus(removed.id()));
         };

@@ -7,6 +7,7 @@ import io.moorage.api.Role;
 import io.moorage.api.TaskKey;
 import io.moorage.engine.change.ClusterRules;
 import io.moorage.engine.change.IssuedToken;
+import io.moorage.engine.change.RotatedKey;
 import io.moorage.engine.change.SecretId;
 import io.moorage.engine.change.StoredSecret;
 import java.util.Optional;
@@ -26,6 +27,7 @@ final class DecidedDraft {
     Optional<RestoreHold> hold;
     PMap<SecretId, StoredSecret> secrets;
     ClusterRules rules;
+    Optional<RotatedKey> secretKey;
 
     DecidedDraft(Decided decided) {
         nextAgentNumber = decided.nextAgentNumber();
@@ -40,6 +42,7 @@ final class DecidedDraft {
         hold = decided.hold();
         secrets = decided.secrets();
         rules = decided.rules();
+        secretKey = decided.secretKey();
     }
 
     Decided build() {
@@ -55,6 +58,7 @@ final class DecidedDraft {
                 tokens,
                 hold,
                 secrets,
-                rules);
+                rules,
+                secretKey);
     }
 }

@@ -70,6 +70,7 @@ public final class PageAppliers {
         if (decided.rules().version() > 0) {
             add(pages, new StatePage.Rules(decided.rules()));
         }
+        decided.secretKey().ifPresent(key -> add(pages, new StatePage.SecretKey(key)));
         if (!decided.tokens().isEmpty()) {
             add(pages, new StatePage.Tokens(List.copyOf(decided.tokens().values())));
         }
@@ -189,6 +190,8 @@ public final class PageAppliers {
                 case StatePage.OfSecret stored ->
                     new ClusterState(state.decided().with(stored.secret()), state.live());
                 case StatePage.Rules stored -> new ClusterState(state.decided().with(stored.rules()), state.live());
+                case StatePage.SecretKey rotated ->
+                    new ClusterState(state.decided().with(rotated.key()), state.live());
                 case StatePage.Tokens tokens -> withTokens(state, tokens);
                 case StatePage.Hold held ->
                     new ClusterState(state.decided().withHold(Optional.of(held.hold())), state.live());

@@ -92,7 +92,8 @@ public final class SightApplier {
                 HashTreePMap.empty(),
                 all.hold().map(RestoreHold::withoutDetails),
                 HashTreePMap.empty(),
-                ClusterRules.NONE);
+                ClusterRules.NONE,
+                Optional.empty());
     }
 
     private <T> PMap<FrameworkId, T> seen(PMap<FrameworkId, T> all) {

@@ -18,6 +18,7 @@ import io.moorage.engine.change.ClusterRules;
 import io.moorage.engine.change.IssuedToken;
 import io.moorage.engine.change.MadeOffer;
 import io.moorage.engine.change.PolicyExemption;
+import io.moorage.engine.change.RotatedKey;
 import io.moorage.engine.change.StoredSecret;
 import io.moorage.link.ReclaimEstimate;
 import io.moorage.link.RunningExecutor;
@@ -162,6 +163,15 @@ public sealed interface StatePage {
         @Override
         public String name() {
             return "role/" + role.role().value();
+        }
+    }
+
+    /** The ID of the rotated key of secrets. */
+    @TypeName("SecretKey")
+    record SecretKey(RotatedKey key) implements StatePage {
+        @Override
+        public String name() {
+            return "secret-key";
         }
     }
 

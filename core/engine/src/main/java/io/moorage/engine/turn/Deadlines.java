@@ -189,6 +189,7 @@ final class Deadlines {
             case TokenRevoked c -> {}
             case DurableChange.SecretSet c -> {}
             case DurableChange.RulesChanged c -> {}
+            case DurableChange.SecretKeyRotated c -> {}
             case DurableChange.SecretRemoved c -> {}
         }
     }

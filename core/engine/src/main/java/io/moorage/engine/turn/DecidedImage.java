@@ -178,6 +178,7 @@ public final class DecidedImage implements CommittedImage {
         if (decided.rules().version() > 0) {
             changes.add(new DurableChange.RulesChanged(decided.rules()));
         }
+        decided.secretKey().ifPresent(key -> changes.add(new DurableChange.SecretKeyRotated(key)));
         decided.killIntents()
                 .values()
                 .forEach(kill -> changes.add(new DurableChange.KillIntended(

@@ -228,6 +228,7 @@ public final class RandomPlay {
                 scene.submit(new Command.ChangeRules(
                         new Ticket(12), Map.of("acls", acls), Optional.empty(), Optional.empty()));
                 scene.submit(new Command.RemoveSecret(new Ticket(12), new SecretId(Role.DEFAULT, id)));
+                scene.submit(new Command.RotateSecretKey(new Ticket(12), "key"));
             }
             default -> {
                 var end = scene.now().plusSeconds(1 + random.nextInt(100));

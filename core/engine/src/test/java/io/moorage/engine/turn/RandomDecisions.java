@@ -66,6 +66,7 @@ import io.moorage.engine.change.DurableChange.TokenRevoked;
 import io.moorage.engine.change.IssuedToken;
 import io.moorage.engine.change.PolicyExemption;
 import io.moorage.engine.change.Preemption;
+import io.moorage.engine.change.RotatedKey;
 import io.moorage.engine.change.RuleFile;
 import io.moorage.engine.change.SecretId;
 import io.moorage.engine.change.StoredSecret;
@@ -151,7 +152,11 @@ final class RandomDecisions {
             case 32 ->
                 chance()
                         ? new DurableChange.SecretRemoved(new SecretId(role(), "db"))
-                        : chance() ? new TokenRevoked("t" + random.nextInt(5)) : rulesChanged();
+                        : chance()
+                                ? new TokenRevoked("t" + random.nextInt(5))
+                                : chance()
+                                        ? rulesChanged()
+                                        : new DurableChange.SecretKeyRotated(new RotatedKey(key(), instant()));
             case 18 -> new AgentDeactivated(agent(), instant());
             case 19 -> new AgentReactivated(agent());
             case 20 -> new AgentDrainStarted(agent(), new DrainConfig(grace(), chance()), instant());

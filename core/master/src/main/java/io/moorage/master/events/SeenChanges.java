@@ -65,6 +65,7 @@ record SeenChanges(Supplier<ClusterState> state, Sight sight) implements Predica
             case DurableChange.TokenRevoked c -> false;
             case DurableChange.SecretSet c -> false;
             case DurableChange.RulesChanged c -> false;
+            case DurableChange.SecretKeyRotated c -> false;
             case DurableChange.SecretRemoved c -> false;
         };
     }

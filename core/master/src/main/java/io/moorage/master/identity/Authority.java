@@ -318,6 +318,7 @@ public final class Authority {
             case Command.ConfirmRestore c -> managesBackups(caller);
             case Command.AllowRestoreEdits c -> managesBackups(caller);
             case Command.SetSecret c -> managesSecrets(caller, c.secret().id().role());
+            case Command.RotateSecretKey c -> managesBackups(caller);
             case Command.RemoveSecret c -> managesSecrets(caller, c.id().role());
             case Command.IssueToken c ->
                 c.loginId().isPresent()

@@ -147,7 +147,7 @@ public final class Gate {
             case MANAGE_BACKUPS ->
                 unless(
                         authority.managesBackups(caller),
-                        "Backups and restores require an administrator, who may view everything and manage all plugins and tokens.");
+                        "Backups, restores and key rotations require an administrator, who may view everything and manage all plugins and tokens.");
             case MANAGE_RULES ->
                 unless(
                         authority.managesBackups(caller),

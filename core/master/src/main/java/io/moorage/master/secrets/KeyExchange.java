@@ -1,6 +1,7 @@
 package io.moorage.master.secrets;
 
 import io.moorage.endpoints.BoundedBody;
+import io.moorage.engine.change.RotatedKey;
 import io.moorage.engine.change.StoredSecret;
 import io.moorage.engine.state.Decided;
 import io.moorage.master.peers.MasterAddress;
@@ -15,7 +16,11 @@ import io.vertx.core.buffer.Buffer;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.time.Duration;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -23,8 +28,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Copies keys to the members that lack them, because masters without a cluster secret each generate their own. Keys are
- * only pushed to members; no route returns one.
+ * Copies keys to the members that lack them, because a rotation generates one, as does each master without a cluster
+ * secret. Keys are only pushed to members; no route returns one.
  */
 public final class KeyExchange {
     private static final Logger LOG = LoggerFactory.getLogger(KeyExchange.class);
@@ -37,6 +42,7 @@ public final class KeyExchange {
     private final Keyring keys;
     private final Supplier<Decided> decided;
     private final PeerClient client;
+    private final Map<MasterAddress, Set<String>> confirmed = new ConcurrentHashMap<>();
     private volatile boolean currentUsed;
 
     public KeyExchange(Vertx vertx, Peers peers, Keyring keys, Supplier<Decided> decided) {
@@ -71,17 +77,30 @@ public final class KeyExchange {
         currentUsed = true;
     }
 
-    /** Sends the keys of stored secrets. Never fails: an unreachable master gets them from a later call. */
+    /** Sends the rotated key and those of stored secrets. Never fails: an unreachable master gets them from a later call. */
     public Future<?> shareUsed() {
-        return share(Stream.concat(
-                        decided.get().secrets().values().stream().map(StoredSecret::keyId),
+        var state = decided.get();
+        return share(Stream.of(
+                        state.secretKey().map(RotatedKey::id).stream(),
+                        state.secrets().values().stream().map(StoredSecret::keyId),
                         currentUsed ? Stream.of(keys.currentId()) : Stream.<String>empty())
+                .flatMap(ids -> ids)
                 .collect(Collectors.toSet()));
     }
 
-    /** Sends the key of new secrets. Never fails. */
-    public Future<?> shareCurrent() {
-        return share(Set.of(keys.currentId()));
+    /** Sends one key. Never fails. */
+    Future<?> share(String id) {
+        return share(Set.of(id));
+    }
+
+    /** Returns the members that lack a key, or have not confirmed it to this master. */
+    List<MasterAddress> lacking(String id) {
+        var self = peers.self();
+        return peers.members().stream()
+                .filter(master -> master.equals(self)
+                        ? !keys.has(id)
+                        : !confirmed.getOrDefault(master, Set.of()).contains(id))
+                .toList();
     }
 
     private Future<?> share(Set<String> ids) {
@@ -95,12 +114,25 @@ public final class KeyExchange {
     }
 
     private Future<?> share(Set<String> ids, MasterAddress master) {
-        return client.get(master, PATH, TIMEOUT)
-                .map(Buffer::toJsonArray)
-                .compose(known -> Future.join(ids.stream()
-                        .filter(id -> !known.contains(id))
-                        .flatMap(id -> keys.exportKey(id).stream())
-                        .map(key -> client.put(master, PATH, key, TIMEOUT))
-                        .toList()));
+        return client.get(master, PATH, TIMEOUT).map(Buffer::toJsonArray).compose(listed -> {
+            var known = new HashSet<String>();
+            listed.forEach(id -> known.add(String.valueOf(id)));
+            // A slow response must not erase what a later request has confirmed.
+            var all = confirmed.computeIfAbsent(master, unused -> ConcurrentHashMap.newKeySet());
+            all.addAll(known);
+            return Future.join(ids.stream()
+                    .filter(id -> !known.contains(id))
+                    .flatMap(id -> keys
+                            .exportKey(id)
+                            .map(key -> client.put(master, PATH, key, TIMEOUT).andThen(sent -> {
+                                if (sent.succeeded()) {
+                                    all.add(id);
+                                } else {
+                                    all.remove(id);
+                                }
+                            }))
+                            .stream())
+                    .toList());
+        });
     }
 }

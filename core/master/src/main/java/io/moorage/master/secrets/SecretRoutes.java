@@ -7,6 +7,7 @@ import io.moorage.api.secret.SecretStore;
 import io.moorage.engine.change.SecretId;
 import io.moorage.engine.change.StoredSecret;
 import io.moorage.engine.command.Command;
+import io.moorage.engine.state.Sight;
 import io.moorage.master.identity.Caller;
 import io.moorage.master.server.Answers;
 import io.moorage.master.server.AuditLog;
@@ -70,7 +71,10 @@ public record SecretRoutes(MasterContext master, Secrets secrets, ValueCheck che
                             wait.message(),
                             same.size());
                 });
-        return new SecretApi.SecretList(stored.toList(), waiting.toList());
+        // The progress counts the secrets of all roles.
+        var key = KeyRotation.progress(call.published().state().decided(), secrets.exchange())
+                .filter(any -> sight.equals(Sight.ALL));
+        return new SecretApi.SecretList(stored.toList(), waiting.toList(), key);
     }
 
     private void set(RoutingContext context, JsonNode json) {
@@ -91,7 +95,7 @@ public record SecretRoutes(MasterContext master, Secrets secrets, ValueCheck che
         var eventLoop = master.vertx().getOrCreateContext();
         var sight = master.authority().sight(Caller.of(context));
         secrets.exchange()
-                .shareCurrent()
+                .share(secret.keyId())
                 .compose(shared -> eventLoop.executeBlocking(
                         () -> SecretFollowers.of(
                                 secret.id(), master.loop().published().state(), sight),

@@ -17,7 +17,8 @@ public record Secrets(SecretCipher cipher, SecretResolver resolver, KeyExchange 
     /** Creates the parts and starts their periodic work, which stops with Vert.x. */
     public static Secrets start(
             Vertx vertx, MasterLoop loop, Keyring keys, KeyExchange exchange, ExternalStores stores) {
-        var cipher = new SecretCipher(keys);
+        var cipher =
+                new SecretCipher(keys, () -> loop.published().state().decided().secretKey());
         var secrets =
                 new Secrets(cipher, new SecretResolver(() -> loop.published().state(), cipher, stores), exchange);
         vertx.setPeriodic(INTERVAL_MILLIS, timer -> {
@@ -27,14 +28,23 @@ public record Secrets(SecretCipher cipher, SecretResolver resolver, KeyExchange 
         return secrets;
     }
 
-    /** Keeps moving secrets to the current key, so that the cluster secret alone can restore a backup. */
-    public void startReencryption(Vertx vertx, MasterLoop loop) {
+    /**
+     * Keeps moving secrets to the active key, so that it alone can restore a backup. Any leader continues the work.
+     *
+     * @param clusterSecret whether all masters derive the same key; if not, they share one only after a rotation
+     */
+    public void startReencryption(Vertx vertx, MasterLoop loop, boolean clusterSecret) {
         vertx.setPeriodic(INTERVAL_MILLIS, timer -> {
             var published = loop.published();
+            var target = cipher.activeId();
+            if (!cipher.keys().has(target)
+                    || (!clusterSecret && cipher.rotated().get().isEmpty())) {
+                return;
+            }
             published
                     .epoch()
                     .ifPresent(epoch -> published.state().decided().secrets().values().stream()
-                            .filter(old -> !old.keyId().equals(cipher.keys().currentId()))
+                            .filter(old -> !old.keyId().equals(target))
                             .flatMap(old -> reencryption(old).stream())
                             .limit(REENCRYPTIONS_MAX)
                             .forEach(command -> loop.offer(epoch, command)));

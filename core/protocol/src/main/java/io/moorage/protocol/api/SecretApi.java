@@ -1,6 +1,7 @@
 package io.moorage.protocol.api;
 
 import static io.moorage.protocol.Consistency.LEADER;
+import static io.moorage.protocol.Permission.MANAGE_BACKUPS;
 import static io.moorage.protocol.Permission.READ;
 import static io.moorage.protocol.Permission.WRITE;
 
@@ -36,7 +37,29 @@ public final class SecretApi {
             .accepts(Empty.class)
             .commits();
 
-    public record SecretList(List<Secret> secrets, List<SecretWait> waiting) {}
+    public static final Operation<Empty, NewSecretKey> ROTATE_SECRET_KEY = Operation.post(
+                    "/secret-key/rotate", MANAGE_BACKUPS, "Encrypt all secrets with a new random key")
+            .needs(LEADER)
+            .or(409, "A master is too old, or no majority could store the key.")
+            .commits(NewSecretKey.class);
+
+    public record SecretList(
+            List<Secret> secrets,
+            List<SecretWait> waiting,
+
+            @Field("Present after a rotation, for callers who see all roles.")
+            Optional<SecretKey> key) {}
+
+    public record SecretKey(
+            String id,
+            Instant rotatedAt,
+
+            @Field("The secrets that still have an older key.")
+            int pending,
+
+            List<String> mastersWithoutKey) {}
+
+    public record NewSecretKey(String id, List<String> mastersWithoutKey) {}
 
     public record Secret(String name, String role, Instant updatedAt, boolean keyAvailable) {}
 

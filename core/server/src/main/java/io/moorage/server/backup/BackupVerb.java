@@ -27,7 +27,7 @@ import picocli.CommandLine.Parameters;
         footer = {"", BackupVerb.KEYS})
 public final class BackupVerb extends AskingVerb {
     static final String KEYS =
-            "A backup omits the keys for stored secrets, tokens and TLS. Keep a separate copy of the cluster secret or, without one, of 'secret' and 'secret-keys' in the master's data directory.";
+            "A backup omits the keys for stored secrets, tokens and TLS. Keep a separate copy of the cluster secret, and of 'secret' and 'secret-keys' if the master's data directory has them.";
 
     @Parameters(paramLabel = "FILE", description = "the file to write; replaced only by a complete backup")
     private Path file = Path.of("");

@@ -19,6 +19,11 @@ public final class SecretValues {
         var key = Files.setPosixFilePermissions(
                 masterData.resolve("secret"), PosixFilePermissions.fromString("rw-------"));
         var keys = new Keyring(ClusterSecret.read(key), Optional.empty(), masterData.resolve("secret-keys"));
-        return new String(new SecretCipher(keys).decrypt(secret).orElseThrow().toBytes(), UTF_8);
+        return new String(
+                new SecretCipher(keys, Optional::empty)
+                        .decrypt(secret)
+                        .orElseThrow()
+                        .toBytes(),
+                UTF_8);
     }
 }

@@ -212,6 +212,7 @@ public final class Handlers {
             case IssueToken c -> answer(parts, c.ticket(), issueToken.handle(view, c, now));
             case RevokeToken c -> answer(parts, c.ticket(), revokeToken.handle(view, c, now));
             case Command.SetSecret c -> answer(parts, c.ticket(), SecretHandler.set(view, c));
+            case Command.RotateSecretKey c -> answer(parts, c.ticket(), SecretHandler.rotate(c.keyId(), now));
             case Command.RemoveSecret c -> answer(parts, c.ticket(), SecretHandler.remove(view, c.id()));
             case Command.ChangeRules c -> answer(parts, c.ticket(), RulesHandler.change(view, c));
             case Command.SignalTask c -> answer(parts, c.ticket(), SignalHandler.handle(view, c));

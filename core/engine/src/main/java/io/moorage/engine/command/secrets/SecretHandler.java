@@ -1,11 +1,13 @@
 package io.moorage.engine.command.secrets;
 
 import io.moorage.engine.change.DurableChange;
+import io.moorage.engine.change.RotatedKey;
 import io.moorage.engine.change.SecretId;
 import io.moorage.engine.command.Command;
 import io.moorage.engine.command.Result;
 import io.moorage.engine.command.View;
 import io.moorage.engine.effect.RefusalCode;
+import java.time.Instant;
 
 /** Stores and removes encrypted secrets. */
 public final class SecretHandler {
@@ -22,6 +24,15 @@ public final class SecretHandler {
             return new Result.Refusal(
                     RefusalCode.CALLER_STALE, "Cannot replace %s: it has changed.".formatted(secret.id()));
         }
+        // A value that was encrypted just before a rotation must not be stored after it.
+        if (view.decided()
+                .secretKey()
+                .filter(key -> !key.id().equals(secret.keyId()))
+                .isPresent()) {
+            return new Result.Refusal(
+                    RefusalCode.CALLER_STALE,
+                    "Cannot set %s: the key has just been rotated. Set it again.".formatted(secret.id()));
+        }
         var after = stored.plus(secret.id(), secret).values();
         long inRole = after.stream()
                 .filter(one -> one.id().role().equals(secret.id().role()))
@@ -34,6 +45,12 @@ public final class SecretHandler {
                             .formatted(secret.id(), PER_ROLE_MAX, COUNT_MAX, BYTES_MAX >> 20));
         }
         return new Result.Draft().change(new DurableChange.SecretSet(secret)).build();
+    }
+
+    public static Result rotate(String keyId, Instant now) {
+        return new Result.Draft()
+                .change(new DurableChange.SecretKeyRotated(new RotatedKey(keyId, now)))
+                .build();
     }
 
     public static Result remove(View view, SecretId id) {

@@ -40,6 +40,18 @@ class SecretHandlerTest {
                 .isInstanceOf(Effect.Refuse.class);
     }
 
+    @Test
+    void shouldRejectACiphertextOfTheOldKeyAfterARotation() {
+        var old = secret("db", 1);
+        set(old, Optional.empty());
+
+        scene.submit(new Command.RotateSecretKey(new Ticket(2), "new"));
+
+        assertThat(set(old, Optional.empty()).toString()).contains("the key has just been rotated");
+        assertThat(set(new StoredSecret(old.id(), "new", old.ciphertext(), old.updatedAt()), Optional.of(old)))
+                .isInstanceOf(Effect.Confirm.class);
+    }
+
     private Effect set(StoredSecret secret, Optional<StoredSecret> replaces) {
         scene.submit(new Command.SetSecret(new Ticket(1), secret, replaces));
         return scene.answers().getLast();
