@@ -19,6 +19,7 @@ import java.util.function.Function;
 import java.util.function.IntSupplier;
 import java.util.function.Supplier;
 import java.util.function.ToIntFunction;
+import java.util.stream.Stream;
 
 /**
  * Keeps launches from agents, and durable changes from masters, that lack a capability for them.
@@ -99,7 +100,7 @@ public record CapabilityGate(
                 .isPresent()) {
             needed.add("process-volumes");
         }
-        if (mountsVolumeOverHost(task)) {
+        if (mountsVolumeOverHost(task) || mountsVolumeByName(task)) {
             needed.add(Capabilities.VOLUME_PATHS);
         }
         if (GroupMemberKind.of(task) != GroupMemberKind.MAIN) {
@@ -114,11 +115,25 @@ public record CapabilityGate(
     }
 
     private static boolean mountsVolumeOverHost(TaskInfo task) {
-        return !task.resources().special().isEmpty()
-                && task.container().filter(ContainerInfo::hasImage).isEmpty()
-                && task.resources().persistentVolumes().special().stream()
+        return processVolumePaths(task).anyMatch(path -> path.startsWith("/"));
+    }
+
+    /** Such a mount needs no grant. An old agent resolves the name in the sandbox, where the task's user could put a link. */
+    private static boolean mountsVolumeByName(TaskInfo task) {
+        return task.command().user().filter(user -> !user.equals("root")).isPresent()
+                && processVolumePaths(task)
+                        .anyMatch(path -> task.container().stream()
+                                .flatMap(info -> info.volumes().stream())
+                                .anyMatch(mount -> mount.mountsPersistent(path)));
+    }
+
+    private static Stream<String> processVolumePaths(TaskInfo task) {
+        return task.resources().special().isEmpty()
+                        || task.container().filter(ContainerInfo::hasImage).isPresent()
+                ? Stream.empty()
+                : task.resources().persistentVolumes().special().stream()
                         .flatMap(resource -> resource.kind().disk().flatMap(Disk::volume).stream())
-                        .anyMatch(volume -> volume.containerPath().startsWith("/"));
+                        .map(Disk.Volume::containerPath);
     }
 
     /** Why the changes cannot be written to the registry, if they cannot. */

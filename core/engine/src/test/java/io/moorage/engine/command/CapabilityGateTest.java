@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.moorage.api.AgentId;
 import io.moorage.api.AgentInfo;
 import io.moorage.api.CommandInfo;
+import io.moorage.api.ContainerInfo;
 import io.moorage.api.Disk;
 import io.moorage.api.Filters;
 import io.moorage.api.MachineId;
@@ -41,6 +42,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
@@ -150,7 +153,30 @@ class CapabilityGateTest {
         assertThat(launchProblem("/var/lib/db", Capabilities.AGENT)).isEmpty();
     }
 
+    @Test
+    void shouldKeepATenantsMountOfItsOwnVolumeFromAnOlderAgent() {
+        var mount = ContainerInfo.process(List.of(), List.of(), List.of())
+                .withVolumes(List.of(new ContainerInfo.Volume("data", "/srv", false)));
+        Function<String, UnaryOperator<TaskInfo>> runAs = user -> task -> task.toBuilder()
+                .command(task.command().as(Optional.of(user)))
+                .container(Optional.of(mount))
+                .build();
+
+        assertThat(launchProblem("data", Set.of("process-volumes"), runAs.apply("root")))
+                .isEmpty();
+        assertThat(launchProblem("data", Set.of("process-volumes"), runAs.apply("shop"))
+                        .orElseThrow())
+                .contains("[volume-paths]");
+        assertThat(launchProblem("data", Capabilities.AGENT, runAs.apply("shop")))
+                .isEmpty();
+    }
+
     private static Optional<String> launchProblem(String path, Set<String> capabilities) {
+        return launchProblem(path, capabilities, UnaryOperator.identity());
+    }
+
+    private static Optional<String> launchProblem(
+            String path, Set<String> capabilities, UnaryOperator<TaskInfo> change) {
         var disk = new Disk(
                 Optional.of(new Disk.Persistence("id", Optional.empty())),
                 Optional.of(new Disk.Volume(path, Disk.Volume.Mode.RW)),
@@ -168,7 +194,7 @@ class CapabilityGateTest {
                 "test",
                 Optional.empty(),
                 new TreeSet<>(capabilities));
-        return CapabilityGate.SAME_VERSION.launchProblem(task, LaunchTerms.UNSTATED, agent);
+        return CapabilityGate.SAME_VERSION.launchProblem(change.apply(task), LaunchTerms.UNSTATED, agent);
     }
 
     private Scene sceneRequiring(Class<?> type) {
