@@ -10,6 +10,7 @@ import java.util.List;
 /** The networks of the load balancers in front of the proxy, which may state a request's origin. */
 public final class TrustedClients {
     public static final TrustedClients NONE = new TrustedClients(List.of());
+    public static final TrustedClients ALL = parse(List.of("0.0.0.0/0", "::/0"));
 
     private final List<IpSubnetFilterRule> networks;
 

@@ -75,6 +75,9 @@ class HttpForwardingTest {
         restart(TrustedClients.parse(List.of("127.0.0.0/8")), ProxyFixture.PATIENT);
         through.http(request);
         assertThat(answer()).contains("X-Forwarded-For: 10.0.0.1, 127.0.0.1|", "X-Forwarded-Proto: https|", "for=evil");
+        restart(TrustedClients.ALL, ProxyFixture.PATIENT);
+        through.http(request);
+        assertThat(answer()).contains("X-Forwarded-For: 10.0.0.1, 127.0.0.1|", "X-Forwarded-Proto: https|");
     }
 
     @ParameterizedTest

@@ -87,9 +87,10 @@ public final class ProxyVerb extends AskingVerb {
 
     @Option(
             names = "--trust-forwarded",
-            paramLabel = "CIDR",
+            paramLabel = "CIDR|none",
             split = ",",
-            description = "keep the X-Forwarded-* headers of clients in these networks (default: none)")
+            description =
+                    "keep the X-Forwarded-* headers of clients in these networks (default: none with --https, else all)")
     private List<String> trusted = List.of();
 
     @Mixin
@@ -164,9 +165,14 @@ public final class ProxyVerb extends AskingVerb {
         }
     }
 
+    /** A proxy without TLS is commonly behind one that has it, and has always kept that one's headers. */
     private TrustedClients trustedClients() {
+        if (trusted.isEmpty() && https.isEmpty()) {
+            return TrustedClients.ALL;
+        }
+
         try {
-            return TrustedClients.parse(trusted);
+            return trusted.equals(List.of("none")) ? TrustedClients.NONE : TrustedClients.parse(trusted);
         } catch (IllegalArgumentException e) {
             throw FailedException.usage(
                     "Invalid value for --trust-forwarded.", String.valueOf(e.getMessage()), "Example: 10.0.0.0/24");
