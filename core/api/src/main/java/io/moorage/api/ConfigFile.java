@@ -1,6 +1,5 @@
 package io.moorage.api;
 
-import io.moorage.api.containerizer.Signals;
 import io.moorage.api.format.Requires;
 import io.moorage.api.format.TypeName;
 import java.util.Collections;

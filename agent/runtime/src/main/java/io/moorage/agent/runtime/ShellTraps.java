@@ -1,6 +1,6 @@
 package io.moorage.agent.runtime;
 
-import io.moorage.api.containerizer.Signals;
+import io.moorage.api.Signals;
 import java.util.regex.Pattern;
 
 /**

@@ -1,6 +1,6 @@
 package io.moorage.cli.tasks;
 
-import io.moorage.api.containerizer.Signals;
+import io.moorage.api.Signals;
 import io.moorage.cli.client.ApiRequest;
 import io.moorage.cli.client.ExitCode;
 import io.moorage.cli.client.FailedException;

@@ -1,7 +1,7 @@
 package io.moorage.workload.spec;
 
 import io.moorage.api.ConfigFile;
-import io.moorage.api.containerizer.Signals;
+import io.moorage.api.Signals;
 import io.moorage.workload.json.Cursor;
 import java.util.Optional;
 

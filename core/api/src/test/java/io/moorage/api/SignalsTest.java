@@ -1,4 +1,4 @@
-package io.moorage.api.containerizer;
+package io.moorage.api;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;

@@ -1,6 +1,5 @@
-package io.moorage.api.containerizer;
+package io.moorage.api;
 
-import io.moorage.api.Experimental;
 import java.util.List;
 import java.util.Locale;
 
