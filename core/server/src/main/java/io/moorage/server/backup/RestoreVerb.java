@@ -107,7 +107,7 @@ public final class RestoreVerb extends AskingVerb {
                             restored.clusterId().value()));
             say("1. Make sure that no old master is running.");
             say(
-                    "2. The backup has no keys. Use the old --cluster-secret or, without one, copy the old 'secret' and 'secret-keys' to '%s'."
+                    "2. The backup has no keys. Use the old --cluster-secret, if any, and copy the old 'secret' and 'secret-keys', if any, to '%s'."
                             .formatted(directory));
             say("3. Start one master on this directory, without --masters, at an address that the agents know.");
             say("4. Run 'moor restore --status'. Nothing is killed, launched or deleted until you confirm.");
