@@ -1,5 +1,8 @@
 package io.moorage.testing;
 
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.ServerSocket;
 import java.nio.channels.FileChannel;
 import java.nio.channels.FileLock;
 import java.nio.channels.OverlappingFileLockException;
@@ -7,9 +10,6 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.net.ServerSocket;
 import java.util.concurrent.ThreadLocalRandom;
 
 /** Finds ports for servers that must know theirs before they start. Where possible, listen on port 0 instead. */
@@ -47,7 +47,8 @@ public final class Ports {
     }
 
     private static FileChannel openClaims() {
-        var file = Path.of(System.getProperty("java.io.tmpdir"), "moorage-test-ports-" + System.getProperty("user.name"));
+        var file =
+                Path.of(System.getProperty("java.io.tmpdir"), "moorage-test-ports-" + System.getProperty("user.name"));
         try {
             return FileChannel.open(file, StandardOpenOption.CREATE, StandardOpenOption.WRITE);
         } catch (IOException e) {
