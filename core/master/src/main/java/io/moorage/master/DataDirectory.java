@@ -119,6 +119,11 @@ final class DataDirectory implements AutoCloseable {
         return dir.resolve("audit-tasks.log");
     }
 
+    /** The failed requests that anybody can send. */
+    Path auditOfAnonymous() {
+        return dir.resolve("audit-anonymous.log");
+    }
+
     /** The cluster's, or one of this master alone, made when it first starts. */
     ClusterSecret secret(Optional<Path> ofCluster) throws IOException {
         var own = dir.resolve("secret");

@@ -54,7 +54,8 @@ record MasterResources(
                     ? config.group().get().own().member().port() // the others know it
                     : data.holdPort(config.registryPort(), "registry").number();
             var registry = registryMaker.make(data.registry(), registryPort);
-            var audit = new AuditLog(vertx, data.audit(), data.auditOfTasks(), Clock.systemUTC());
+            var audit =
+                    new AuditLog(vertx, data.audit(), data.auditOfTasks(), data.auditOfAnonymous(), Clock.systemUTC());
             return new MasterResources(
                     data, trust, tokens, keys, ruleFlags, allocator, stores, registry, registryPort, vertx, audit);
         } catch (IOException | RuntimeException e) {

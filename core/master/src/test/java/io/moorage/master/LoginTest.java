@@ -122,12 +122,14 @@ class LoginTest {
                     .isEqualTo(403);
             assertRejected(ops.ask("POST", ROOT + "/logout", ""), 409, "not from single sign-on");
 
-            // Strangers leave no trace, and choose no redirect.
+            // Strangers cannot fill the main audit log, and choose no redirect.
             var audit = Files.readString(data.resolve("audit.log"));
             assertRejected(finishWithCode(master, begin(master), "guess"), 400, "invalid_grant");
             assertRejected(
                     finishWithCode(master, begin(master).put("state", "x"), "guess"), 400, "another login attempt");
             assertRejected(Asker.nobody(master).ask("POST", ROOT + "/login/finish", "["), 400, "JSON");
+            assertThat(Asker.nobody(master).ask("POST", ROOT + "/version", "").statusCode())
+                    .isEqualTo(405);
             assertRejected(master.get(ROOT + "/login/start?port=1@other.invalid"), 400, "port");
             assertThat(master.json(ROOT + "/login/start").getString("url"))
                     .contains("127.0.0.1%3A" + master.port() + "%2F");
@@ -136,9 +138,14 @@ class LoginTest {
                     .hasSize((int) audit.lines().count() + 1);
             assertThat(audit).doesNotContain("moor1.", "moorlogin1.", "eyJ");
             assertThat(audit.lines().filter(line -> line.contains("/login/finish")))
-                    .hasSize(4)
+                    .hasSize(3)
                     .allMatch(line -> line.contains("\"who\":\"" + ANN))
                     .anyMatch(line -> line.contains("\"subject\":\"u-1\"") && line.contains("[\"shop\"]"));
+            var failed = Files.readString(data.resolve("audit-anonymous.log"));
+            assertThat(failed).doesNotContain("moorlogin1.", "eyJ", "guess");
+            assertThat(failed.lines())
+                    .hasSize(5)
+                    .anyMatch(line -> line.contains("\"who\":\"" + ANN) && line.contains("(sales)"));
         }
     }
 

@@ -116,7 +116,12 @@ class SecuredMasterTest {
         assertThat(third.statusCode()).isEqualTo(403);
         assertThat(message(third)).contains("usage limit of 2").contains("moor cluster token");
         assertThat(first.body()).isNotEqualTo(second.body());
-        assertThat(Files.readString(data.resolve("master/audit.log"))).doesNotContain(token);
+        assertThat(Files.readString(data.resolve("master/audit.log")))
+                .contains("/cluster/join")
+                .doesNotContain(token, "usage limit");
+        assertThat(Files.readString(data.resolve("master/audit-anonymous.log")))
+                .contains("usage limit")
+                .doesNotContain(token);
     }
 
     @Test

@@ -4,8 +4,6 @@ import org.jspecify.annotations.Nullable;
 
 /** A failed sign-in, with its HTTP status and a message that contains no code or token. */
 final class LoginException extends Exception {
-    static final int REJECTED = 403;
-
     private static final int QUOTED_CHARS_MAX = 300;
 
     private final int status;
@@ -22,7 +20,7 @@ final class LoginException extends Exception {
 
     /** The provider has responded, but the user gets no token. */
     static LoginException rejected(String message) {
-        return new LoginException(REJECTED, message);
+        return new LoginException(403, message);
     }
 
     /** The provider is unreachable or misconfigured. */

@@ -48,14 +48,12 @@ public final class LoginRoutes implements Feature {
         routes.handle(
                 LoginApi.GET_LOGIN_METHODS, call -> call.respond(new LoginApi.LoginMethods(provider.isPresent())));
         routes.handle(LoginApi.START_LOGIN, this::start);
-        routes.add(LoginApi.FINISH_LOGIN, context -> {
-            // Requests without a valid code must not push operators' actions out of the audit log.
-            AuditLog.omit(context);
-            JsonBody.read(
-                    context,
-                    LoginApi.FINISH_LOGIN.request(),
-                    json -> finish(context, RecordReader.REQUEST.read(json, LoginApi.LoginResult.class)));
-        });
+        routes.add(
+                LoginApi.FINISH_LOGIN,
+                context -> JsonBody.read(
+                        context,
+                        LoginApi.FINISH_LOGIN.request(),
+                        json -> finish(context, RecordReader.REQUEST.read(json, LoginApi.LoginResult.class))));
         routes.command(
                 LoginApi.LOG_OUT,
                 (call, ticket) -> new Command.RevokeToken(
@@ -128,7 +126,6 @@ public final class LoginRoutes implements Feature {
                     rights.readOnly(),
                     now,
                     now.plus(user.config().tokenLifetime()));
-            master.audit().owe(context);
             AuditLog.asked(
                     context,
                     JsonObject.of(
@@ -168,13 +165,10 @@ public final class LoginRoutes implements Feature {
         return Future.fromCompletionStage(calls.run(use), master.vertx().getOrCreateContext());
     }
 
-    private void fail(RoutingContext context, Throwable failure) {
+    private static void fail(RoutingContext context, Throwable failure) {
         if (!(failure instanceof LoginException login)) {
             context.fail(failure);
             return;
-        }
-        if (login.status() == LoginException.REJECTED) {
-            master.audit().owe(context);
         }
         Answers.refuse(context, login.status(), login.reason());
     }

@@ -12,6 +12,7 @@ import io.vertx.ext.web.RoutingContext;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.InstantSource;
+import java.util.List;
 import java.util.Set;
 import java.util.concurrent.RejectedExecutionException;
 import org.slf4j.Logger;
@@ -28,16 +29,19 @@ import org.slf4j.LoggerFactory;
  *
  * <p>{@code who} is the principal, and {@code from} then the address of the peer; where nobody is asked who they are, {@code who} is that address.
  * {@code message} stands beside a status that is no success. What frameworks do with their tasks is written to {@code DATA/audit-tasks.log} in the same
- * form, so that a busy one does not push out what operators did.
+ * form, so that a busy one does not push out what operators did. For the same reason, failed requests that need no token are written to
+ * {@code DATA/audit-anonymous.log}.
  */
 public final class AuditLog implements AutoCloseable {
-    /** Of each of the two files. */
+    /** Of each file. */
     private static final long BYTES_MAX = 16L * 1024 * 1024;
 
     private static final int VERSION = 1;
+    private static final int ERROR_STATUS_MIN = 400;
     /** Of a request whose line is not written yet. */
     private static final String OWED = "audit.owed";
 
+    private static final String ANONYMOUS = "audit.anonymous";
     private static final String ASKED = "audit.asked";
     private static final String MESSAGE = "audit.message";
     private static final Set<HttpMethod> READING = Set.of(HttpMethod.GET, HttpMethod.HEAD, HttpMethod.OPTIONS);
@@ -46,12 +50,14 @@ public final class AuditLog implements AutoCloseable {
     private final InstantSource clock;
     private final BoundedLog file;
     private final BoundedLog tasks;
+    private final BoundedLog anonymous;
     private final WorkerExecutor writer;
 
-    public AuditLog(Vertx vertx, Path file, Path tasks, InstantSource clock) throws IOException {
+    public AuditLog(Vertx vertx, Path file, Path tasks, Path anonymous, InstantSource clock) throws IOException {
         this.clock = clock;
         this.file = new BoundedLog(file, BYTES_MAX);
         this.tasks = new BoundedLog(tasks, BYTES_MAX);
+        this.anonymous = new BoundedLog(anonymous, BYTES_MAX);
         // One thread, so that lines are in the order of the answers.
         writer = vertx.createSharedWorkerExecutor("audit-log", 1);
     }
@@ -84,9 +90,9 @@ public final class AuditLog implements AutoCloseable {
                 nothing -> written(context, context.response().getStatusCode()));
     }
 
-    /** Writes no line for the request, unless {@link #owe} is called again. */
-    public static void omit(RoutingContext context) {
-        context.remove(OWED);
+    /** Marks a request that anybody can send. */
+    static void anonymous(RoutingContext context) {
+        context.put(ANONYMOUS, true);
     }
 
     /** Answers once the request's line is written, if one is. On the event loop of the request. */
@@ -105,7 +111,8 @@ public final class AuditLog implements AutoCloseable {
     }
 
     private Future<?> written(RoutingContext context, int status) {
-        return context.remove(OWED) == null ? Future.succeededFuture() : write(file, line(context, status));
+        var to = status >= ERROR_STATUS_MIN && context.get(ANONYMOUS) != null ? anonymous : file;
+        return context.remove(OWED) == null ? Future.succeededFuture() : write(to, line(context, status));
     }
 
     private String line(RoutingContext context, int status) {
@@ -150,11 +157,10 @@ public final class AuditLog implements AutoCloseable {
     /** After Vert.x, whose threads write. */
     @Override
     public void close() throws IOException {
-        synchronized (file) {
-            file.close();
-        }
-        synchronized (tasks) {
-            tasks.close();
+        for (var log : List.of(file, tasks, anonymous)) {
+            synchronized (log) {
+                log.close();
+            }
         }
     }
 }

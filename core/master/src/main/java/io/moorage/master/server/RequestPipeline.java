@@ -36,6 +36,9 @@ record RequestPipeline(MasterContext master, Standby standby, Routes.StateCopy c
             Answers.message(context.response(), 400, "Cannot decode the request URL.");
             return false;
         }
+        if (operation.permission().scheme() == Permission.Scheme.NONE) {
+            AuditLog.anonymous(context);
+        }
         if (operation.path().startsWith(Operation.ROOT)) {
             master.audit().oweIfChanging(context);
         }
