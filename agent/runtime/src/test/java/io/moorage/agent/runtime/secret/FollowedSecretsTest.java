@@ -24,6 +24,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -142,6 +143,35 @@ class FollowedSecretsTest {
         reads = 0;
         run();
         assertThat(reads).isZero();
+    }
+
+    @Test
+    void shouldPollOnlyWhileATaskFollowsASecret() {
+        var polls = new AtomicInteger();
+        var due = new ArrayList<Runnable>();
+        TaskSecrets.Versions versions = () -> {
+            polls.incrementAndGet();
+            return Map.of();
+        };
+        var poller = new SecretPoller(this::resolve, versions, (delay, work) -> due.add(work));
+        var fixed = TaskInfo.builder(new TaskId("fixed"), new AgentId("a"))
+                .secretFiles(new TreeMap<>(Map.of("a", new SecretReference("a", Optional.empty()))))
+                .build();
+        var other = new ContainerConfig(
+                new ContainerId("d"), config.frameworkId(), fixed, home.toString(), new TreeMap<>(), "token");
+
+        poller.watch(other, values -> {});
+        assertThat(due).isEmpty();
+
+        poller.watch(config, values -> {});
+        due.removeFirst().run();
+        poller.unwatch(ID);
+        due.removeFirst().run();
+        assertThat(due).isEmpty();
+        assertThat(polls).hasValue(2);
+
+        poller.watch(config, values -> {});
+        assertThat(due).hasSize(1);
     }
 
     @Test
