@@ -21,7 +21,8 @@ final class Forwarder {
     private static final User UNKNOWN_USER = new User(-1);
 
     private final SocketSteering steering = new SocketSteering();
-    private final SocketOwners owners = new SocketOwners();
+    private final RecentCallers recent = new RecentCallers();
+    private final SocketOwners owners = new SocketOwners(recent);
     private final ConnectionLimits limits = new ConnectionLimits(8192, 4096);
     private final Map<Network, NamespaceListener> networks = new HashMap<>();
     private final Map<Endpoint, Instances> instances = new ConcurrentHashMap<>();
@@ -32,8 +33,12 @@ final class Forwarder {
         this.table = first;
         this.log = log;
         var host = NamespaceListener.open(Network.at(Path.of("/proc/self/ns/net")), first.listen(), steering);
+        try {
+            recent.record(steering.endpoints());
+        } catch (IOException e) {
+            log.accept("Cannot identify clients that close at once: " + e.getMessage() + ".");
+        }
         apply(first);
-        // The sooner a caller is identified, the less likely it has closed its socket.
         Thread.ofPlatform().daemon().start(() -> host.accept(client -> admit(client, Optional.empty())));
     }
 

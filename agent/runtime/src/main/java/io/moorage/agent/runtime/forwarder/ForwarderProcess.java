@@ -49,7 +49,7 @@ public final class ForwarderProcess {
     /** Returns what this process or its host lacks to run a forwarder. */
     public static Optional<String> missingRequirement() {
         var kernel = System.getProperty("os.version").split("\\D+", -1);
-        if (!SocketSteering.SYSCALL.containsKey(System.getProperty("os.arch"))
+        if (!Bpf.SYSCALL.containsKey(System.getProperty("os.arch"))
                 || Integer.parseInt(kernel[0]) * 1000 + Integer.parseInt(kernel[1]) < 5009) {
             return Optional.of("Linux 5.9 or newer on x86-64 or ARM64");
         }

@@ -22,17 +22,20 @@ final class SocketOwners {
     private static final int TYPE = 4;
     private static final int PAYLOAD = 16;
     private static final int STATE = 17;
+    private static final int COOKIE = 60;
     private static final int UID = 80;
     private static final int INODE = 84;
 
     private final int netlink;
+    private final RecentCallers recent;
 
-    SocketOwners() throws IOException {
+    SocketOwners(RecentCallers recent) throws IOException {
+        this.recent = recent;
         netlink = Syscalls.checked(Syscalls.socket(AF_NETLINK, SOCK_DGRAM, NETLINK_SOCK_DIAG), "open a netlink socket");
     }
 
     /**
-     * Returns the UID, or no value if the client has closed its socket, which then has no owner.
+     * Returns the UID, or no value if the client has closed its socket and its connection was not recorded.
      *
      * @throws IOException if no such socket exists on this host
      */
@@ -48,7 +51,7 @@ final class SocketOwners {
             throw new IOException("the caller has no socket on this host");
         }
         int uid = response.getInt(UID);
-        return uid == 0 && response.getInt(INODE) == 0 ? OptionalInt.empty() : OptionalInt.of(uid);
+        return uid == 0 && response.getInt(INODE) == 0 ? recent.uid(response.getLong(COOKIE)) : OptionalInt.of(uid);
     }
 
     /** Returns a struct inet_diag_req_v2 for one socket. */

@@ -7,7 +7,7 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * The BPF program of {@link SocketSteering}, in the instruction set of RFC 9669:
+ * The forwarder's BPF programs, in the instruction set of RFC 9669. That of {@link SocketSteering} is:
  *
  * <pre>
  * if (address, 0) is not in endpoints: look up the socket as usual
@@ -18,6 +18,7 @@ import java.util.List;
 final class SteeringProgram {
     private static final int LOAD_WORD = 0x61;
     private static final int STORE_WORD = 0x63;
+    private static final int STORE_WIDE = 0x7b;
     private static final int STORE_CONSTANT = 0x62;
     private static final int LOAD_WIDE = 0x18;
     private static final int COPY = 0xbf;
@@ -29,22 +30,27 @@ final class SteeringProgram {
     private static final int EXIT = 0x95;
 
     private static final int MAP_LOOKUP = 1;
+    private static final int MAP_UPDATE = 2;
+    private static final int CURRENT_USER = 15;
+    private static final int SOCKET_COOKIE = 46;
     private static final int SOCKET_RELEASE = 86;
     private static final int SOCKET_ASSIGN = 124;
     private static final int DROP = 0;
     private static final int PASS = 1;
 
-    // Registers: 0 holds a call's result and 1 to 3 its arguments. These four survive a call.
+    // Registers: 0 holds a call's result and 1 to 4 its arguments. These four survive a call.
     private static final int CONTEXT = 6;
     private static final int SOCKET = 7;
     private static final int ASSIGNED = 8;
     private static final int STACK = 10;
 
-    // Offsets in struct bpf_sk_lookup, and of the key on the stack.
+    // Offsets in struct bpf_sk_lookup, and on the stack.
     private static final int LOCAL_ADDRESS = 40;
     private static final int LOCAL_PORT = 60;
     private static final int KEY_ADDRESS = -8;
     private static final int KEY_PORT = -4;
+    private static final int COOKIE = -16;
+    private static final int USER = -24;
 
     private final ByteBuffer code = ByteBuffer.allocate(512).order(ByteOrder.LITTLE_ENDIAN);
     private final List<Integer> toPass = new ArrayList<>();
@@ -57,11 +63,39 @@ final class SteeringProgram {
         return new SteeringProgram().write(endpoints, sockets);
     }
 
+    /**
+     * Returns the program of {@link RecentCallers}, which allows every connection:
+     *
+     * <pre>
+     * if (address, 0) is in endpoints: users[the socket's cookie] = the current user
+     * </pre>
+     *
+     * @param address the offset of the destination in the program's context
+     */
+    static byte[] recorder(int address, int endpoints, int users) {
+        return new SteeringProgram().writeRecorder(address, endpoints, users);
+    }
+
+    private byte[] writeRecorder(int address, int endpoints, int users) {
+        passUnlessVirtual(address, endpoints);
+
+        emit(COPY, 1, CONTEXT, 0, 0);
+        emit(CALL, 0, 0, 0, SOCKET_COOKIE);
+        emit(STORE_WIDE, STACK, 0, COOKIE, 0);
+        emit(CALL, 0, 0, 0, CURRENT_USER);
+        emit(STORE_WIDE, STACK, 0, USER, 0);
+        mapAndKey(users, COOKIE);
+        emit(COPY, 3, STACK, 0, 0);
+        emit(ADD, 3, 0, 0, USER);
+        emit(SET, 4, 0, 0, 0);
+        emit(CALL, 0, 0, 0, MAP_UPDATE);
+
+        exit(toPass, PASS);
+        return Arrays.copyOf(code.array(), code.position());
+    }
+
     private byte[] write(int endpoints, int sockets) {
-        emit(COPY, CONTEXT, 1, 0, 0);
-        copyToKey(LOCAL_ADDRESS, KEY_ADDRESS);
-        emit(STORE_CONSTANT, STACK, 0, KEY_PORT, 0);
-        lookUp(endpoints, KEY_ADDRESS, toPass);
+        passUnlessVirtual(LOCAL_ADDRESS, endpoints);
 
         copyToKey(LOCAL_PORT, KEY_PORT);
         lookUp(endpoints, KEY_ADDRESS, toDrop);
@@ -83,18 +117,30 @@ final class SteeringProgram {
         return Arrays.copyOf(code.array(), code.position());
     }
 
+    private void passUnlessVirtual(int address, int endpoints) {
+        emit(COPY, CONTEXT, 1, 0, 0);
+        copyToKey(address, KEY_ADDRESS);
+        emit(STORE_CONSTANT, STACK, 0, KEY_PORT, 0);
+        lookUp(endpoints, KEY_ADDRESS, toPass);
+    }
+
     private void copyToKey(int field, int keyPart) {
         emit(LOAD_WORD, 2, CONTEXT, field, 0);
         emit(STORE_WORD, STACK, 2, keyPart, 0);
     }
 
     private void lookUp(int map, int key, List<Integer> ifAbsent) {
+        mapAndKey(map, key);
+        emit(CALL, 0, 0, 0, MAP_LOOKUP);
+        jump(JUMP_IF_EQUAL, 0, ifAbsent);
+    }
+
+    /** Sets the first two arguments of a call. */
+    private void mapAndKey(int map, int key) {
         emit(LOAD_WIDE, 1, 1, 0, map); // source 1: the constant is a map's descriptor
         emit(0, 0, 0, 0, 0);
         emit(COPY, 2, STACK, 0, 0);
         emit(ADD, 2, 0, 0, key);
-        emit(CALL, 0, 0, 0, MAP_LOOKUP);
-        jump(JUMP_IF_EQUAL, 0, ifAbsent);
     }
 
     /** Compares a register with zero. The distance is filled in by {@link #exit}. */

@@ -17,6 +17,7 @@ import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.net.SocketException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -35,12 +36,15 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Runs a real forwarder. All sockets and processes are created by a thread with its own network namespace. */
 @Tag("root")
 class ForwarderTest {
     private static final Endpoint DB = new Endpoint("127.200.0.1", 5432);
     private static final Endpoint CLOSED = new Endpoint("127.0.0.1", 9);
+    private static final int OTHER_UID = 64123;
     private static final int CLONE_NEWNET = 0x40000000;
     private static final int TIMEOUT_MILLIS = (int) Await.TIMEOUT.toMillis();
 
@@ -55,10 +59,7 @@ class ForwarderTest {
         assumeTrue(missing.isEmpty(), () -> "The forwarder needs " + missing.orElseThrow());
         var unshare = NativeLibrary.getProcess().getFunction("unshare");
         assertThat(inside(() -> unshare.invokeInt(new Object[] {CLONE_NEWNET}))).isZero();
-        assertThat(inside(() -> new ProcessBuilder("ip", "link", "set", "lo", "up")
-                        .start()
-                        .waitFor()))
-                .isZero();
+        run("ip", "link", "set", "lo", "up");
     }
 
     @AfterAll
@@ -157,6 +158,29 @@ class ForwarderTest {
         }
     }
 
+    /** Root connects with an IPv6 socket, and the other user with an IPv4 socket. */
+    @ParameterizedTest
+    @ValueSource(ints = {0, OTHER_UID})
+    void shouldIdentifyAClientThatClosedBeforeItWasAccepted(int allowed) throws Exception {
+        assumeTrue(Files.readString(Path.of("/proc/mounts")).contains(" cgroup2 "), "Needs cgroup v2.");
+        int denied = OTHER_UID - allowed;
+        var server = listen("127.0.0.1", 0);
+        serve(Set.of(new Grant(new User(allowed), "red"), new Grant(new User(denied), "blue")), endpoint(server));
+        long pid = forwarder.running().orElseThrow().pid();
+
+        run("sh", "-c", "kill -STOP " + pid);
+        try {
+            sendAndClose(denied);
+            sendAndClose(allowed);
+        } finally {
+            run("sh", "-c", "kill -CONT " + pid);
+        }
+
+        try (var accepted = server.accept()) {
+            assertThat(readAll(accepted)).isEqualTo("from " + allowed);
+        }
+    }
+
     @Test
     void shouldServeItsLastTableAfterBeingKilled() throws Exception {
         serve("red", greeting("again"));
@@ -173,16 +197,35 @@ class ForwarderTest {
 
     /** Serves a database of role red, with the tasks of this user in the given role. */
     private static void serve(String role, Endpoint... instances) throws Exception {
+        serve(Set.of(new Grant(new User(0), role)), instances);
+    }
+
+    private static void serve(Set<Grant> grants, Endpoint... instances) throws Exception {
         var table = new ForwardingTable(
                 "127.200.0.0",
                 ProcessHandle.current().pid(),
                 Map.of(DB, List.of(instances)),
                 Map.of("red", Set.of(DB.host())),
-                Set.of(new Grant(new User(0), role)));
+                grants);
         inside(() -> {
             forwarder.serve(table);
             return true;
         });
+    }
+
+    private static void sendAndClose(int uid) throws Exception {
+        if (uid == 0) {
+            try (var client = connect(DB)) {
+                client.getOutputStream().write("from 0".getBytes(UTF_8));
+            }
+        } else {
+            var script = "printf 'from %d' >/dev/tcp/%s/%d".formatted(uid, DB.host(), DB.port());
+            run("setpriv", "--reuid=" + uid, "bash", "-c", script);
+        }
+    }
+
+    private static void run(String... command) throws Exception {
+        assertThat(inside(() -> new ProcessBuilder(command).start().waitFor())).isZero();
     }
 
     private static Endpoint greeting(String text) throws Exception {
