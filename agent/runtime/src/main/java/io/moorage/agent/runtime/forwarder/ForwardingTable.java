@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -59,7 +60,8 @@ public record ForwardingTable(
     public record Grant(Caller caller, String role) {}
 
     public ForwardingTable {
-        routes = Map.copyOf(routes);
+        // Neighboring endpoints have neighboring hash codes, for which Map.copyOf takes quadratic time.
+        routes = Collections.unmodifiableMap(new HashMap<>(routes));
         views = Map.copyOf(views);
         grants = Set.copyOf(grants);
     }

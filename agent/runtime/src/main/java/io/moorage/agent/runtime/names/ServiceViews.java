@@ -6,6 +6,7 @@ import io.moorage.api.discovery.ServiceAddresses;
 import io.moorage.api.discovery.ServiceHostName;
 import java.io.IOException;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -20,11 +21,20 @@ import java.util.TreeMap;
  * @param routes the instances behind the ports of those addresses
  */
 record ServiceViews(Map<Role, SortedMap<String, String>> addresses, Map<Endpoint, List<Endpoint>> routes) {
+    /** Together with the virtual addresses, these must fit the forwarder's BPF map. */
+    static final int STABLE_PORTS_MAX = 65_536;
+
     static ServiceViews of(Collection<ServiceAddresses> all, Set<Role> roles, VirtualAddresses virtual)
             throws IOException {
         var visible = new HashMap<String, ServiceAddresses>();
-        for (var service : all) {
-            if (hasStablePort(service) && roles.stream().anyMatch(service::isVisibleTo)) {
+        var smallestFirst = all.stream()
+                .filter(service -> stablePorts(service) > 0 && roles.stream().anyMatch(service::isVisibleTo))
+                .sorted(Comparator.comparingInt(ServiceViews::stablePorts).thenComparing(ServiceAddresses::name))
+                .toList();
+        int ports = 0;
+        for (var service : smallestFirst) {
+            ports += stablePorts(service);
+            if (ports <= STABLE_PORTS_MAX) {
                 ServiceHostName.of(service.name()).ifPresent(name -> visible.put(name, service));
             }
         }
@@ -46,8 +56,12 @@ record ServiceViews(Map<Role, SortedMap<String, String>> addresses, Map<Endpoint
         return new ServiceViews(addresses, routes);
     }
 
-    private static boolean hasStablePort(ServiceAddresses service) {
-        return service.ports().stream().anyMatch(port -> !port.stablePorts().isEmpty());
+    private static int stablePorts(ServiceAddresses service) {
+        int count = 0;
+        for (var port : service.ports()) {
+            count += port.stablePorts().size();
+        }
+        return count;
     }
 
     SortedMap<String, String> of(Role role) {

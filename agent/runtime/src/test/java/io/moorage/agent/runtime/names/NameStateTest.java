@@ -12,6 +12,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -72,6 +73,24 @@ class NameStateTest {
         state.refreshHostsFiles();
 
         assertThat(names()).containsExactly("localhost", "added");
+    }
+
+    @Test
+    void shouldDropTheServicesWithTheMostPortsBeyondTheLimit() throws IOException {
+        var ports = IntStream.range(0, 100)
+                .mapToObj(i ->
+                        IntStream.rangeClosed(16 * i + 1, 16 * i + 16).boxed().toList())
+                .map(stable -> new ServiceAddresses.Port("", stable, List.of()))
+                .toList();
+        book.change(
+                IntStream.rangeClosed(0, ServiceViews.STABLE_PORTS_MAX / 1600)
+                        .mapToObj(i -> new ServiceAddresses("/a" + i, BLUE, List.of(RED), ports))
+                        .toList(),
+                List.of());
+        state.refreshHostsFiles();
+
+        assertThat(state.table().orElseThrow().routes().size()).isEqualTo(40 * 1600 + 2);
+        assertThat(names()).contains("api.blue.moorage", "db.red.moorage");
     }
 
     @Test
