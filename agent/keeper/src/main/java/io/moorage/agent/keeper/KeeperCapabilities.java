@@ -5,7 +5,9 @@ import java.util.Optional;
 
 /** The capabilities of this keeper, and those that each request needs. A keeper can be older than its agent. */
 final class KeeperCapabilities {
-    static final List<String> ADVERTISED = List.of("capabilities");
+    private static final String START_WITH_FILES = "start-with-files";
+
+    static final List<String> ADVERTISED = List.of("capabilities", START_WITH_FILES);
 
     static final int COUNT_MAX = 256;
     static final int NAME_BYTES_MAX = 128;
@@ -16,7 +18,8 @@ final class KeeperCapabilities {
     static Optional<String> requiredBy(Message.Request request) {
         return switch (request) {
             case Message.Hello hello -> Optional.empty();
-            case Message.Start start -> Optional.empty();
+            case Message.Start start ->
+                start.request().files().isEmpty() ? Optional.empty() : Optional.of(START_WITH_FILES);
             case Message.Signal signal -> Optional.empty();
             case Message.ListAfter list -> Optional.empty();
             case Message.Forget forget -> Optional.empty();

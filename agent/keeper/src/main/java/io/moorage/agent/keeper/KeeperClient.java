@@ -81,7 +81,13 @@ public final class KeeperClient implements AutoCloseable {
      * {@link RefusalCode#SPAWN_FAILED} when program, directory or output files are not as asked.
      */
     public Answer<KeeperTask> start(StartRequest request) throws KeeperUnavailableException {
-        return map(ask(new Message.Start(request), Message.Task.class), Message.Task::task);
+        var answer = ask(new Message.Start(request), Message.Task.class);
+        if (!request.files().isEmpty()
+                && answer instanceof Answer.Refused<Message.Task> refused
+                && refused.refusal().code() == RefusalCode.VERSION) {
+            return start(request.openedByShell());
+        }
+        return map(answer, Message.Task::task);
     }
 
     /**

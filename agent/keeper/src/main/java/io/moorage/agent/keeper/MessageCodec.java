@@ -22,6 +22,7 @@ final class MessageCodec {
     private static final int FORGET = 5;
     private static final int SHUTDOWN = 6;
     private static final int LIST_CAPABILITIES = 7;
+    private static final int START_WITH_FILES = 8;
     private static final int WELCOME = 65;
     private static final int REFUSED = 66;
     private static final int TASK = 67;
@@ -44,7 +45,7 @@ final class MessageCodec {
                         .number(hello.versionMin())
                         .number(hello.versionMax())
                         .bytes();
-            case Message.Start start -> start(new FrameWriter(START, requestId), start.request());
+            case Message.Start start -> start(requestId, start.request());
             case Message.Signal signal ->
                 new FrameWriter(SIGNAL, requestId)
                         .text(signal.id().value())
@@ -94,16 +95,21 @@ final class MessageCodec {
         };
     }
 
-    private static byte[] start(FrameWriter writer, StartRequest request) {
+    private static byte[] start(int requestId, StartRequest request) {
+        var writer = new FrameWriter(request.files().isEmpty() ? START : START_WITH_FILES, requestId);
         writer.text(request.taskId().value()).text(request.token().hex());
         writer.number(request.argv().size());
         request.argv().forEach(writer::text);
         writer.number(request.env().size());
         request.env().forEach((name, value) -> writer.text(name).text(value));
-        return writer.text(request.cwd().toString())
+        writer.text(request.cwd().toString())
                 .text(request.stdoutPath().toString())
-                .text(request.stderrPath().toString())
-                .bytes();
+                .text(request.stderrPath().toString());
+        if (!request.files().isEmpty()) {
+            writer.number(request.files().size());
+            request.files().forEach(file -> writer.text(file.toString()));
+        }
+        return writer.bytes();
     }
 
     private static FrameWriter task(FrameWriter writer, KeeperTask task) {
@@ -134,7 +140,7 @@ final class MessageCodec {
     private static Message message(int type, FrameReader reader) {
         return switch (type) {
             case HELLO -> hello(reader);
-            case START -> new Message.Start(start(reader));
+            case START, START_WITH_FILES -> new Message.Start(start(reader, type == START_WITH_FILES));
             case SIGNAL -> new Message.Signal(reader.id(), reader.number(), reader.scope());
             case LIST -> {
                 String after = reader.text(KeeperTaskId.BYTES_MAX);
@@ -177,7 +183,7 @@ final class MessageCodec {
         return new Message.Hello(reader.number(), reader.number());
     }
 
-    private static StartRequest start(FrameReader reader) {
+    private static StartRequest start(FrameReader reader, boolean withFiles) {
         KeeperTaskId id = reader.id();
         var token = new LaunchToken(reader.text(64));
         List<String> argv = new ArrayList<>();
@@ -188,7 +194,16 @@ final class MessageCodec {
         for (int left = reader.size(StartRequest.VARIABLES_MAX); left > 0; left--) {
             env.put(reader.text(Protocol.FRAME_BYTES_MAX), reader.text(Protocol.FRAME_BYTES_MAX));
         }
-        return new StartRequest(id, token, argv, env, path(reader), path(reader), path(reader));
+        return new StartRequest(
+                id, token, argv, env, path(reader), path(reader), path(reader), withFiles ? files(reader) : List.of());
+    }
+
+    private static List<Path> files(FrameReader reader) {
+        var files = new ArrayList<Path>();
+        for (int left = reader.size(StartRequest.FILES_MAX); left > 0; left--) {
+            files.add(path(reader));
+        }
+        return files;
     }
 
     private static Path path(FrameReader reader) {

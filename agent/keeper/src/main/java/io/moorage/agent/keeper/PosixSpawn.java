@@ -15,8 +15,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Starts a program by posix_spawn(3), which neither copies the JVM's memory nor needs a shell or wrapper: in a session of its own, with default
- * signal handlers and an empty signal mask (the JVM ignores and blocks some, and both are inherited), with the descriptors 0, 1 and 2 and no
- * others. Errors of open, chdir and exec in the child come back as this call's.
+ * signal handlers and an empty signal mask (the JVM ignores and blocks some, and both are inherited), with the descriptors 0, 1 and 2 and only
+ * the requested others. Errors of open, chdir and exec in the child come back as this call's.
  */
 final class PosixSpawn implements Spawner {
     /** How descriptors from 3 on are kept from the child. */
@@ -34,7 +34,18 @@ final class PosixSpawn implements Spawner {
             List<String> environment,
             @Nullable Path cwd,
             Path stdout,
-            Path stderr) {}
+            Path stderr,
+            List<Path> files) {
+        Program(
+                String path,
+                List<String> argv,
+                List<String> environment,
+                @Nullable Path cwd,
+                Path stdout,
+                Path stderr) {
+            this(path, argv, environment, cwd, stdout, stderr, List.of());
+        }
+    }
 
     sealed interface Result {
         record Spawned(int pid) implements Result {}
@@ -114,6 +125,10 @@ final class PosixSpawn implements Spawner {
                 program.stderr().equals(program.stdout())
                         ? Libc.posix_spawn_file_actions_adddup2(actions, 1, 2)
                         : addOutput(actions, 2, program.stderr()));
+        for (int i = 0; i < program.files().size(); i++) {
+            errors.add(Libc.posix_spawn_file_actions_addopen(
+                    actions, 3 + i, program.files().get(i).toString(), 0, 0));
+        }
         if (program.cwd() != null) {
             errors.add(Libc.posix_spawn_file_actions_addchdir_np(
                     actions, program.cwd().toString()));

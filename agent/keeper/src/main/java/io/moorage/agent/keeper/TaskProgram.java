@@ -22,7 +22,13 @@ final class TaskProgram {
         environment.add(request.token().environmentEntry());
         return program(request)
                 .map(path -> new PosixSpawn.Program(
-                        path, request.argv(), environment, request.cwd(), request.stdoutPath(), request.stderrPath()));
+                        path,
+                        request.argv(),
+                        environment,
+                        request.cwd(),
+                        request.stdoutPath(),
+                        request.stderrPath(),
+                        request.files()));
     }
 
     private static Optional<String> program(StartRequest request) {
@@ -61,6 +67,11 @@ final class TaskProgram {
             if (!Files.isWritable(output)) {
                 return asked + "output file '" + output + "' cannot be written" + said
                         + " Check its directory and permissions.";
+            }
+        }
+        for (Path file : request.files()) {
+            if (!Files.isReadable(file)) {
+                return asked + "'" + file + "' cannot be opened" + said;
             }
         }
         return asked + "'" + request.argv().get(0) + "' cannot be executed" + said

@@ -162,6 +162,29 @@ class KeeperProtocolTest {
     }
 
     @Test
+    void shouldOpenFilesForATaskAlsoInTheWayOfAnOlderKeeper() throws Exception {
+        var files = List.of(Files.writeString(dir.resolve("a b"), "1"), Files.writeString(dir.resolve("c"), "2"));
+        for (var name : List.of("current", "older")) {
+            var plain = keeper.request(name, "/bin/sh", "-c", "/bin/cat <&3; /bin/cat <&4");
+            var request = new StartRequest(
+                    plain.taskId(),
+                    plain.token(),
+                    plain.argv(),
+                    plain.env(),
+                    plain.cwd(),
+                    plain.stdoutPath(),
+                    plain.stderrPath(),
+                    files);
+
+            done(keeper.client.start(name.equals("older") ? request.openedByShell() : request));
+
+            assertThat(keeper.exitOf(name)).isEqualTo(new ExitStatus.Exited(0));
+            assertThat(keeper.stdout(name)).isEqualTo("12");
+            keeper.client.forget(id(name));
+        }
+    }
+
+    @Test
     void shouldTurnAwayOneClientTooMany() throws Exception {
         // given
         var clients = new ArrayList<KeeperClient>();

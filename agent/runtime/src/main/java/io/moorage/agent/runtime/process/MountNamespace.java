@@ -15,8 +15,9 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 
 /**
- * Gives process tasks their own mount namespaces. The host's mounts do not change. The agent builds a namespace and
- * holds it open, and an exec prefix enters it. Thread-safe.
+ * Gives process tasks their own mount namespaces. The host's mounts do not change. The agent builds a namespace, the
+ * keeper opens it for the task's first process, and an exec prefix enters it. From then on, the launch does not need the
+ * agent. Thread-safe.
  */
 final class MountNamespace implements AutoCloseable {
     /** The search path of commands that run before the task's environment is set. */
@@ -25,7 +26,7 @@ final class MountNamespace implements AutoCloseable {
     private final Path staging;
     private final MountRepair repair;
 
-    /** Open until the container terminates: a slow wrapper must not find a number reused for another task. */
+    /** Open until the container terminates: a slow keeper must not find a number reused for another task. */
     private final Map<ContainerId, List<Descriptor>> held = new ConcurrentHashMap<>();
 
     /** @param staging a directory in the agent's data, which stays empty on the host */
@@ -34,30 +35,46 @@ final class MountNamespace implements AutoCloseable {
         this.repair = new MountRepair(staging);
     }
 
-    /** Builds a container's {@linkplain MountTree#build tree}, and returns the prefix that enters it. Blocks. */
+    /** Builds a container's {@linkplain MountTree#build tree}, and returns the prefix that enters it through {@link #files}. Blocks. */
     List<String> prefix(ContainerConfig container, Map<Path, byte[]> files, List<Mount> mounts) throws IOException {
+        release(container.containerId());
         if (files.isEmpty() && mounts.isEmpty()) {
             return List.of();
         }
         var tree = new MountTree(Files.createDirectories(staging).toRealPath());
         var sandbox = MountPoints.realSandbox(container);
-        release(container.containerId());
-        var descriptors = held.computeIfAbsent(container.containerId(), id -> new CopyOnWriteArrayList<>());
-        onOwnThread(() -> {
-            leaveHost(mounts);
-            tree.build(files, mounts);
-            descriptors.add(Descriptor.open(Path.of("/proc/thread-self/ns/mnt")));
-            descriptors.add(tree.open(Path.of("/")));
-            descriptors.add(tree.open(sandbox));
-            tree.activate();
-        });
+        var descriptors = new CopyOnWriteArrayList<Descriptor>();
+        try {
+            onOwnThread(() -> {
+                leaveHost(mounts);
+                tree.build(files, mounts);
+                descriptors.add(Descriptor.open(Path.of("/proc/thread-self/ns/mnt")));
+                descriptors.add(tree.open(Path.of("/")));
+                descriptors.add(tree.open(sandbox));
+                tree.activate();
+            });
+        } catch (IOException | RuntimeException e) {
+            descriptors.forEach(Descriptor::close);
+            throw e;
+        }
+        held.put(container.containerId(), descriptors);
         return List.of(
                 "/usr/bin/env",
                 "nsenter",
-                "--mount=" + descriptors.get(0).path(),
-                "--root=" + descriptors.get(1).path(),
-                "--wd=" + descriptors.get(2).path(),
-                "--");
+                "--mount=/proc/self/fd/3",
+                "--root=/proc/self/fd/4",
+                "--wd=/proc/self/fd/5",
+                "--",
+                // A task that a later prefix confines to a directory could leave it through these descriptors.
+                "/bin/sh",
+                "-c",
+                "exec \"$@\" 3<&- 4<&- 5<&-",
+                "close-files");
+    }
+
+    /** Returns the files that a container's last prefix expects as descriptors 3 to 5, or none. */
+    List<Path> files(ContainerId id) {
+        return held.getOrDefault(id, List.of()).stream().map(Descriptor::path).toList();
     }
 
     /** Keeps the mounts of a container in place from now on. One that an earlier agent started may have some too. */
@@ -74,10 +91,11 @@ final class MountNamespace implements AutoCloseable {
         }
     }
 
-    /** Leaves the descriptors open, for tasks that are still starting. */
+    /** Call this when no container is being prepared. */
     @Override
     public void close() {
         repair.close();
+        held.keySet().forEach(this::release);
     }
 
     private static void leaveHost(List<Mount> mounts) throws IOException {

@@ -440,7 +440,6 @@ public final class ProcessContainerizer implements Containerizer {
         turns.close();
         starters.shutdownNow();
         stops.close();
-        mountNamespace.close();
         orders.close();
         ending.close();
         link.close();
@@ -451,6 +450,7 @@ public final class ProcessContainerizer implements Containerizer {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
+        mountNamespace.close();
         isolators.close();
     }
 

@@ -175,6 +175,7 @@ final class StartRequests {
                 variables,
                 sandbox,
                 user.isPresent() ? NOWHERE : sandbox.resolve("stdout"),
-                stderr);
+                stderr,
+                mountNamespace.files(container.containerId()));
     }
 }

@@ -13,7 +13,12 @@ import io.moorage.api.CommandInfo;
 import io.moorage.api.ContainerInfo;
 import io.moorage.api.ContainerInfo.Volume;
 import io.moorage.api.TaskInfoBuilder;
+import io.moorage.api.containerizer.ContainerConfig;
+import io.moorage.api.containerizer.ContainerEvent;
+import io.moorage.api.isolation.Isolator;
+import io.moorage.api.isolation.Limits;
 import io.moorage.api.isolation.Mount;
+import io.moorage.api.isolation.Preparation;
 import io.moorage.testing.Await;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -125,6 +130,44 @@ class MountTreeTest {
         assertThat(isOpen(namespace)).isTrue();
         agent.runtime.signal(started.containerId(), 9);
         Await.until("the namespace is closed", () -> !isOpen(namespace));
+    }
+
+    @Test
+    void shouldEnterTheNamespaceAfterTheAgentIsGone() throws Exception {
+        var home = directory.resolve("b");
+        var gate = directory.resolve("gate");
+        var slow = new Isolator() {
+            @Override
+            public String name() {
+                return "slow";
+            }
+
+            @Override
+            public Preparation prepare(ContainerConfig config, Limits limits) {
+                var script = "until test -e \"$0\"; do sleep 0.01; done; exec \"$@\"";
+                return Preparation.Isolation.execPrefix(List.of("/bin/sh", "-c", script, gate.toString()), limits);
+            }
+        };
+        var config = ProcessConfig.in(home.resolve("keeper")).with(HostUsers.named());
+        var gone = new ExtendedRuntime(
+                home, Duration.ofSeconds(60), plugins -> new ProcessContainerizer(config, List.of(slow), plugins));
+        try {
+            ContainerEvent.Started started;
+            try (gone) {
+                var task = shell("echo $(cat /%s/file; ls /proc/self/fd)".formatted(NAME));
+                gone.recover(List.of());
+                started = gone.events.started(gone.launch(with(task, new Volume(data.toString(), "/" + NAME, true))));
+            }
+
+            Files.createFile(gate);
+
+            Await.until("the task exits", () -> ProcessHandle.of(started.pid()).isEmpty());
+            assertThat(gone.sandbox(started.containerId()).resolve("stderr")).isEmptyFile();
+            // Descriptor 3 is the directory that ls reads.
+            assertThat(gone.sandbox(started.containerId()).resolve("stdout")).hasContent("content 0 1 2 3");
+        } finally {
+            KeeperContainers.end(home, gone.launched);
+        }
     }
 
     @Test
