@@ -153,6 +153,27 @@ class FileRestartTest {
     }
 
     @Test
+    void shouldRejectAPortThatAVisibleServiceLacks() {
+        var ports = "'portDefinitions':[{'name':'dns','protocol':'udp'},{'name':'http'},{}]";
+        var file = "'files':{'f':'\\n{{range %s}}{{.port}}{{end}}'}";
+        app("web", ports);
+        app("hidden", "'role':'other'," + ports);
+
+        for (var range : List.of("/web htp", "/web dns", "/web 2", "/web")) {
+            assertThat(app("a", file.formatted(range)))
+                    .contains("/files/f", "line 2 must name a TCP port of '/web', which has http, 1");
+        }
+        assertThat(pod(file.formatted("/web htp"))).contains("/containers(0)/files/f", "line 2");
+        for (var range : List.of("/hidden htp", "/missing htp", "/web 1", "/web http")) {
+            assertThat(app("a", file.formatted(range))).isEmpty();
+        }
+        assertThat(app("web", "'portDefinitions':[]")).isEmpty();
+        assertThat(app("a", "'instances':0")).isEmpty();
+        var together = "[{'id':'a',%s},{'id':'web','portDefinitions':[{'name':'new'}]}]";
+        assertThat(put("apps", together.formatted(file.formatted("/web new")))).isEmpty();
+    }
+
+    @Test
     void shouldRejectAReactionWhereItCannotWork() {
         assertThat(pod("'kind':'init'," + follows("/db", "restart"))).contains("An init container");
         assertThat(app("a", "'executor':'/bin/run'," + follows("/db", "SIGHUP")))

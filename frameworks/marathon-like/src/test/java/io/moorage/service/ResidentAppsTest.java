@@ -40,6 +40,8 @@ class ResidentAppsTest {
             '/var//db','persistent':{'size':1}                                            | containerPath
             '/proc/sys','persistent':{'size':1}                                           | containerPath
             '/usr/data','persistent':{'size':1}                                           | containerPath
+            '/tmp/data','persistent':{'size':1}                                           | containerPath
+            '/var/run/d','persistent':{'size':1}                                          | containerPath
             '..','persistent':{'size':1}                                                  | containerPath
             'd','mode':'RO','persistent':{'size':1}                                       | mode
             'd','persistent':{'size':0}                                                   | persistent/size

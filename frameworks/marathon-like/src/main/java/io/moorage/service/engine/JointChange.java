@@ -11,6 +11,7 @@ import io.moorage.service.engine.rules.IpProtocolRules;
 import io.moorage.service.engine.rules.ResidentRules;
 import io.moorage.service.engine.rules.RestartCycles;
 import io.moorage.service.engine.rules.SingleInstanceRules;
+import io.moorage.service.engine.rules.TemplatePorts;
 import io.moorage.service.engine.stored.App;
 import io.moorage.service.engine.stored.Deployment;
 import io.moorage.service.engine.stored.Deployment.Action;
@@ -325,6 +326,12 @@ final class JointChange {
                         .map(App::definition)
                         .flatMap(restarts::check)
                         .ifPresent(this::refuse));
+        var ports = new TemplatePorts(restarts.apps());
+        steps.stream()
+                .filter(step -> refusal.isEmpty() && !rollback)
+                .flatMap(step -> changes.app(step.appId()).map(App::definition).stream())
+                .filter(app -> state.app(app.id()).stream().allMatch(old -> app.differsBeyondCount(old.definition())))
+                .forEach(app -> ports.check(app).ifPresent(this::refuse));
         checkRoutes(steps);
         return Result.unless(refusal, changes::staged);
     }

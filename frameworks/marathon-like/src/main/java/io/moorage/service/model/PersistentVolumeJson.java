@@ -20,6 +20,9 @@ import java.util.stream.Stream;
 final class PersistentVolumeJson {
     private static final Pattern RESERVED = Pattern.compile("/(proc|sys|dev)(/.*)?|/mnt(/mesos(/sandbox(/.*)?)?)?");
 
+    /** An agent cannot add a mount point where every user writes, and a cleaner would delete one. Two are links into /run. */
+    private static final Pattern TEMPORARY = Pattern.compile("(/var)?/tmp/.*|/var/(run|lock)(/.*)?");
+
     private PersistentVolumeJson() {}
 
     /** Returns the volumes sorted by path, so that reordering them is no change. */
@@ -33,10 +36,10 @@ final class PersistentVolumeJson {
                     .ifPresent(volume -> {
                         if (volumes.put(volume.containerPath(), volume) != null) {
                             entry.invalidAt("containerPath", "Two persistent volumes have this path. Rename one.");
-                        } else if (!hasImage && Mount.isSystemPath(volume.containerPath())) {
+                        } else if (!hasImage && (Mount.isSystemPath(volume.containerPath()) || TEMPORARY.matcher(volume.containerPath()).matches())) {
                             entry.invalidAt(
                                     "containerPath",
-                                    "Without an image, a volume cannot be in a system directory. Use a path such as '/var/lib/NAME'.");
+                                    "Without an image, a volume cannot be in a system or temporary directory. Use a path such as '/var/lib/NAME'.");
                         }
                     });
         }
