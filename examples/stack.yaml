@@ -6,6 +6,7 @@
 #   head -c 18 /dev/urandom | base64 | moor secret set db-password
 #   moor run examples/stack.yaml
 #   moor exec /stack/nginx -- curl -s nginx.stack.moorage
+#   moor rm /stack && moor rm stack-backup
 x-database: &database
   secrets:
     password: {source: db-password}

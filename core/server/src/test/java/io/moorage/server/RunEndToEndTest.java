@@ -133,6 +133,26 @@ class RunEndToEndTest {
     }
 
     @Test
+    void shouldRemoveAGroupAndKeepItsVolumesUnlessPurged() throws IOException {
+        var group = """
+                {id: %s, groups: [{id: sub, apps: [{id: idle, cmd: x, instances: 0}]}], apps: [{id: data, cmd: sleep 600,
+                  cpus: 0.01, mem: 16, container: {volumes: [{containerPath: d, mode: RW, persistent: {size: 1}}]}}]}""";
+        assertThat(run(group.formatted("saved")).errors()).isEmpty();
+        assertThat(run(group.formatted("purged")).errors()).isEmpty();
+        assertThat(run("{id: saved/huge, cmd: x, cpus: 9999}").errors()).contains("cannot be placed");
+
+        for (var other : List.of("/", "", "/saved/..", "sub", "/saved/apps")) {
+            assertThat(Terminal.at(up).run("rm", other).exitCode()).as(other).isOne();
+        }
+        assertThat(Terminal.at(up).run("rm", "saved").output())
+                .contains("Removed /saved/sub/idle.", "moor volume restore /saved/data", "Removed group /saved.");
+        assertThat(Terminal.at(up).run("rm", "/purged/", "--purge").output()).endsWith("Removed group /purged.\n");
+
+        assertThat(get("/v2/groups").json().toString()).doesNotContain("/saved", "/purged");
+        assertThat(Terminal.at(up).run("volume", "list").output()).containsOnlyOnce("kept until");
+    }
+
+    @Test
     void shouldNameRetainedFieldsAndResetThemOnRequest() throws IOException {
         run("{id: kept, cmd: x, instances: 0, env: {A: b}}");
         var shorter = "{id: kept, cmd: x, instances: 0}";

@@ -4,13 +4,14 @@ import io.moorage.cli.client.ExitCode;
 import io.moorage.cli.client.Surroundings;
 import io.moorage.cli.command.AskingVerb;
 import io.moorage.cli.volumes.VolumeCommands;
+import io.moorage.cli.workload.service.ServiceGroup;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-@Command(name = "rm", description = "Remove a workload and stop its tasks.")
+@Command(name = "rm", description = "Remove a workload or a group of services, and stop its tasks.")
 public final class RmVerb extends AskingVerb {
-    @Parameters(paramLabel = "ID", description = "workload ID, or KIND:ID")
+    @Parameters(paramLabel = "ID", description = "workload ID, KIND:ID, or the full ID of a group")
     private String id = "";
 
     @Option(names = "--purge", description = "also delete its persistent volumes at once")
@@ -32,7 +33,11 @@ public final class RmVerb extends AskingVerb {
             volumes.destroy(id);
             return ExitCode.OK;
         }
-        found.orElseThrow(() -> resolver.unknown(id)).remove(this, purge, detach);
+        if (found.isPresent()) {
+            found.get().remove(this, purge, detach);
+        } else {
+            ServiceGroup.find(master(), id).orElseThrow(() -> resolver.unknown(id)).remove(this, purge);
+        }
         return ExitCode.OK;
     }
 }

@@ -1,0 +1,64 @@
+package io.moorage.cli.workload.service;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.moorage.cli.client.MasterClient;
+import io.moorage.cli.command.Verb;
+import io.moorage.cli.volumes.VolumeCommands;
+import java.net.HttpURLConnection;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** A group of apps and pods, as far as the caller sees it. */
+public record ServiceGroup(MasterClient master, JsonNode json) {
+    private static final String GROUPS = "/v2/groups";
+    private static final String EMBED = "?embed=group.groups&embed=group.apps&embed=group.pods";
+
+    /** Finds a group by its full ID. The root is never found, so that an empty variable cannot remove everything. */
+    public static Optional<ServiceGroup> find(MasterClient master, String text) {
+        var id = MasterClient.path(text);
+        if (id.isEmpty()) {
+            return Optional.empty();
+        }
+        var answer = master.get(GROUPS + id + EMBED);
+        if (answer.notFound() || answer.status() == HttpURLConnection.HTTP_FORBIDDEN) {
+            return Optional.empty();
+        }
+        answer.orFail("Cannot read group '%s'.".formatted(id), "List the apps with 'moor ps'.");
+        // The route also resolves '..', and serves lists at '/apps' and '/versions'.
+        return Optional.of(new ServiceGroup(master, answer.json()))
+                .filter(group -> group.id().equals(id));
+    }
+
+    /** Removes the group with its subgroups, also during a deployment, like a single app. */
+    public void remove(Verb verb, boolean purge) {
+        var volumes = new VolumeCommands(verb, master);
+        var members = members(json).toList();
+        if (!purge && members.stream().anyMatch(ServiceGroup::hasVolumes)) {
+            volumes.requireRetention(id());
+        }
+        verb.answer(master.delete(GROUPS + id() + "?force=true" + (purge ? "&wipe=true" : ""))
+                .orFail("Cannot remove group '%s'.".formatted(id()), "Remove its apps and pods one by one.")
+                .json());
+        for (var member : members) {
+            verb.say("Removed %s.".formatted(member.path("id").asText()));
+            if (!purge && hasVolumes(member)) {
+                volumes.reportKept(member.path("id").asText());
+            }
+        }
+        verb.say("Removed group %s.".formatted(id()));
+    }
+
+    private String id() {
+        return json.path("id").asText();
+    }
+
+    private static Stream<JsonNode> members(JsonNode group) {
+        return Stream.concat(
+                Stream.of("apps", "pods").flatMap(kind -> group.path(kind).valueStream()),
+                group.path("groups").valueStream().flatMap(ServiceGroup::members));
+    }
+
+    private static boolean hasVolumes(JsonNode member) {
+        return member.has("residency") || member.path("volumes").valueStream().anyMatch(volume -> volume.has("persistent"));
+    }
+}
