@@ -22,6 +22,10 @@ import java.util.concurrent.locks.LockSupport;
 /** The agent's handle on its forwarder, which an earlier run may have started. Blocks; used by one thread. */
 public final class ForwarderProcess {
     private static final Duration DEADLINE = Duration.ofSeconds(20);
+
+    /** A JVM starts slowly on a host that is booting or overloaded, and a second attempt would be no faster. */
+    private static final Duration START_DEADLINE = Duration.ofMinutes(2);
+
     private static final Duration POLL = Duration.ofMillis(10);
     private static final int CAP_NET_ADMIN = 12;
     private static final int CAP_SYS_ADMIN = 21;
@@ -125,12 +129,12 @@ public final class ForwarderProcess {
         builder.environment().clear();
         builder.environment().put("LC_ALL", "C.UTF-8");
         var process = builder.start();
-        long until = System.nanoTime() + DEADLINE.toNanos();
+        long until = System.nanoTime() + START_DEADLINE.toNanos();
         try {
             while (!listening() && !process.waitFor(POLL.toMillis(), TimeUnit.MILLISECONDS)) {
                 if (System.nanoTime() - until > 0) {
                     process.destroyForcibly();
-                    throw new IOException("the forwarder did not start in %d s".formatted(DEADLINE.toSeconds()));
+                    throw new IOException("the forwarder did not start in %d s".formatted(START_DEADLINE.toSeconds()));
                 }
             }
         } catch (InterruptedException e) {
