@@ -169,8 +169,9 @@ class FileRestartTest {
         }
         assertThat(app("web", "'portDefinitions':[]")).isEmpty();
         assertThat(app("a", "'instances':0")).isEmpty();
-        var together = "[{'id':'a',%s},{'id':'web','portDefinitions':[{'name':'new'}]}]";
-        assertThat(put("apps", together.formatted(file.formatted("/web new")))).isEmpty();
+        var together =
+                "[{'id':'a',%s},{'id':'web','portDefinitions':[{'name':'new'}]}]".formatted(file.formatted("/web new"));
+        assertThat(put("apps", together)).isEmpty();
     }
 
     @Test

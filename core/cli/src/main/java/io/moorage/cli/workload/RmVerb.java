@@ -36,7 +36,9 @@ public final class RmVerb extends AskingVerb {
         if (found.isPresent()) {
             found.get().remove(this, purge, detach);
         } else {
-            ServiceGroup.find(master(), id).orElseThrow(() -> resolver.unknown(id)).remove(this, purge);
+            ServiceGroup.find(master(), id)
+                    .orElseThrow(() -> resolver.unknown(id))
+                    .remove(this, purge);
         }
         return ExitCode.OK;
     }

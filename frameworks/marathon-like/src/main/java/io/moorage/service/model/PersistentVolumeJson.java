@@ -36,7 +36,11 @@ final class PersistentVolumeJson {
                     .ifPresent(volume -> {
                         if (volumes.put(volume.containerPath(), volume) != null) {
                             entry.invalidAt("containerPath", "Two persistent volumes have this path. Rename one.");
-                        } else if (!hasImage && (Mount.isSystemPath(volume.containerPath()) || TEMPORARY.matcher(volume.containerPath()).matches())) {
+                        } else if (!hasImage
+                                && (Mount.isSystemPath(volume.containerPath())
+                                        || TEMPORARY
+                                                .matcher(volume.containerPath())
+                                                .matches())) {
                             entry.invalidAt(
                                     "containerPath",
                                     "Without an image, a volume cannot be in a system or temporary directory. Use a path such as '/var/lib/NAME'.");

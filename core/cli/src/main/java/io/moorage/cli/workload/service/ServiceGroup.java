@@ -59,6 +59,7 @@ public record ServiceGroup(MasterClient master, JsonNode json) {
     }
 
     private static boolean hasVolumes(JsonNode member) {
-        return member.has("residency") || member.path("volumes").valueStream().anyMatch(volume -> volume.has("persistent"));
+        return member.has("residency")
+                || member.path("volumes").valueStream().anyMatch(volume -> volume.has("persistent"));
     }
 }

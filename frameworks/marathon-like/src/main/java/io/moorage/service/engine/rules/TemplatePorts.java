@@ -39,10 +39,15 @@ public record TemplatePorts(Function<AppId, Optional<AppDefinition>> apps) {
                         range.line(), range.service(), range.port(), List.of(), List.of(), List.of()))
                 .toList();
         try {
-            new FileTemplate(loops).render(Map.of(), Map.of(), name -> AppId.parse(name)
-                    .flatMap(apps)
-                    .map(TemplatePorts::withoutInstances)
-                    .filter(service -> service.isVisibleTo(app.roles().role())));
+            new FileTemplate(loops)
+                    .render(
+                            Map.of(),
+                            Map.of(),
+                            name -> AppId.parse(name)
+                                    .flatMap(apps)
+                                    .map(TemplatePorts::withoutInstances)
+                                    .filter(service ->
+                                            service.isVisibleTo(app.roles().role())));
             return Optional.empty();
         } catch (IllegalArgumentException e) {
             return Optional.of("In the template, %s.".formatted(e.getMessage()));
@@ -52,9 +57,11 @@ public record TemplatePorts(Function<AppId, Optional<AppDefinition>> apps) {
     private static ServiceAddresses withoutInstances(AppDefinition app) {
         var ports = app.networking().ports().stream()
                 .filter(port -> port.protocol().contains("tcp"))
-                .map(port -> port.name().filter(ServiceAddresses.Port::isValidName).orElse(""))
+                .map(port ->
+                        port.name().filter(ServiceAddresses.Port::isValidName).orElse(""))
                 .map(name -> new ServiceAddresses.Port(name, List.of(), List.of()))
                 .toList();
-        return new ServiceAddresses(app.id().value(), app.roles().role(), app.options().visibleTo(), ports);
+        return new ServiceAddresses(
+                app.id().value(), app.roles().role(), app.options().visibleTo(), ports);
     }
 }
