@@ -209,7 +209,7 @@ final class ClientConnection extends ChannelInboundHandlerAdapter {
                 reset();
             }
         } else if (exchange != null) {
-            exchange.checkTimeout(idleMillis, timeouts, inputClosed);
+            exchange.tick(idleMillis, timeouts, inputClosed && queue.isEmpty());
         } else if (decoder.inMessage()) {
             headMillis += Listener.TICK_MILLIS;
             if (headMillis > timeouts.headMillis()) {
@@ -219,7 +219,7 @@ final class ClientConnection extends ChannelInboundHandlerAdapter {
         } else if (idleMillis
                 > (draining
                         ? DRAIN_IDLE_MILLIS
-                        : first ? timeouts.headMillis() : ProxyConfig.Timeouts.KEEP_ALIVE_MILLIS)) {
+                        : first ? timeouts.headMillis() : ProxyConfig.Timeouts.SILENCE_MILLIS)) {
             Sockets.closeAfterFlush(channel);
             leave(State.ENDED);
         }

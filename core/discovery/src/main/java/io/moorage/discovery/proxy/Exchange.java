@@ -6,6 +6,7 @@ import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.handler.codec.http.HttpHeaderValues;
 import io.netty.handler.codec.http.HttpObject;
 import io.netty.handler.codec.http.HttpResponse;
+import io.netty.handler.codec.http.HttpResponseStatus;
 import io.netty.handler.codec.http.HttpUtil;
 import io.netty.handler.codec.http.HttpVersion;
 import io.netty.handler.codec.http.LastHttpContent;
@@ -18,7 +19,10 @@ import org.jspecify.annotations.Nullable;
 @SuppressWarnings("FutureReturnValueIgnored") // A failed write ends the connection, which its handler reports.
 final class Exchange {
     /** A client that closed its half has usually left, which only a write can reveal. */
-    private static final long HALF_CLOSED_MILLIS = 30_000;
+    private static final long HALF_CLOSED_STREAM_MILLIS = 30_000;
+
+    /** The silence after which the proxy passes on a half-close, or sends status 100 in place of the instance. */
+    private static final long GRACE_MILLIS = 500;
 
     private final ClientConnection client;
     private final RequestHead request;
@@ -34,6 +38,8 @@ final class Exchange {
     private boolean unflushed;
     private boolean instanceReusable;
     private boolean clientReusable;
+    private boolean continued;
+    private boolean halfClosePassed;
     private boolean done;
 
     /** How the client recognizes the end of the response. */
@@ -139,7 +145,8 @@ final class Exchange {
     void responsePart(HttpObject part) {
         if (part.decoderResult().isFailure() || (part instanceof HttpResponse head && !isValid(head))) {
             ReferenceCountUtil.release(part);
-            fail(502, "The response of the service is malformed.");
+            Objects.requireNonNull(instance).close();
+            instanceFailed("The response of the service is malformed.");
         } else if (part instanceof HttpResponse head) {
             if (head.status().code() < 200) {
                 interim = head;
@@ -151,7 +158,7 @@ final class Exchange {
             inform(interim);
         } else if (part instanceof LastHttpContent) {
             client.write(part);
-            end(instanceReusable && requestSent);
+            end(instanceReusable && requestSent && !halfClosePassed);
             client.exchangeEnded(clientReusable);
         } else {
             client.write(part);
@@ -188,7 +195,8 @@ final class Exchange {
             instance = null;
             done = true;
             client.upgrade(channel, lease);
-        } else if (request.http11()) {
+        } else if (request.http11() && !(continued && head.status().code() == 100)) {
+            continued |= head.status().code() == 100;
             client.write(response);
         }
     }
@@ -220,36 +228,50 @@ final class Exchange {
     }
 
     /** The connection ended before the response did. The instance may have acted on the request. */
-    void instanceFailed() {
+    void instanceFailed(String message) {
         boolean stale = instance != null && instance.stale();
         instance = null;
-        if (stale && request.repeatable()) {
+        interim = null;
+        if (body != Body.NOT_STARTED || halfClosePassed) {
+            fail(502, message);
+        } else if (request.repeatable()) {
+            if (!stale) {
+                lease.failed();
+            }
             connect(false);
         } else if (stale) {
             // The client sees what it would see without a proxy, and applies its own rules for repeating.
             abort();
             client.exchangeEnded(false);
         } else {
-            if (body == Body.NOT_STARTED && request.repeatable()) {
-                lease.failed();
-            }
-            fail(502, "The service did not respond.");
+            fail(502, message);
         }
     }
 
     /** Applies the timeout of the side that is due to send. */
-    void checkTimeout(long idleMillis, ProxyConfig.Timeouts timeouts, boolean halfClosed) {
+    void tick(long idleMillis, ProxyConfig.Timeouts timeouts, boolean halfClosed) {
         if (body == Body.NOT_STARTED && acceptsBody()) {
             if (idleMillis > timeouts.client().toMillis()) {
                 fail(408, "The body of the request did not arrive in time.");
+            } else if (idleMillis > GRACE_MILLIS && !continued && HttpUtil.is100ContinueExpected(request.message())) {
+                continued = true;
+                client.write(new DefaultFullHttpResponse(HttpVersion.HTTP_1_1, HttpResponseStatus.CONTINUE));
+                client.flush();
             }
-            return;
-        }
-        boolean streams = body == Body.CHUNKED || body == Body.UNTIL_CLOSE;
-        long streamMillis = halfClosed ? HALF_CLOSED_MILLIS : ProxyConfig.Timeouts.STREAM_MILLIS;
-        if (idleMillis > (streams ? streamMillis : timeouts.server().toMillis())) {
+        } else if (idleMillis > silenceMillisMax(timeouts, halfClosed)) {
             fail(504, "The service did not respond in time.");
+        } else if (halfClosed && idleMillis > GRACE_MILLIS && instance != null && !halfClosePassed) {
+            // Only the instance knows whether to respond, or to cancel a long poll whose client has left.
+            halfClosePassed = true;
+            Sockets.finishOutput(instance.channel);
         }
+    }
+
+    private long silenceMillisMax(ProxyConfig.Timeouts timeouts, boolean halfClosed) {
+        if (body == Body.CHUNKED || body == Body.UNTIL_CLOSE) {
+            return halfClosed ? HALF_CLOSED_STREAM_MILLIS : ProxyConfig.Timeouts.SILENCE_MILLIS;
+        }
+        return halfClosed ? timeouts.halfClosedMillis() : timeouts.server().toMillis();
     }
 
     /** Responds with an error, or cuts the response short in a way that the client notices. */

@@ -110,7 +110,7 @@ final class InstanceConnection extends ChannelInboundHandlerAdapter {
         var user = exchange;
         close();
         if (user != null) {
-            user.instanceFailed();
+            user.instanceFailed("The service did not respond.");
         }
     }
 }

@@ -33,13 +33,16 @@ public record ProxyConfig(
      * @param server for an instance to respond, or to send more of a response whose length is known
      */
     public record Timeouts(Duration drain, Duration client, Duration server) {
-        /** Between the requests of a connection. Longer than that of common load balancers in front of the proxy. */
-        static final long KEEP_ALIVE_MILLIS = 900_000;
-
-        /** Of a TCP connection, a WebSocket or a streamed response. */
-        static final long STREAM_MILLIS = 3_600_000;
+        /** Of a TCP connection, a WebSocket or a streamed response, and between the requests of a connection. */
+        static final long SILENCE_MILLIS = 3_600_000;
 
         private static final long HEAD_MILLIS_MAX = 15_000;
+        private static final long HALF_CLOSED_MILLIS_MAX = 300_000;
+
+        /** Returns how long a connection may be silent after one side has closed its half, and has probably left. */
+        long halfClosedMillis() {
+            return Math.min(HALF_CLOSED_MILLIS_MAX, server.toMillis());
+        }
 
         /** Returns the time for the TLS handshake and all headers, however steadily they arrive. */
         long headMillis() {

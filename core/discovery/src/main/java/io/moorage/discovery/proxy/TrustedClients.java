@@ -34,7 +34,7 @@ public final class TrustedClients {
         return new IpSubnetFilterRule(address, prefix, IpFilterRuleType.ACCEPT);
     }
 
-    boolean contains(InetSocketAddress client) {
+    public boolean contains(InetSocketAddress client) {
         return networks.stream().anyMatch(network -> network.matches(client));
     }
 }

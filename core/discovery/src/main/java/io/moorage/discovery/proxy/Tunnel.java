@@ -78,7 +78,7 @@ final class Tunnel {
             halfClosed = true;
             if (peer.isOpen()) {
                 var cut = peer.eventLoop()
-                        .schedule(() -> Sockets.reset(peer), timeouts.server().toMillis(), TimeUnit.MILLISECONDS);
+                        .schedule(() -> Sockets.reset(peer), timeouts.halfClosedMillis(), TimeUnit.MILLISECONDS);
                 peer.closeFuture().addListener(closed -> cut.cancel(false));
             }
         }
@@ -113,7 +113,7 @@ final class Tunnel {
                 closeIfEnded();
             } else if (event == Listener.Signal.TICK) {
                 idleMillis += Listener.TICK_MILLIS;
-                if (idleMillis > (halfClosed ? timeouts.server().toMillis() : ProxyConfig.Timeouts.STREAM_MILLIS)) {
+                if (idleMillis > (halfClosed ? timeouts.halfClosedMillis() : ProxyConfig.Timeouts.SILENCE_MILLIS)) {
                     Sockets.reset(own);
                 }
             }

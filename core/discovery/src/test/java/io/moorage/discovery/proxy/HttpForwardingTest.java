@@ -161,13 +161,52 @@ class HttpForwardingTest {
                 "SSH-2.0|",
                 ""
             })
-    void shouldNotRepeatARequestAfterAnInvalidOrMissingResponse(String response) throws IOException {
+    void shouldRepeatAGetButNotAPostAfterAnInvalidOrMissingResponse(String response) throws IOException {
+        var post = through.http(POST + "|");
+        answerAndClose(response);
+        assertThat(post.rest()).startsWith("HTTP/1.1 502");
+
+        var get = through.http(GET);
+        answerAndClose(response);
+        assertThat(answer()).startsWith("GET");
+        assertThat(get.until("ok")).isEqualTo(OK);
+    }
+
+    @Test
+    void shouldSendAGetAtMostFiveTimes() throws IOException {
         var client = through.http(GET);
-        var server = through.accept();
-        server.head();
-        server.send(response).close();
+        for (int attempt = 0; attempt < 5; attempt++) {
+            answerAndClose("");
+        }
 
         assertThat(client.rest()).startsWith("HTTP/1.1 502");
+    }
+
+    @Test
+    void shouldTellAWaitingInstanceThatTheClientHasClosedItsHalf() throws IOException {
+        var waiting = through.http(GET).halfClose();
+        var slow = through.accept();
+        var leaving = through.http(GET).halfClose();
+        var longPoll = through.accept();
+
+        assertThat(longPoll.rest()).startsWith("GET");
+        longPoll.close();
+        assertThat(leaving.rest()).as("not repeated").startsWith("HTTP/1.1 502");
+        assertThat(slow.rest()).startsWith("GET");
+        slow.send(OK);
+        assertThat(waiting.rest()).isEqualTo(OK);
+    }
+
+    @Test
+    void shouldAskForTheBodyOnceIfTheInstanceIgnoresExpect() throws IOException {
+        var client = through.http(POST + "Expect: 100-continue|Content-Length: 2||");
+        var server = through.accept();
+
+        assertThat(client.head()).isEqualTo("HTTP/1.1 100 Continue||");
+        client.send("hi");
+        server.until("hi");
+        server.send("HTTP/1.1 100 Continue||" + OK);
+        assertThat(client.until("ok")).isEqualTo(OK);
     }
 
     @ParameterizedTest
@@ -375,6 +414,12 @@ class HttpForwardingTest {
         var head = server.head();
         server.send(OK);
         return head;
+    }
+
+    private void answerAndClose(String response) throws IOException {
+        var server = through.accept();
+        server.head();
+        server.send(response).close();
     }
 
     private void restart(TrustedClients trusted, ProxyConfig.Timeouts timeouts) throws IOException {

@@ -76,14 +76,15 @@ public final class ProxyVerb extends AskingVerb {
     @Option(
             names = "--client-timeout",
             paramLabel = "SECONDS",
-            description = "how long a client may stall an HTTP request or response (default: ${DEFAULT-VALUE})")
-    private int clientTimeout = 60;
+            description =
+                    "how long a client may stall an HTTP request or response (default: 60 with --https, else 3600)")
+    private Optional<Integer> clientTimeout = Optional.empty();
 
     @Option(
             names = "--server-timeout",
             paramLabel = "SECONDS",
             description = "how long an instance may take to respond (default: ${DEFAULT-VALUE})")
-    private int serverTimeout = 300;
+    private int serverTimeout = 3_600;
 
     @Option(
             names = "--trust-forwarded",
@@ -102,24 +103,12 @@ public final class ProxyVerb extends AskingVerb {
 
     @Override
     protected ExitCode run() throws InterruptedException {
-        var address = DnsOption.listenAddress(http, "--http");
-        var secure = https.map(text -> DnsOption.listenAddress(text, "--https"));
-        var config = new ProxyConfig(
-                address.host(),
-                address.port(),
-                secure.map(one -> new InetSocketAddress(one.host(), one.port())),
-                portRange(),
-                groups,
-                trustedClients(),
-                new ProxyConfig.Timeouts(
-                        HostVerb.seconds("--drain-timeout", drainTimeout, DRAIN_SECONDS_MAX),
-                        HostVerb.seconds("--client-timeout", clientTimeout, TIMEOUT_SECONDS_MAX),
-                        HostVerb.seconds("--server-timeout", serverTimeout, TIMEOUT_SECONDS_MAX)));
+        var config = config();
         var names = dns.listen(this);
         var proxy = start(config);
-        var url = "http://%s:%d".formatted(address.host(), proxy.httpPort());
+        var url = "http://%s:%d".formatted(config.host(), proxy.httpPort());
         var json = Json.object().put("url", url);
-        var httpsUrl = secure.map(one -> "https://%s:%d".formatted(one.host(), proxy.httpsPort()));
+        var httpsUrl = https.map(text -> "https://%s:%d".formatted(DnsOption.listenAddress(text, "--https").host(), proxy.httpsPort()));
         httpsUrl.ifPresent(text -> json.put("httpsUrl", text));
         names.ifPresent(server -> {
             server.follow(masters());
@@ -130,6 +119,24 @@ public final class ProxyVerb extends AskingVerb {
                 .formatted(url + httpsUrl.map(" and "::concat).orElse("")));
         Stopping.onSignal(proxy, new CompletableFuture<>(), surroundings(), () -> "The proxy has stopped.");
         return ExitCode.OK;
+    }
+
+    ProxyConfig config() {
+        var address = DnsOption.listenAddress(http, "--http");
+        var secure = https.map(text -> DnsOption.listenAddress(text, "--https"));
+        // Before it had TLS, the proxy let a client pause an upload or a download for an hour.
+        int clientSeconds = clientTimeout.orElse(https.isPresent() ? 60 : 3_600);
+        return new ProxyConfig(
+                address.host(),
+                address.port(),
+                secure.map(one -> new InetSocketAddress(one.host(), one.port())),
+                portRange(),
+                groups,
+                trustedClients(),
+                new ProxyConfig.Timeouts(
+                        HostVerb.seconds("--drain-timeout", drainTimeout, DRAIN_SECONDS_MAX),
+                        HostVerb.seconds("--client-timeout", clientSeconds, TIMEOUT_SECONDS_MAX),
+                        HostVerb.seconds("--server-timeout", serverTimeout, TIMEOUT_SECONDS_MAX)));
     }
 
     private RotatingMasters masters() {
