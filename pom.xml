@@ -131,6 +131,7 @@
         <scope>import</scope>
       </dependency>
       <!-- HTTP, WebSocket, event loops: prescribed. Its proxy passes requests on from masters that stand by. One version throughout, or metrics are silently absent. -->
+      <!-- It also sets the version of Netty's BoringSSL (Apache-2.0), which only the proxy loads: the JDK's TLS handshakes take several times the CPU. -->
       <dependency>
         <groupId>io.vertx</groupId>
         <artifactId>vertx-stack-depchain</artifactId>

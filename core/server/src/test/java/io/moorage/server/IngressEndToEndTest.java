@@ -106,17 +106,7 @@ class IngressEndToEndTest {
         var first = TestCertificate.of("shop.test");
         var second = TestCertificate.of("*.test");
         var client = TestCertificate.trusting(first, second);
-        set("shop", first.pem());
-        deploy("shop", "shop", 1);
-        up.await(
-                "an instance",
-                () -> !operator.json("/v2/discovery/apps/shop")
-                        .at("/ports/0/backends")
-                        .isEmpty());
-        var arguments = "proxy --master %s --service-ports none --http 127.0.0.1:0 --https 127.0.0.1:%d"
-                .formatted(up.address(), httpsPort);
-        var proxy = new MoorProcess(
-                List.of("env", "MOOR_TOKEN=" + proxyToken.token()), up.home(), "proxy", arguments.split(" ", -1));
+        var proxy = serve("shop", first, "-Dio.netty.handler.ssl.noOpenSsl=false");
         var running = new AtomicBoolean(true);
         Set<String> serials = ConcurrentHashMap.newKeySet();
         try {
@@ -125,7 +115,7 @@ class IngressEndToEndTest {
             for (int i = 0; i < 2; i++) {
                 load.add(new FutureTask<>(() -> {
                     while (running.get()) {
-                        serials.add(request(client));
+                        serials.add(request(client, "shop.test"));
                     }
                     return true;
                 }));
@@ -157,7 +147,7 @@ class IngressEndToEndTest {
             for (var one : load) {
                 one.get();
             }
-            assertThat(request(client)).isEqualTo(second.serial());
+            assertThat(request(client, "shop.test")).isEqualTo(second.serial());
         } finally {
             running.set(false);
             proxy.stop();
@@ -165,15 +155,45 @@ class IngressEndToEndTest {
         assertNowhere(second);
     }
 
+    @Test
+    void shouldUseJavasTlsIfBoringSslIsUnavailable() throws Exception {
+        var own = TestCertificate.of("java.test");
+        var proxy = serve("java", own, "-Dio.netty.handler.ssl.noOpenSsl=true");
+        try {
+            up.await("the proxy", () -> proxy.output().contains("Proxy listening"));
+            up.await("the certificate", () -> proxy.output().contains("Loaded the certificate for 'java.test'"));
+
+            assertThat(request(TestCertificate.trusting(own), "java.test")).isEqualTo(own.serial());
+            assertThat(proxy.output()).containsOnlyOnce("Cannot load BoringSSL");
+        } finally {
+            proxy.stop();
+        }
+    }
+
+    /** Deploys an app with the certificate, and starts a proxy once it is healthy. */
+    private MoorProcess serve(String id, TestCertificate own, String jvmFlag) throws Exception {
+        set(id, own.pem());
+        deploy(id, id, 1);
+        up.await(
+                "an instance",
+                () -> !operator.json("/v2/discovery/apps/" + id)
+                        .at("/ports/0/backends")
+                        .isEmpty());
+        var arguments = "proxy --master %s --service-ports none --http 127.0.0.1:0 --https 127.0.0.1:%d"
+                .formatted(up.address(), httpsPort);
+        var prefix = List.of("env", "MOOR_TOKEN=" + proxyToken.token(), "JAVA_TOOL_OPTIONS=" + jvmFlag);
+        return new MoorProcess(prefix, up.home(), "proxy-" + id, arguments.split(" ", -1));
+    }
+
     /** Returns the serial number of the certificate. */
-    private String request(SSLContext client) throws IOException {
+    private String request(SSLContext client, String host) throws IOException {
         try (var socket = (SSLSocket) client.getSocketFactory().createSocket("127.0.0.1", httpsPort)) {
             var parameters = socket.getSSLParameters();
-            parameters.setServerNames(List.of(new SNIHostName("shop.test")));
+            parameters.setServerNames(List.of(new SNIHostName(host)));
             socket.setSSLParameters(parameters);
             socket.setSoTimeout(30_000);
             socket.getOutputStream()
-                    .write("GET /shop/ HTTP/1.0\r\nHost: shop.test\r\n\r\n".getBytes(StandardCharsets.UTF_8));
+                    .write("GET /shop/ HTTP/1.0\r\nHost: %s\r\n\r\n".formatted(host).getBytes(StandardCharsets.UTF_8));
             assertThat(new String(socket.getInputStream().readAllBytes(), StandardCharsets.UTF_8))
                     .startsWith("HTTP/1.1 200");
             return ((X509Certificate) socket.getSession().getPeerCertificates()[0])

@@ -10,7 +10,8 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** Chooses instances, and counts the requests and connections in progress on each. Confined to the event loop. */
+/** Chooses instances, and counts the requests and connections in progress on each. Thread-safe: once an update
+ * has returned, every use of a withdrawn instance is counted. */
 final class Balancer {
     private static final int ATTEMPTS_MAX = 5;
     private static final Duration AVOID_FAILED = Duration.ofSeconds(5);
@@ -18,13 +19,13 @@ final class Balancer {
     private final Map<String, Integer> active = new HashMap<>();
     private final Map<String, Long> withdrawnAt = new HashMap<>();
     private final Map<Service.Backend, Long> failedAt = new HashMap<>();
-    private Routes routes = Routes.NONE;
+    private volatile Routes routes = Routes.NONE;
 
     Routes routes() {
         return routes;
     }
 
-    void update(Routes changed) {
+    synchronized void update(Routes changed) {
         routes = changed;
     }
 
@@ -44,9 +45,7 @@ final class Balancer {
             if (attempts++ == ATTEMPTS_MAX) {
                 return Optional.empty();
             }
-            var chosen = lookup.apply(routes)
-                    .flatMap(route -> route.next(Balancer.this::trusted).or(() -> route.next(any -> true)));
-            chosen.ifPresent(backend -> active.merge(backend.key(), 1, Integer::sum));
+            var chosen = acquire(lookup);
             current = chosen.orElse(null);
             return chosen;
         }
@@ -54,13 +53,13 @@ final class Balancer {
         /** Makes all requests avoid the current instance for a while. */
         void failed() {
             if (current != null) {
-                failedAt.put(current, System.nanoTime());
+                avoid(current);
             }
         }
 
         void release() {
             if (current != null) {
-                active.computeIfPresent(current.key(), (key, count) -> count == 1 ? null : count - 1);
+                Balancer.this.release(current);
                 current = null;
             }
         }
@@ -70,13 +69,27 @@ final class Balancer {
         return new Lease(lookup);
     }
 
+    private synchronized Optional<Service.Backend> acquire(Function<Routes, Optional<Routes.Route>> lookup) {
+        var chosen = lookup.apply(routes).flatMap(route -> route.next(this::trusted).or(() -> route.next(any -> true)));
+        chosen.ifPresent(backend -> active.merge(backend.key(), 1, Integer::sum));
+        return chosen;
+    }
+
+    private synchronized void release(Service.Backend backend) {
+        active.computeIfPresent(backend.key(), (key, count) -> count == 1 ? null : count - 1);
+    }
+
+    private synchronized void avoid(Service.Backend backend) {
+        failedAt.put(backend, System.nanoTime());
+    }
+
     private boolean trusted(Service.Backend backend) {
         var at = failedAt.get(backend);
         return at == null || System.nanoTime() - at > AVOID_FAILED.toNanos();
     }
 
     /** Returns the keys of withdrawn instances that are still in use, until the timeout. Call it periodically. */
-    List<String> draining(Duration timeout) {
+    synchronized List<String> draining(Duration timeout) {
         long now = System.nanoTime();
         failedAt.keySet().removeIf(this::trusted);
         var withdrawn = active.keySet().stream()

@@ -75,6 +75,10 @@ final class ClientConnection extends ChannelInboundHandlerAdapter {
 
     void install() {
         channel.pipeline().addLast(decoder, encoder, this);
+        if (client.tls()) {
+            channel.pipeline()
+                    .addFirst(new CloseNotifyDelay(() -> !decoder.inMessage() && (exchange != null || !queue.isEmpty())));
+        }
     }
 
     @Override

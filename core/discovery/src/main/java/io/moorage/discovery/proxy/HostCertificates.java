@@ -1,6 +1,7 @@
 package io.moorage.discovery.proxy;
 
 import io.moorage.discovery.catalog.MasterApi;
+import io.netty.handler.ssl.OpenSsl;
 import io.netty.handler.ssl.SslContext;
 import io.netty.handler.ssl.SslContextBuilder;
 import io.netty.handler.ssl.SslProvider;
@@ -54,6 +55,7 @@ final class HostCertificates {
     private final Map<String, Loaded> byHost = new ConcurrentHashMap<>();
     private final Map<String, Retry> retries = new HashMap<>();
     private final Map<String, String> warnings = new HashMap<>();
+    private boolean warnedOfProvider;
 
     private record Loaded(String role, String digest, SslContext context) {}
 
@@ -126,7 +128,7 @@ final class HostCertificates {
                     .generatePrivate(new PKCS8EncodedKeySpec(
                             Base64.getDecoder().decode(json.path("key").asText())));
             var context = SslContextBuilder.forServer(key, chain)
-                    .sslProvider(SslProvider.JDK)
+                    .sslProvider(provider())
                     .protocols("TLSv1.3", "TLSv1.2")
                     .ciphers(CIPHERS)
                     .build();
@@ -136,6 +138,18 @@ final class HostCertificates {
             throw new IOException(
                     "Java cannot use it (%s).".formatted(e.getClass().getSimpleName()), e);
         }
+    }
+
+    /** Netty unpacks BoringSSL into the temporary directory, so it fails to load if that forbids executables. */
+    private SslProvider provider() {
+        if (OpenSsl.isAvailable()) {
+            return SslProvider.OPENSSL;
+        }
+        if (!warnedOfProvider) {
+            warnedOfProvider = true;
+            LOG.warn("Cannot load BoringSSL; using Java's slower TLS. {}", String.valueOf(OpenSsl.unavailabilityCause()));
+        }
+        return SslProvider.JDK;
     }
 
     private void warn(String host, String problem) {

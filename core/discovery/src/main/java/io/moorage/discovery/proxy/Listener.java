@@ -3,6 +3,8 @@ package io.moorage.discovery.proxy;
 import io.netty.bootstrap.ServerBootstrap;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.ChannelInitializer;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.EventLoop;
@@ -10,13 +12,13 @@ import io.netty.channel.socket.nio.NioServerSocketChannel;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.HashSet;
-import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 
-/** A listening socket and the connections that it accepted. Confined to the event loop. */
+/** A listening socket, confined to one event loop. It spreads its connections over all loops of that group. */
 @SuppressWarnings("FutureReturnValueIgnored") // Closing cannot fail in a way that matters.
 final class Listener {
     static final long TICK_MILLIS = 250;
@@ -39,14 +41,20 @@ final class Listener {
     Listener(EventLoop loop, InetSocketAddress address, Consumer<Channel> accept) {
         this.loop = loop;
         server = new ServerBootstrap()
-                .group(loop)
+                .group(loop, loop.parent())
                 .channel(NioServerSocketChannel.class)
                 .childOption(ChannelOption.ALLOW_HALF_CLOSURE, true)
                 .childOption(ChannelOption.SO_KEEPALIVE, true)
+                .handler(new ChannelInboundHandlerAdapter() {
+                    @Override
+                    public void channelRead(ChannelHandlerContext context, Object accepted) {
+                        context.fireChannelRead(accepted); // Assigns its loop.
+                        track((Channel) accepted);
+                    }
+                })
                 .childHandler(new ChannelInitializer<>() {
                     @Override
                     protected void initChannel(Channel channel) {
-                        track(channel);
                         accept.accept(channel);
                     }
                 })
@@ -74,7 +82,7 @@ final class Listener {
         server.channel().close();
         send(Signal.DRAIN);
         var cut = loop.schedule(
-                () -> List.copyOf(connections).forEach(Sockets::reset), timeout.toMillis(), TimeUnit.MILLISECONDS);
+                () -> onTheirLoops(Sockets::reset), timeout.toMillis(), TimeUnit.MILLISECONDS);
         drained.thenRun(() -> cut.cancel(false));
         checkDrained();
         return drained;
@@ -82,10 +90,10 @@ final class Listener {
 
     private void track(Channel channel) {
         connections.add(channel);
-        channel.closeFuture().addListener(done -> {
+        channel.closeFuture().addListener(done -> loop.execute(() -> {
             connections.remove(channel);
             checkDrained();
-        });
+        }));
     }
 
     private void checkDrained() {
@@ -95,6 +103,12 @@ final class Listener {
     }
 
     private void send(Signal signal) {
-        List.copyOf(connections).forEach(channel -> channel.pipeline().fireUserEventTriggered(signal));
+        onTheirLoops(channel -> channel.pipeline().fireUserEventTriggered(signal));
+    }
+
+    private void onTheirLoops(Consumer<Channel> action) {
+        connections.stream()
+                .collect(Collectors.groupingBy(Channel::eventLoop))
+                .forEach((owner, channels) -> owner.execute(() -> channels.forEach(action)));
     }
 }

@@ -8,6 +8,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -15,7 +16,10 @@ import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The proxy's listening sockets. Confined to the event loop, except for its creation and the port numbers. */
+/**
+ * The proxy's listening sockets. Confined to one event loop, except for its creation and the port numbers. A client's
+ * connection and those to its instances share one loop.
+ */
 final class Listeners {
     private static final Logger LOG = LoggerFactory.getLogger(Listeners.class);
 
@@ -24,8 +28,7 @@ final class Listeners {
     private final InetSocketAddress httpAddress;
     private final Balancer balancer;
     private final HostCertificates certificates;
-    private final Connector connector;
-    private final ConnectionPool pool;
+    private final Map<EventLoop, Outbound> outbound = new HashMap<>();
     private final List<Listener> byHost = new ArrayList<>();
     private final Map<Integer, ServicePort> byPort = new HashMap<>();
     private final List<CompletableFuture<?>> draining = new ArrayList<>();
@@ -36,14 +39,19 @@ final class Listeners {
 
     private record ServicePort(boolean http, Listener listener) {}
 
+    private record Outbound(Connector connector, ConnectionPool pool) {}
+
     Listeners(EventLoop loop, ProxyConfig config, Balancer balancer, HostCertificates certificates) {
         this.loop = loop;
         this.config = config;
         this.balancer = balancer;
         this.certificates = certificates;
         httpAddress = new InetSocketAddress(config.host(), config.httpPort());
-        connector = new Connector(loop);
-        pool = new ConnectionPool(loop, connector);
+        for (var executor : loop.parent()) {
+            var each = (EventLoop) executor;
+            var connector = new Connector(each);
+            outbound.put(each, new Outbound(connector, new ConnectionPool(each, connector)));
+        }
     }
 
     int httpPort() {
@@ -133,7 +141,7 @@ final class Listeners {
             if (speaksHttp) {
                 serveHttp(channel, false, new Router.ByPort(balancer, lookup));
             } else {
-                Tunnel.connect(channel, connector, balancer.lease(lookup), config.timeouts());
+                Tunnel.connect(channel, outbound(channel).connector(), balancer.lease(lookup), config.timeouts());
             }
         });
     }
@@ -142,7 +150,11 @@ final class Listeners {
         var address = (InetSocketAddress) channel.remoteAddress();
         var client = new ForwardedHeaders.Client(
                 address.getAddress().getHostAddress(), config.trusted().contains(address), tls);
-        new ClientConnection(channel, client, router, pool, config.timeouts()).install();
+        new ClientConnection(channel, client, router, outbound(channel).pool(), config.timeouts()).install();
+    }
+
+    private Outbound outbound(Channel client) {
+        return Objects.requireNonNull(outbound.get(client.eventLoop()));
     }
 
     private static CompletableFuture<Void> all(List<CompletableFuture<?>> futures) {

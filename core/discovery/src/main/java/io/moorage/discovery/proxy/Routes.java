@@ -21,7 +21,7 @@ import java.util.stream.Collectors;
 record Routes(Map<String, Site> byHost, Map<Integer, Route> byPort, Set<String> keys, Set<String> conflicts) {
     static final Routes NONE = new Routes(Map.of(), Map.of(), Set.of(), Set.of());
 
-    /** One port of a service, with its position in the round robin. */
+    /** One port of a service, with its position in the round robin, which the {@link Balancer}'s lock guards. */
     static final class Route {
         final String service;
         final Service.Port port;

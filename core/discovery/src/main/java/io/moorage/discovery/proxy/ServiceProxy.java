@@ -3,7 +3,7 @@ package io.moorage.discovery.proxy;
 import io.moorage.discovery.catalog.Catalog;
 import io.moorage.discovery.catalog.MasterApi;
 import io.moorage.discovery.catalog.Poller;
-import io.netty.channel.EventLoopGroup;
+import io.netty.channel.EventLoop;
 import io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.netty.channel.nio.NioIoHandler;
 import io.netty.util.ResourceLeakDetector;
@@ -30,13 +30,15 @@ public final class ServiceProxy implements AutoCloseable {
     private static final int REGISTRATION_RETRY_POLLS = 50;
     /** More keys would not fit into a request line; the proxy then holds all withdrawn instances. */
     private static final int BUSY_KEYS_MAX = 300;
+    /** All threads share the balancer's lock and one heap. */
+    private static final int THREADS_MAX = 8;
 
     private final String id = UUID.randomUUID().toString();
     private final String registration = Catalog.PATH + "/proxies/" + id;
     private final Balancer balancer = new Balancer();
     private final Poller poller = new Poller("proxy routes");
     private final Poller certificatePoller = new Poller("certificates");
-    private final EventLoopGroup loop;
+    private final EventLoop loop;
     private final ProxyConfig config;
     private final MasterApi masters;
     private final Catalog catalog;
@@ -45,13 +47,13 @@ public final class ServiceProxy implements AutoCloseable {
     private volatile Routes routes = Routes.NONE;
     private int unregisteredPolls;
 
-    private ServiceProxy(EventLoopGroup loop, ProxyConfig config, Supplier<MasterApi> clients) throws IOException {
+    private ServiceProxy(EventLoop loop, ProxyConfig config, Supplier<MasterApi> clients) throws IOException {
         this.loop = loop;
         this.config = config;
         masters = clients.get();
         catalog = new Catalog(masters);
         certificates = new HostCertificates(clients.get());
-        listeners = new Listeners(loop.next(), config, balancer, certificates);
+        listeners = new Listeners(loop, config, balancer, certificates);
         masters.send("PUT", registration);
         try {
             fetchRoutes();
@@ -76,7 +78,8 @@ public final class ServiceProxy implements AutoCloseable {
         if (System.getProperty("io.netty.leakDetection.level") == null) {
             ResourceLeakDetector.setLevel(ResourceLeakDetector.Level.DISABLED); // It records stack traces.
         }
-        var loop = new MultiThreadIoEventLoopGroup(1, new DefaultThreadFactory("proxy"), NioIoHandler.newFactory());
+        int threads = Math.min(THREADS_MAX, Runtime.getRuntime().availableProcessors());
+        var loop = new MultiThreadIoEventLoopGroup(threads, new DefaultThreadFactory("proxy"), NioIoHandler.newFactory()).next();
         try {
             var proxy = new ServiceProxy(loop, config, clients);
             proxy.poller.start(POLL_PAUSE, proxy::poll);
@@ -123,8 +126,7 @@ public final class ServiceProxy implements AutoCloseable {
     }
 
     private void fetchRoutes() throws IOException {
-        var busy = call(() -> CompletableFuture.completedFuture(
-                balancer.draining(config.timeouts().drain())));
+        var busy = balancer.draining(config.timeouts().drain());
         if (catalog.poll("&proxy=" + id + "&busy=" + (busy.size() > BUSY_KEYS_MAX ? "all" : String.join(",", busy)))) {
             var known = routes.conflicts();
             routes = Routes.of(catalog.services(), config);
@@ -152,8 +154,8 @@ public final class ServiceProxy implements AutoCloseable {
         }
     }
 
-    private static void stop(EventLoopGroup loop) {
-        loop.shutdownGracefully(0, 0, TimeUnit.SECONDS).syncUninterruptibly();
+    private static void stop(EventLoop loop) {
+        loop.parent().shutdownGracefully(0, 0, TimeUnit.SECONDS).syncUninterruptibly();
     }
 
     private void unregister() {

@@ -4,6 +4,7 @@ import io.netty.buffer.Unpooled;
 import io.netty.channel.ChannelFutureListener;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.handler.ssl.AbstractSniHandler;
+import io.netty.handler.ssl.JdkSslContext;
 import io.netty.handler.ssl.SslContext;
 import io.netty.util.concurrent.Future;
 import java.util.Objects;
@@ -44,8 +45,10 @@ final class TlsHandshake extends AbstractSniHandler<Optional<SslContext>> {
             context.writeAndFlush(Unpooled.wrappedBuffer(UNRECOGNIZED_NAME)).addListener(ChannelFutureListener.CLOSE);
             return;
         }
-        // A signature takes milliseconds, which would delay the requests of all other connections.
-        var handler = tls.get().newHandler(context.alloc(), ForkJoinPool.commonPool());
+        // In Java, a handshake takes milliseconds, which would delay the requests of all other connections.
+        var handler = tls.get() instanceof JdkSslContext java
+                ? java.newHandler(context.alloc(), ForkJoinPool.commonPool())
+                : tls.get().newHandler(context.alloc());
         context.pipeline().replace(this, "tls", handler);
     }
 }

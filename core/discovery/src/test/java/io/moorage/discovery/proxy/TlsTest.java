@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.moorage.discovery.catalog.Service.HostRoute;
 import io.moorage.testing.TestCertificate;
+import io.netty.handler.ssl.OpenSsl;
 import java.io.IOException;
 import java.security.cert.Certificate;
 import javax.net.ssl.SSLException;
@@ -14,6 +15,8 @@ import javax.net.ssl.SSLSocket;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -55,6 +58,12 @@ class TlsTest {
     }
 
     @Test
+    @EnabledOnOs(value = OS.LINUX, architectures = {"amd64", "aarch64"})
+    void shouldHaveBoringSsl() {
+        assertThat(OpenSsl.unavailabilityCause()).isNull();
+    }
+
+    @Test
     void shouldKeepACertificateUntilItsHostOrRoleGoes() throws Exception {
         through.offerInvalid("web.test", "red");
         assertThat(served("web.test")).isEqualTo(first.certificate());
@@ -80,9 +89,31 @@ class TlsTest {
 
         var server = through.accept();
         assertThat(server.head()).startsWith("GET /a ").contains("X-Forwarded-Prefix: /api|");
-        client.halfClose();
         server.send(OK);
-        assertThat(client.rest()).endsWith(OK);
+        client.until("ok");
+    }
+
+    @Test
+    void shouldAnswerAClientThatHasClosedItsHalf() throws Exception {
+        var client = https("web.test").send(GET).halfClose();
+        var server = through.accept();
+
+        assertThat(server.rest()).startsWith("GET");
+        server.send(OK);
+        assertThat(client.rest()).isEqualTo(OK);
+    }
+
+    @Test
+    void shouldForwardDataThatIsAsShortAsAClosingAlert() throws Exception {
+        var client = https("web.test").send("POST / HTTP/1.1|Host: web.test|Content-Length: 2||");
+        var server = through.accept();
+        server.head();
+        client.send("hi");
+        server.until("hi");
+
+        client.send("GE").send(GET.substring(2));
+        server.send("HTTP/1.1 204 No Content|Connection: close||");
+        assertThat(through.accept().head()).startsWith("GET / ");
     }
 
     @Test

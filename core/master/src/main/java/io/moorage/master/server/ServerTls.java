@@ -7,6 +7,7 @@ import io.moorage.trust.IdentityKeys;
 import io.moorage.trust.MasterTrust;
 import io.moorage.trust.OperatorCertificate;
 import io.netty.handler.ssl.SslContextBuilder;
+import io.netty.handler.ssl.SslProvider;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.ClientAuth;
 import io.vertx.core.http.HttpServerOptions;
@@ -49,7 +50,7 @@ final class ServerTls {
                 ? operatorKeys(vertx, config.certificate().get(), trust)
                 : trust.keys();
         // Netty's TLS initialization takes half a second, which would block an event loop at the first connection.
-        SslContextBuilder.forServer(keys).build();
+        SslContextBuilder.forServer(keys).sslProvider(SslProvider.JDK).build();
         options.setSsl(true)
                 // The default of 10 s is too short for a cold JVM on a slow host.
                 .setSslHandshakeTimeout(HttpEndpoint.IDLE_SECONDS)
