@@ -15,7 +15,7 @@ final class IngressCommand extends BenchCommand.WithData {
     @Option(names = "--rounds", paramLabel = "N", defaultValue = "5", description = "runs of each proxy (default: 5)")
     private int rounds;
 
-    @Option(names = "--seconds", paramLabel = "N", defaultValue = "5", description = "length of a run (default: 5)")
+    @Option(names = "--seconds", paramLabel = "N", defaultValue = "3", description = "length of a run (default: 3)")
     private int seconds;
 
     @Option(

@@ -169,7 +169,7 @@ class MoorTest {
     }
 
     @Test
-    void shouldMeasureWithTheFlagsOfUp() throws Exception {
+    void shouldMeasureWithTheFlagsOfUpAndProxy() throws Exception {
         // given
         var moor = MoorFolder.archive(folder);
         moor.bundledRuntime("25.0.3");
@@ -184,6 +184,9 @@ class MoorTest {
                         "-Dmoorage.up.flags=-Djava.util.concurrent.ForkJoinPool.common.parallelism=4",
                         "-XX:MaxRAMPercentage=50")
                 .containsSubsequence("-XX:MaxRAMPercentage=50", "-Done=1", "-Dtwo=2", "-jar");
+        assertThat(run.output().substring(run.output().indexOf("-Dmoorage.proxy.flags=")))
+                .contains("-XX:MaxRAMPercentage=50", "-Xms32m", "-Done=1")
+                .doesNotContain("TieredStopAtLevel");
     }
 
     @Test

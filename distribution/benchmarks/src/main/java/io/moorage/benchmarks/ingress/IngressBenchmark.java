@@ -10,6 +10,7 @@ import io.moorage.benchmarks.report.Report;
 import io.moorage.cli.client.Json;
 import io.moorage.cli.client.Surroundings;
 import io.moorage.server.process.Background;
+import io.netty.handler.ssl.OpenSsl;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
@@ -24,9 +25,12 @@ import java.util.function.ToDoubleFunction;
 
 /** Alternates the same load between {@code moor proxy} and HAProxy, in front of the same nginx, and reports medians. */
 public final class IngressBenchmark implements LinkedAgent.Watcher, AutoCloseable {
+    /** The launcher's JVM flags for {@code moor proxy}, one per line. */
+    private static final String PROXY_FLAGS = "moorage.proxy.flags";
+
     private static final Duration START_MAX = Duration.ofSeconds(60);
     private static final Duration LOOK_INTERVAL = Duration.ofMillis(50);
-    private static final int WARM_UP_ROUNDS = 3;
+    private static final int WARM_UP_ROUNDS = 6;
     private static final List<Mode> MODES = List.of(
             new Mode("Http", "HTTP", false, true),
             new Mode("Https", "HTTPS", true, true),
@@ -97,9 +101,12 @@ public final class IngressBenchmark implements LinkedAgent.Watcher, AutoCloseabl
         int https = BenchMaster.freePort();
         var arguments = "proxy --service-ports none --master 127.0.0.1:%d --http 127.0.0.1:%d --https 127.0.0.1:%d"
                 .formatted(master.port(), http, https);
+        var flags = System.getProperty(PROXY_FLAGS, "").lines().toList();
+        report.put("proxyFlags", String.join(" ", flags));
+        report.put("proxyTls", OpenSsl.isAvailable() ? OpenSsl.versionString() : "JDK"); // It has this class path.
         var process = started(Background.start(
                 surroundings,
-                List.of("-XX:+UseSerialGC", "-Xms32m"),
+                flags,
                 List.of(arguments.split(" ", -1)),
                 servers.log("proxy")));
         awaitPort("proxy", process, http);

@@ -74,7 +74,10 @@ record IngressServers(Path directory) {
         return start("nginx", "-e", "stderr", "-p", directory.toString(), "-c", config.toString());
     }
 
-    /** It does the proxy's work, without a log and with its default of one thread for each core. */
+    /**
+     * It does the proxy's work, without a log and with its default of one thread for each core. It gets the proxy's key
+     * exchange, because the host's OpenSSL may prefer a much slower one.
+     */
     Process haproxy(int httpPort, int httpsPort, int backendPort, String certificate) throws IOException {
         var pem = Files.writeString(directory.resolve("haproxy.pem"), certificate);
         var config = Files.writeString(
@@ -88,7 +91,7 @@ record IngressServers(Path directory) {
                   timeout server 300s
                 frontend ingress
                   bind 127.0.0.1:%d
-                  bind 127.0.0.1:%d ssl crt "%s" strict-sni
+                  bind 127.0.0.1:%d ssl crt "%s" strict-sni curves X25519
                   option forwardfor
                   http-request set-header X-Forwarded-Proto %%[ssl_fc,iif(https,http)]
                   use_backend app if { req.hdr(host),field(1,:) -i %s }
