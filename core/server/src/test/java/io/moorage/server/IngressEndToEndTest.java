@@ -193,7 +193,9 @@ class IngressEndToEndTest {
             socket.setSSLParameters(parameters);
             socket.setSoTimeout(30_000);
             socket.getOutputStream()
-                    .write("GET /shop/ HTTP/1.0\r\nHost: %s\r\n\r\n".formatted(host).getBytes(StandardCharsets.UTF_8));
+                    .write("GET /shop/ HTTP/1.0\r\nHost: %s\r\n\r\n"
+                            .formatted(host)
+                            .getBytes(StandardCharsets.UTF_8));
             assertThat(new String(socket.getInputStream().readAllBytes(), StandardCharsets.UTF_8))
                     .startsWith("HTTP/1.1 200");
             return ((X509Certificate) socket.getSession().getPeerCertificates()[0])

@@ -70,7 +70,8 @@ final class Balancer {
     }
 
     private synchronized Optional<Service.Backend> acquire(Function<Routes, Optional<Routes.Route>> lookup) {
-        var chosen = lookup.apply(routes).flatMap(route -> route.next(this::trusted).or(() -> route.next(any -> true)));
+        var chosen =
+                lookup.apply(routes).flatMap(route -> route.next(this::trusted).or(() -> route.next(any -> true)));
         chosen.ifPresent(backend -> active.merge(backend.key(), 1, Integer::sum));
         return chosen;
     }

@@ -77,7 +77,8 @@ final class ClientConnection extends ChannelInboundHandlerAdapter {
         channel.pipeline().addLast(decoder, encoder, this);
         if (client.tls()) {
             channel.pipeline()
-                    .addFirst(new CloseNotifyDelay(() -> !decoder.inMessage() && (exchange != null || !queue.isEmpty())));
+                    .addFirst(
+                            new CloseNotifyDelay(() -> !decoder.inMessage() && (exchange != null || !queue.isEmpty())));
         }
     }
 

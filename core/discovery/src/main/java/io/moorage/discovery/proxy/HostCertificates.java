@@ -147,7 +147,9 @@ final class HostCertificates {
         }
         if (!warnedOfProvider) {
             warnedOfProvider = true;
-            LOG.warn("Cannot load BoringSSL; using Java's slower TLS. {}", String.valueOf(OpenSsl.unavailabilityCause()));
+            LOG.warn(
+                    "Cannot load BoringSSL; using Java's slower TLS. {}",
+                    String.valueOf(OpenSsl.unavailabilityCause()));
         }
         return SslProvider.JDK;
     }

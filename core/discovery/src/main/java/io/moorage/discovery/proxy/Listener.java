@@ -81,8 +81,7 @@ final class Listener {
         closed = true;
         server.channel().close();
         send(Signal.DRAIN);
-        var cut = loop.schedule(
-                () -> onTheirLoops(Sockets::reset), timeout.toMillis(), TimeUnit.MILLISECONDS);
+        var cut = loop.schedule(() -> onTheirLoops(Sockets::reset), timeout.toMillis(), TimeUnit.MILLISECONDS);
         drained.thenRun(() -> cut.cancel(false));
         checkDrained();
         return drained;
@@ -90,10 +89,11 @@ final class Listener {
 
     private void track(Channel channel) {
         connections.add(channel);
-        channel.closeFuture().addListener(done -> loop.execute(() -> {
-            connections.remove(channel);
-            checkDrained();
-        }));
+        channel.closeFuture()
+                .addListener(done -> loop.execute(() -> {
+                    connections.remove(channel);
+                    checkDrained();
+                }));
     }
 
     private void checkDrained() {

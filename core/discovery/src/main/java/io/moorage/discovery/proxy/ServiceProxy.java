@@ -79,7 +79,9 @@ public final class ServiceProxy implements AutoCloseable {
             ResourceLeakDetector.setLevel(ResourceLeakDetector.Level.DISABLED); // It records stack traces.
         }
         int threads = Math.min(THREADS_MAX, Runtime.getRuntime().availableProcessors());
-        var loop = new MultiThreadIoEventLoopGroup(threads, new DefaultThreadFactory("proxy"), NioIoHandler.newFactory()).next();
+        var loop = new MultiThreadIoEventLoopGroup(
+                        threads, new DefaultThreadFactory("proxy"), NioIoHandler.newFactory())
+                .next();
         try {
             var proxy = new ServiceProxy(loop, config, clients);
             proxy.poller.start(POLL_PAUSE, proxy::poll);

@@ -58,7 +58,9 @@ class TlsTest {
     }
 
     @Test
-    @EnabledOnOs(value = OS.LINUX, architectures = {"amd64", "aarch64"})
+    @EnabledOnOs(
+            value = OS.LINUX,
+            architectures = {"amd64", "aarch64"})
     void shouldHaveBoringSsl() {
         assertThat(OpenSsl.unavailabilityCause()).isNull();
     }

@@ -108,7 +108,8 @@ public final class ProxyVerb extends AskingVerb {
         var proxy = start(config);
         var url = "http://%s:%d".formatted(config.host(), proxy.httpPort());
         var json = Json.object().put("url", url);
-        var httpsUrl = https.map(text -> "https://%s:%d".formatted(DnsOption.listenAddress(text, "--https").host(), proxy.httpsPort()));
+        var httpsUrl = https.map(text -> "https://%s:%d"
+                .formatted(DnsOption.listenAddress(text, "--https").host(), proxy.httpsPort()));
         httpsUrl.ifPresent(text -> json.put("httpsUrl", text));
         names.ifPresent(server -> {
             server.follow(masters());
