@@ -217,14 +217,14 @@ final class ClientConnection extends ChannelInboundHandlerAdapter {
             exchange.tick(idleMillis, timeouts, inputClosed && queue.isEmpty());
         } else if (decoder.inMessage()) {
             headMillis += Listener.TICK_MILLIS;
-            if (headMillis > timeouts.headMillis()) {
+            if (headMillis > timeouts.client().toMillis()) {
                 encoder.expect(false);
                 reject(new Rejection(408, "The headers of the request did not arrive in time."), false, true);
             }
         } else if (idleMillis
                 > (draining
                         ? DRAIN_IDLE_MILLIS
-                        : first ? timeouts.headMillis() : ProxyConfig.Timeouts.SILENCE_MILLIS)) {
+                        : first ? timeouts.client().toMillis() : ProxyConfig.Timeouts.SILENCE_MILLIS)) {
             Sockets.closeAfterFlush(channel);
             leave(State.ENDED);
         }

@@ -29,24 +29,18 @@ public record ProxyConfig(
      * How long the proxy waits.
      *
      * @param drain for open requests and connections, before an instance or the proxy stops
-     * @param client for a client to send more of its request, or to read more of the response
+     * @param client for a client to send all headers of a request or more of its body, or to read more of the response
      * @param server for an instance to respond, or to send more of a response whose length is known
      */
     public record Timeouts(Duration drain, Duration client, Duration server) {
         /** Of a TCP connection, a WebSocket or a streamed response, and between the requests of a connection. */
         static final long SILENCE_MILLIS = 3_600_000;
 
-        private static final long HEAD_MILLIS_MAX = 15_000;
         private static final long HALF_CLOSED_MILLIS_MAX = 300_000;
 
         /** Returns how long a connection may be silent after one side has closed its half, and has probably left. */
         long halfClosedMillis() {
             return Math.min(HALF_CLOSED_MILLIS_MAX, server.toMillis());
-        }
-
-        /** Returns the time for the TLS handshake and all headers, however steadily they arrive. */
-        long headMillis() {
-            return Math.min(HEAD_MILLIS_MAX, client.toMillis());
         }
     }
 }

@@ -32,7 +32,8 @@ final class Sockets {
     static void reset(Channel channel) {
         if (channel.isOpen()) {
             channel.config().setOption(ChannelOption.SO_LINGER, 0);
-            channel.pipeline().firstContext().close();
+            var first = channel.pipeline().firstContext(); // None while a TCP port connects to an instance.
+            (first == null ? channel : first).close();
         }
     }
 }

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.moorage.cli.client.FailedException;
 import io.moorage.cli.client.Surroundings;
 import io.moorage.discovery.proxy.ProxyConfig;
+import io.netty.util.NetUtil;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -37,8 +38,8 @@ class ProxyVerbTest {
     void shouldTrustAllClientsByDefaultOnlyWithoutHttps(String flags, boolean ipv4, boolean ipv6) {
         var trusted = config(flags).trusted();
 
-        assertThat(trusted.contains(new InetSocketAddress("127.0.0.1", 1))).isEqualTo(ipv4);
-        assertThat(trusted.contains(new InetSocketAddress("::1", 1))).isEqualTo(ipv6);
+        assertThat(trusted.contains(client("127.0.0.1"))).isEqualTo(ipv4);
+        assertThat(trusted.contains(client("::1"))).isEqualTo(ipv6);
     }
 
     @Test
@@ -57,6 +58,10 @@ class ProxyVerbTest {
         assertThat(config(HTTPS).timeouts()).isEqualTo(new ProxyConfig.Timeouts(minute, minute, hour));
         assertThat(config(HTTPS + " --client-timeout 3600 --server-timeout 60").timeouts())
                 .isEqualTo(new ProxyConfig.Timeouts(minute, hour, minute));
+    }
+
+    private static InetSocketAddress client(String address) {
+        return new InetSocketAddress(NetUtil.createInetAddressFromIpAddressString(address), 1);
     }
 
     private ProxyConfig config(String flags) {
