@@ -119,6 +119,38 @@ class RulesTest {
     }
 
     @Test
+    void shouldRestoreTheStoredRulesOverTheFlagsAndChangeThemDuringTheHold() throws Exception {
+        var acls = "{\"view_flags\": [{\"principals\": {\"values\": [\"bob\"]}, \"flags\": {\"type\": \"NONE\"}}]}";
+        var policy = "{\"id_prefixes\": {\"red\": [\"reserved\"]}}";
+        var backup = data.resolve("backup");
+        try (var master = Asker.start(data.resolve("old"), Acls.NONE, "ops", "ann")) {
+            var ops = Asker.basic(master, "ops");
+            assertThat(apply(ops, "credentials", "ops opssecret\nbob hunter2", "acls", acls, "launchPolicy", policy))
+                    .startsWith("200");
+            // The first request with the stored password, whose body must outlast the slow hash.
+            assertThat(apply(ops, "acls", acls)).startsWith("200");
+            RunningMaster.HTTP.send(
+                    ops.request("POST", "/moorage/v1/backup", "").build(), HttpResponse.BodyHandlers.ofFile(backup));
+        }
+        assertThat(backup).content(StandardCharsets.ISO_8859_1).doesNotContain("hunter2");
+
+        DataRestore.restore(backup, data.resolve("new"), Instant.now());
+
+        try (var master = Asker.start(data.resolve("new"), Acls.NONE, "ops", "ann")) {
+            var ops = Asker.basic(master, "ops");
+            var bob = Asker.basic(master, "bob", "hunter2");
+            assertThat(ops.ask("GET", RULES, "").body()).contains("\"version\":2", "reserved");
+            assertThat(status(Asker.basic(master, "ann"))).isEqualTo(401);
+            assertThat(status(bob)).isEqualTo(200);
+            assertThat(bob.ask("GET", "/flags", "").statusCode()).isEqualTo(403);
+
+            assertThat(apply(ops, "credentials", "ops opssecret", "ifVersion", 2))
+                    .startsWith("200");
+            assertThat(status(bob)).isEqualTo(401);
+        }
+    }
+
+    @Test
     void shouldLetTheSecretRepairALockOutWithoutAuthentication() throws IOException {
         try (var master = RunningMaster.start(data, Map.of())) {
             var anybody = Asker.nobody(master);

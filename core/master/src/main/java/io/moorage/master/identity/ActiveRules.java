@@ -19,13 +19,13 @@ public final class ActiveRules {
     private volatile Version current;
 
     /** One version of the rules, parsed. */
-    public record Version(ClusterRules stored, LaunchPolicy launchPolicy, Acls acls, Credentials credentials) {}
+    public record Version(ClusterRules stored, LaunchPolicy launchPolicy, Acls acls, Passwords credentials) {}
 
     public ActiveRules(IdentityConfig flags, MasterLoop loop, Supplier<Decided> committed) {
         this.flags = flags;
         this.loop = loop;
         this.committed = committed;
-        current = parse(ClusterRules.NONE);
+        current = parse(ClusterRules.NONE, flags.credentials());
     }
 
     /** Returns the same object until the rules change. */
@@ -62,19 +62,21 @@ public final class ActiveRules {
         if (stored.version() > current.stored().version()) {
             synchronized (this) {
                 if (stored.version() > current.stored().version()) {
-                    current = parse(stored);
+                    current = parse(stored, current.credentials());
                 }
             }
         }
     }
 
-    private Version parse(ClusterRules stored) {
+    private Version parse(ClusterRules stored, Passwords previous) {
         var acls = text(stored, RuleKind.ACLS).map(ActiveRules::acls).orElse(flags.acls());
         return new Version(
                 stored,
                 stored.launchPolicy().orElse(flags.launchPolicy()),
                 acls.onlyIn(flags.acls().roles()).submittingRoot(flags.acls().root()),
-                text(stored, RuleKind.CREDENTIALS).map(Credentials::decode).orElse(flags.credentials()));
+                text(stored, RuleKind.CREDENTIALS)
+                        .<Passwords>map(text -> StoredPasswords.decode(text, previous))
+                        .orElse(flags.credentials()));
     }
 
     private static Optional<String> text(ClusterRules stored, RuleKind kind) {

@@ -5,7 +5,6 @@ import io.moorage.codec.text.InvalidTextException;
 import io.moorage.codec.text.SourceMap;
 import io.moorage.codec.text.UserJson;
 import io.moorage.codec.text.UserText;
-import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -14,27 +13,25 @@ import java.security.MessageDigest;
 import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.Map;
-import java.util.UUID;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
 
 /**
  * Principals and their secrets, from a file in either of Mesos' formats: {@code {"credentials": [{"principal": ..., "secret": ...}]}}, or
- * a line for each with both and white space between. Only hashes are kept. Immutable.
+ * a line for each with both and white space between. Only digests are kept, and only in memory. Immutable.
  */
-public final class Credentials {
+public final class Credentials implements Passwords {
     /** Nobody has a secret. */
-    public static final Credentials NONE = new Credentials("", Map.of());
+    public static final Credentials NONE = new Credentials(Map.of());
 
     private static final int FILE_BYTES_MAX = 16 << 20;
     private static final String EXPECTED_JSON = "expected {\"credentials\": [{\"principal\": NAME, \"secret\": TEXT}]}";
-    private static final byte[] NOBODYS = new byte[32];
+    private static final String NOBODYS = "0".repeat(64);
 
-    /** Empty for the credentials of a file, which stay in memory. */
-    private final String salt;
+    private final Map<String, String> hashes;
 
-    private final Map<String, byte[]> hashes;
-
-    private Credentials(String salt, Map<String, byte[]> hashes) {
-        this.salt = salt;
+    private Credentials(Map<String, String> hashes) {
         this.hashes = Map.copyOf(hashes);
     }
 
@@ -52,11 +49,11 @@ public final class Credentials {
 
     /** @throws IllegalArgumentException with a sentence that quotes no secret */
     public static Credentials parse(String text) {
-        return new Credentials("", UserJson.looksLikeJson(text) ? ofJson(text) : ofLines(text));
+        return new Credentials(UserJson.looksLikeJson(text) ? ofJson(text) : ofLines(text));
     }
 
-    private static Map<String, byte[]> ofJson(String text) {
-        var hashes = new HashMap<String, byte[]>();
+    private static Map<String, String> ofJson(String text) {
+        var hashes = new HashMap<String, String>();
         var source = new SourceMap();
         var file = UserJson.parseOne(text, source);
         var entries = file.path("credentials");
@@ -78,8 +75,8 @@ public final class Credentials {
         return hashes;
     }
 
-    private static Map<String, byte[]> ofLines(String text) {
-        var hashes = new HashMap<String, byte[]>();
+    private static Map<String, String> ofLines(String text) {
+        var hashes = new HashMap<String, String>();
         for (var line : UserText.lines(text)) {
             var parts = line.text().split("\\h+", -1);
             if (parts.length < 2 || (parts.length > 2 && UserText.isContent(parts[2]))) {
@@ -91,66 +88,59 @@ public final class Credentials {
         return hashes;
     }
 
-    private static void add(Map<String, byte[]> hashes, int line, String principal, String secret) {
+    private static void add(Map<String, String> hashes, int line, String principal, String secret) {
         if (principal.isEmpty() || principal.indexOf(':') >= 0) {
             throw new InvalidTextException(line, "each credential needs a principal, which must not contain a colon");
         }
         if (secret.isEmpty()) {
             throw new InvalidTextException(line, "principal '%s' has no secret".formatted(principal));
         }
-        if (hashes.put(principal, hash(secret)) != null) {
+        if (hashes.put(principal, digest(secret)) != null) {
             throw new InvalidTextException(line, "principal '%s' is listed twice".formatted(principal));
         }
     }
 
     /** Takes as long for a wrong secret as for an unknown principal. */
     boolean has(String principal, String secret) {
-        var known = hashes.get(principal);
-        boolean equal = MessageDigest.isEqual(known == null ? NOBODYS : known, salted(salt, principal, hash(secret)));
-        return equal && known != null;
+        return MessageDigest.isEqual(
+                hashes.getOrDefault(principal, NOBODYS).getBytes(StandardCharsets.UTF_8),
+                digest(secret).getBytes(StandardCharsets.UTF_8));
     }
 
-    public int size() {
-        return hashes.size();
+    @Override
+    public Optional<Boolean> check(String principal, String secret) {
+        return Optional.of(has(principal, secret));
     }
 
-    /** Returns the credentials of a file in the form that may be stored, with a new random salt. */
-    String encode() {
-        return encode(UUID.randomUUID().toString()).encode();
+    @Override
+    public Set<String> principals() {
+        return hashes.keySet();
     }
 
-    private JsonObject encode(String newSalt) {
-        var salted = new JsonObject();
-        hashes.forEach(
-                (principal, hash) -> salted.put(principal, HexFormat.of().formatHex(salted(newSalt, principal, hash))));
-        return JsonObject.of("salt", newSalt, "sha256", salted);
+    Map<String, String> digests() {
+        return hashes;
     }
 
-    /** Reads the result of {@link #encode()}. */
-    static Credentials decode(String encoded) {
-        var json = new JsonObject(encoded);
-        var hashes = new HashMap<String, byte[]>();
-        json.getJsonObject("sha256")
-                .forEach(entry -> hashes.put(
-                        entry.getKey(), HexFormat.of().parseHex(entry.getValue().toString())));
-        return new Credentials(json.getString("salt"), hashes);
+    /** A principal has no colon and a digest has a fixed length, so different files give different texts. */
+    String digestOfAll() {
+        var text = new StringBuilder();
+        new TreeMap<>(hashes)
+                .forEach((principal, hash) -> text.append(principal).append(':').append(hash));
+        return digest(text.toString());
     }
 
-    /** Returns whether these credentials of a file are the encoded ones. */
-    boolean matches(String encoded) {
-        var json = new JsonObject(encoded);
-        return json.equals(encode(json.getString("salt")));
+    static String digest(String secret) {
+        return HexFormat.of().formatHex(Sha256.newDigest().digest(secret.getBytes(StandardCharsets.UTF_8)));
     }
 
-    /** The principal is part of the salt, so that equal passwords have different hashes. */
-    private static byte[] salted(String salt, String principal, byte[] hash) {
-        return salt.isEmpty()
-                ? hash
-                : hash(salt + ":" + principal + ":" + HexFormat.of().formatHex(hash));
+    @Override
+    public boolean equals(Object other) {
+        return other instanceof Credentials credentials && hashes.equals(credentials.hashes);
     }
 
-    private static byte[] hash(String secret) {
-        return Sha256.newDigest().digest(secret.getBytes(StandardCharsets.UTF_8));
+    @Override
+    public int hashCode() {
+        return hashes.hashCode();
     }
 
     @Override

@@ -4,6 +4,7 @@ import io.moorage.engine.state.Sight;
 import io.moorage.master.loop.MasterLoop;
 import io.moorage.protocol.Operation;
 import io.moorage.protocol.Permission;
+import io.vertx.core.Future;
 import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.json.JsonObject;
 import io.vertx.ext.web.RoutingContext;
@@ -22,6 +23,7 @@ public final class Gate {
     private final Proofs proofs;
     private final Authority authority;
     private final OpenAnswers open = new OpenAnswers();
+    private final PasswordChecks checks = new PasswordChecks();
     private final OpenStreams streams;
 
     /** What a request is to prove, and how a refusal names it. */
@@ -54,6 +56,28 @@ public final class Gate {
     /** Whether the method of the request changes nothing. */
     public static boolean reads(RoutingContext context) {
         return READING.contains(context.request().method().name().toUpperCase(Locale.ROOT));
+    }
+
+    /** Runs {@code next} at once, or after the slow hash that the first request with a stored password needs. */
+    public void afterPasswordCheck(RoutingContext context, Operation<?, ?> operation, Runnable next) {
+        var request = context.request();
+        var check = realm(operation.permission(), reads(context))
+                .flatMap(realm -> proofs.unchecked(request.getHeader(HttpHeaders.AUTHORIZATION)))
+                .flatMap(checks::offer);
+        if (check.isEmpty()) {
+            next.run();
+            return;
+        }
+        request.pause();
+        Future.fromCompletionStage(check.get(), context.vertx().getOrCreateContext())
+                .onComplete(done -> {
+                    request.resume();
+                    if (done.failed()) {
+                        context.fail(done.cause());
+                    } else if (!context.response().closed()) {
+                        afterPasswordCheck(context, operation, next); // The rules may have changed meanwhile.
+                    }
+                });
     }
 
     /** Identifies the caller and applies the checks that precede the audit log. Responds and returns false if they fail. */
@@ -185,6 +209,10 @@ public final class Gate {
                 context.response().putHeader("retry-after", "1");
                 json(context, 503, "This master is not the leader and cannot validate your password yet.");
             }
+            case Proofs.Found.Unchecked unchecked -> {
+                context.response().putHeader("retry-after", "1");
+                json(context, 503, "Too many passwords are waiting to be checked. Retry, or use a token.");
+            }
             case Proofs.Found.Unsettled unsettled -> {
                 context.response().putHeader("retry-after", "1");
                 json(context, 503, "This master is not the leader and cannot validate your token yet.");
@@ -218,10 +246,14 @@ public final class Gate {
         if (caller.token().isPresent()) {
             return proofs.valid(caller.token().get());
         }
-        return caller.owner()
-                || caller.principal().isEmpty()
-                || !(proofs.ofScraper(context.request().getHeader(HttpHeaders.AUTHORIZATION))
-                        instanceof Proofs.Found.Nobody);
+        if (caller.owner() || caller.principal().isEmpty()) {
+            return true;
+        }
+        var found = proofs.ofScraper(context.request().getHeader(HttpHeaders.AUTHORIZATION));
+        if (found instanceof Proofs.Found.Unchecked unchecked) {
+            var unused = checks.start(unchecked.attempt()); // A later call has the result.
+        }
+        return !(found instanceof Proofs.Found.Nobody);
     }
 
     /** Ends what is still being answered to tokens that are not valid any more. Once in a while. */

@@ -36,8 +36,10 @@ public final class OpenStreams {
         checkedUnder.forEach((context, checked) -> {
             if (OpenAnswers.over(context.response())) {
                 checkedUnder.remove(context);
+            } else if (!authenticated.test(context)) {
+                OpenAnswers.end(context);
             } else if (checked.stored().version() < current.stored().version()) {
-                if (authenticated.test(context) && authorized(context, checked.acls(), current.acls())) {
+                if (authorized(context, checked.acls(), current.acls())) {
                     checkedUnder.put(context, current);
                 } else {
                     OpenAnswers.end(context);

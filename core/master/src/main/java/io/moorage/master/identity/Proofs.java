@@ -30,6 +30,9 @@ final class Proofs {
 
         /** This master does not know whether the password has changed; {@code lastKnown} is the result if it has not. */
         record UnsettledPassword(Found lastKnown) implements Found {}
+
+        /** The password needs a slow hash first. */
+        record Unchecked(PasswordChecks.Attempt attempt) implements Found {}
     }
 
     Proofs(ActiveRules rules, Tokens tokens, MasterLoop loop, InstantSource clock) {
@@ -53,6 +56,15 @@ final class Proofs {
         };
     }
 
+    /** Returns the header's password if it needs a slow hash before {@link #of} can identify the caller. */
+    Optional<PasswordChecks.Attempt> unchecked(@Nullable String authorization) {
+        return authorization != null
+                        && authorization.regionMatches(true, 0, "basic ", 0, 6)
+                        && of(authorization) instanceof Found.Unchecked unchecked
+                ? Optional.of(unchecked.attempt())
+                : Optional.empty();
+    }
+
     private Found basic(String encoded) {
         String said;
         try {
@@ -69,8 +81,13 @@ final class Proofs {
         // The principal of a single sign-on contains a colon, and a token never does.
         int last = said.lastIndexOf(':');
         var token = said.substring(last + 1);
-        boolean listed = rules.current().credentials().has(principal, secret);
+        var passwords = rules.current().credentials();
+        var checked = passwords.check(principal, secret);
+        boolean listed = checked.orElse(false);
         if (listed || tokens.read(token).isEmpty()) {
+            if (checked.isEmpty() && passwords instanceof StoredPasswords stored) {
+                return new Found.Unchecked(new PasswordChecks.Attempt(stored, principal, secret));
+            }
             var lastKnown = listed ? new Found.Known(Caller.of(principal)) : new Found.Nobody();
             return rules.settled() ? lastKnown : new Found.UnsettledPassword(lastKnown);
         }

@@ -24,12 +24,17 @@ public record RuleContent(RuleKind kind, String text, Credentials credentials, O
         return new RuleContent(kind, text, Credentials.NONE, file);
     }
 
-    /** Returns the form that may be written to the registry or to disk. */
-    public String encode() {
-        return kind == RuleKind.CREDENTIALS ? credentials.encode() : text;
+    /** Returns the form that may be written to the registry. Slow for credentials, as are the other methods. */
+    public String encode(Passwords inForce) {
+        return kind == RuleKind.CREDENTIALS ? StoredPasswords.encode(credentials, inForce) : text;
+    }
+
+    /** Returns a text by which {@link #matches} recognizes this content, and which may be written to disk. */
+    public String fingerprint() {
+        return kind == RuleKind.CREDENTIALS ? StoredPasswords.fingerprint(credentials) : text;
     }
 
     public boolean matches(String encoded) {
-        return kind == RuleKind.CREDENTIALS ? credentials.matches(encoded) : text.equals(encoded);
+        return kind == RuleKind.CREDENTIALS ? StoredPasswords.matches(credentials, encoded) : text.equals(encoded);
     }
 }

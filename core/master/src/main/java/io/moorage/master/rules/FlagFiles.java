@@ -25,7 +25,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class FlagFiles {
     private static final Logger LOG = LoggerFactory.getLogger(FlagFiles.class);
-    private static final int VERSION = 1;
+    private static final int VERSION = 2;
 
     private final List<Flag> flags;
 
@@ -36,7 +36,7 @@ public final class FlagFiles {
      */
     record Flag(RuleContent content, Instant editedAt) {
 
-        /** Returns whether this edit is newer than the stored file. */
+        /** Returns whether this edit is newer than the stored file. Blocks. */
         boolean replaces(ClusterRules stored) {
             var file = stored.files().get(content.kind().key());
             return file != null
@@ -60,7 +60,7 @@ public final class FlagFiles {
             if (!next.containsKey(key)
                     || !content.matches(next.getJsonObject(key).getString("content"))) {
                 var editedAt = previous.isEmpty() ? Instant.EPOCH : modifiedAt(content, now);
-                next.put(key, JsonObject.of("content", content.encode(), "editedAt", editedAt.toString()));
+                next.put(key, JsonObject.of("content", content.fingerprint(), "editedAt", editedAt.toString()));
             }
             flags.add(new Flag(content, Instant.parse(next.getJsonObject(key).getString("editedAt"))));
         }

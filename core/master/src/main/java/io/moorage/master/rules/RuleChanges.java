@@ -6,6 +6,7 @@ import io.moorage.engine.change.RuleFile;
 import io.moorage.engine.command.Command;
 import io.moorage.engine.effect.Ticket;
 import io.moorage.master.identity.LaunchPolicyReader;
+import io.moorage.master.identity.Passwords;
 import io.moorage.master.identity.RuleContent;
 import io.moorage.master.identity.RuleKind;
 import io.moorage.master.server.MasterContext;
@@ -21,11 +22,22 @@ final class RuleChanges {
     static final int TEXT_BYTES_MAX = 512 << 10;
     static final String TOO_LARGE = "The file is larger than %d KiB.".formatted(TEXT_BYTES_MAX >> 10);
 
+    private final Passwords inForce;
     private final Map<String, RuleFile> files = new TreeMap<>();
     private Optional<LaunchPolicy> launchPolicy = Optional.empty();
 
+    RuleChanges(MasterContext master) {
+        inForce = master.authority().rules().current().credentials();
+    }
+
+    /** Blocks. Throws {@link IllegalArgumentException} if the content cannot be stored. */
     void add(RuleContent content, String source, String author, Instant writtenAt) {
-        files.put(content.kind().key(), new RuleFile(Blob.utf8(content.encode()), source, author, writtenAt));
+        var encoded = Blob.utf8(content.encode(inForce));
+        if (encoded.length() > TEXT_BYTES_MAX) {
+            throw new IllegalArgumentException(
+                    "Cannot store '%s'. %s".formatted(content.kind().key(), TOO_LARGE));
+        }
+        files.put(content.kind().key(), new RuleFile(encoded, source, author, writtenAt));
         if (content.kind() == RuleKind.LAUNCH_POLICY) {
             launchPolicy = Optional.of(LaunchPolicyReader.read(content.text()));
         }

@@ -98,7 +98,7 @@ public record RuleRoutes(MasterContext master, FlagFiles flags) implements Featu
     }
 
     private RuleChanges collect(List<RuleContent> contents, String author) {
-        var changes = new RuleChanges();
+        var changes = new RuleChanges(master);
         for (var content : contents) {
             var source = content.file().isPresent() ? RuleChanges.source(content, master) : "applied";
             changes.add(content, source, author, Instant.now());
@@ -116,7 +116,7 @@ public record RuleRoutes(MasterContext master, FlagFiles flags) implements Featu
     private RulesApi.RuleStatus describe(RuleKind kind, ActiveRules.Version rules) {
         var stored = Optional.ofNullable(rules.stored().files().get(kind.key()));
         var flag = flag(kind);
-        var inForce = stored.map(file -> file.content().toUtf8()).or(() -> flag.map(RuleContent::encode));
+        var inForce = stored.map(file -> file.content().toUtf8());
         boolean secret = kind == RuleKind.CREDENTIALS;
         return new RulesApi.RuleStatus(
                 kind.key(),
@@ -126,14 +126,15 @@ public record RuleRoutes(MasterContext master, FlagFiles flags) implements Featu
                         .orElse("none"),
                 stored.map(RuleFile::author),
                 stored.map(RuleFile::writtenAt),
-                secret ? Optional.empty() : inForce,
-                secret ? Optional.of(rules.credentials().size()) : Optional.empty(),
-                flag.flatMap(content -> warning(content, inForce.orElseThrow())));
+                secret ? Optional.empty() : inForce.or(() -> flag.map(RuleContent::text)),
+                secret ? Optional.of(rules.credentials().principals().size()) : Optional.empty(),
+                flag.flatMap(content -> warning(content, inForce)));
     }
 
-    private Optional<String> warning(RuleContent flag, String inForce) {
+    private Optional<String> warning(RuleContent flag, Optional<String> stored) {
         try {
-            return FlagFiles.reread(flag).matches(inForce)
+            var now = FlagFiles.reread(flag);
+            return stored.map(now::matches).orElseGet(() -> now.equals(flag))
                     ? Optional.empty()
                     : Optional.of("%s differs from the rules in force. %s"
                             .formatted(

@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BiFunction;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -32,6 +33,11 @@ public final class RuleUpdates {
 
     /** The plugins that have not yet confirmed the launch policy of this version. */
     private final Map<PluginId, Long> untold = new ConcurrentHashMap<>();
+
+    private final AtomicInteger running = new AtomicInteger();
+
+    /** The rules with which the flags were last compared without finding an edit to store. */
+    private volatile ClusterRules compared = ClusterRules.NONE;
 
     // Only the loop uses these.
     private long term = -1;
@@ -55,8 +61,10 @@ public final class RuleUpdates {
         if (epoch.term() != term) {
             term = epoch.term();
             untold.clear(); // Plugins declare their workloads when they start.
-            storeEdits();
-            warnOfIgnoredFlags(rules);
+            inBackground(() -> {
+                storeEdits();
+                warnOfIgnoredFlags(rules);
+            });
         } else if (rules.version() != seen.version()) {
             LOG.info("The rules were changed to version {}.", rules.version());
             if (!rules.launchPolicy().equals(seen.launchPolicy())) {
@@ -74,20 +82,45 @@ public final class RuleUpdates {
     /** A full queue may have dropped an edit, and a plugin that was starting may have missed its request. */
     private void retry() {
         if (master.loop().published().leads()) {
-            storeEdits();
+            if (running.get() == 0
+                    && master.loop().published().state().decided().rules().version() != compared.version()) {
+                inBackground(this::storeEdits);
+            }
             untold.forEach(this::tell);
         }
+    }
+
+    /** Comparing and storing credentials takes slow hashes. */
+    private void inBackground(Runnable work) {
+        if (flags.atStart().isEmpty()) {
+            return;
+        }
+        running.incrementAndGet();
+        Thread.ofPlatform().daemon().name("moorage-rules").start(() -> {
+            try {
+                work.run();
+            } finally {
+                running.decrementAndGet();
+            }
+        });
     }
 
     private void storeEdits() {
         var published = master.loop().published();
         var stored = published.state().decided().rules();
-        var changes = new RuleChanges();
-        flags.atStart().stream()
-                .filter(flag -> flag.replaces(stored))
-                .forEach(flag -> changes.add(
-                        flag.content(), RuleChanges.source(flag.content(), master), "restart", flag.editedAt()));
-        if (!changes.kinds().isEmpty()) {
+        var changes = new RuleChanges(master);
+        for (var flag : flags.atStart()) {
+            try {
+                if (flag.replaces(stored)) {
+                    changes.add(flag.content(), RuleChanges.source(flag.content(), master), "restart", flag.editedAt());
+                }
+            } catch (IllegalArgumentException e) {
+                LOG.error("Ignoring the edited {}. {}", flag.content().kind().flag(), e.getMessage());
+            }
+        }
+        if (changes.kinds().isEmpty()) {
+            compared = stored;
+        } else {
             LOG.info("Storing {}, which changed since this master's previous start.", changes.kinds());
             published
                     .epoch()

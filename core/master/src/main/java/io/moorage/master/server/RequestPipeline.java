@@ -11,15 +11,16 @@ import io.vertx.ext.web.RoutingContext;
 /** Applies an operation's declaration to a request: standby mode, authentication, audit, permission and consistency. */
 record RequestPipeline(MasterContext master, Standby standby, Routes.StateCopy copy, ReadBarrier barrier) {
     void serve(RoutingContext context, Route route) {
-        Runnable rest = () -> {
-            try {
-                if (admit(context, route.operation())) {
-                    withState(context, route);
-                }
-            } catch (RuntimeException e) {
-                context.fail(e);
+        Runnable serveHere = guarded(context, () -> {
+            if (admit(context, route.operation())) {
+                withState(context, route);
             }
-        };
+        });
+        Runnable rest = guarded(context, () -> {
+            if (!standby.divert(context, route.operation().standby())) {
+                master.gate().afterPasswordCheck(context, route.operation(), serveHere);
+            }
+        });
         if (route.operation().standby() == StandbyMode.COPY) {
             copy.pinIfCurrent(context, rest);
         } else {
@@ -27,9 +28,19 @@ record RequestPipeline(MasterContext master, Standby standby, Routes.StateCopy c
         }
     }
 
-    /** Returns false if the request has been answered or sent to the leader. */
+    private static Runnable guarded(RoutingContext context, Runnable step) {
+        return () -> {
+            try {
+                step.run();
+            } catch (RuntimeException e) {
+                context.fail(e);
+            }
+        };
+    }
+
+    /** Returns false if the request has been answered. */
     private boolean admit(RoutingContext context, Operation<?, ?> operation) {
-        if (standby.divert(context, operation.standby()) || !master.gate().authenticate(context, operation)) {
+        if (!master.gate().authenticate(context, operation)) {
             return false;
         }
         if (!isDecodable(context.request().uri())) {

@@ -71,7 +71,7 @@ class FlagFilesTest {
         var file = Files.setLastModifiedTime(Files.writeString(directory.resolve("c"), text), FileTime.from(modified));
         var content = RuleContent.parse(RuleKind.CREDENTIALS, text, Optional.of(file));
         var hashes = RuleContent.parse(RuleKind.CREDENTIALS, "ops stored", Optional.empty())
-                .encode();
+                .fingerprint();
         var stored = new ClusterRules(
                 1,
                 Map.of("credentials", new RuleFile(Blob.utf8(hashes), "applied", "ops", STORED_AT)),
