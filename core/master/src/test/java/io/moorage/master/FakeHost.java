@@ -53,7 +53,18 @@ final class FakeHost implements AutoCloseable {
         return host;
     }
 
+    static FakeHost bearing(int port, String id, String token) {
+        var framework = new TestFramework(id, "/" + id);
+        var host = new FakeHost(port, framework);
+        host.say(hello(HostProtocol.VERSION, id, framework, "p", token));
+        return host;
+    }
+
     static FromHost.Hello hello(int protocolVersion, String id, TestFramework framework, String process) {
+        return hello(protocolVersion, id, framework, process, "");
+    }
+
+    private static FromHost.Hello hello(int protocolVersion, String id, TestFramework framework, String process, String token) {
         return new FromHost.Hello(
                 protocolVersion,
                 SpiVersions.OLDEST,
@@ -62,7 +73,7 @@ final class FakeHost implements AutoCloseable {
                 "ab12",
                 framework.describe(),
                 process,
-                "");
+                token);
     }
 
     void say(FromHost message) {

@@ -3,6 +3,7 @@ package io.moorage.master;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.moorage.hosting.link.ToHost;
 import io.moorage.api.tenancy.LaunchPolicy;
 import io.moorage.master.identity.Acls;
 import io.moorage.master.identity.IdentityConfig;
@@ -148,6 +149,53 @@ class RulesTest {
                     .startsWith("200");
             assertThat(status(bob)).isEqualTo(401);
         }
+    }
+
+    @Test
+    @Tag("full")
+    @Tag("faults")
+    void shouldDisconnectAPluginHostThatLosesItsRightButNotOneWhoseTokenExpires() throws Exception {
+        try (var master = Asker.start(data, Acls.NONE, "ops")) {
+            var ops = Asker.basic(master, "ops");
+            var brief = issue(ops, "ann", 5);
+            var revoked = issue(ops, "eve", 600);
+            try (var expiring = host(master, "a", brief);
+                    var denied = host(master, "b", issue(ops, "bob", 600));
+                    var withdrawn = host(master, "c", revoked)) {
+                Await.eventually("the token expires", () -> status(Asker.bearer(master, brief.getString("token"))) == 401);
+
+                assertThat(apply(ops, "acls", """
+                        {"manage_plugins": [{"principals": {"values": ["bob"]}, "plugins": {"type": "NONE"}}]}""")).startsWith("200");
+                assertThat(denied.closed.get()).contains("no longer authorized");
+                assertThat(withdrawn.closed).isNotDone();
+
+                ops.ask("DELETE", "/moorage/v1/tokens/" + revoked.getString("id"), "");
+                assertThat(withdrawn.closed.get()).contains("revoked");
+                assertThat(expiring.closed).isNotDone();
+            }
+        }
+    }
+
+    @Test
+    void shouldAuditOnlyTheDenialOfAContainerCallThatIsAlreadyRunning() throws IOException {
+        try (var tenants = new TwoTenants(data)) {
+            var call = "{\"frameworkId\":\"%s\",\"taskId\":\"%s\",\"running\":true}";
+            var path = "/moorage/v1/access/container";
+            assertThat(tenants.ops.ask("POST", path, call.formatted(tenants.redId, "granted")).statusCode()).isEqualTo(200);
+            assertThat(tenants.blue.ask("POST", path, call.formatted(tenants.redId, "denied")).statusCode()).isEqualTo(403);
+        }
+        assertThat(data.resolve("audit.log")).content().contains("denied").doesNotContain("granted");
+    }
+
+    private static JsonObject issue(Asker who, String principal, int ttlSeconds) {
+        var request = JsonObject.of("principal", principal, "ttlSeconds", ttlSeconds);
+        return new JsonObject(who.ask("POST", "/moorage/v1/tokens", request.encode()).body());
+    }
+
+    private static FakeHost host(RunningMaster master, String id, JsonObject token) {
+        var host = FakeHost.bearing(master.port(), id, token.getString("token"));
+        host.await(ToHost.Welcome.class);
+        return host;
     }
 
     @Test

@@ -1,6 +1,7 @@
 package io.moorage.endtoend;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.moorage.cli.Moor;
@@ -209,6 +210,25 @@ class NestedContainersTest {
         assertThat(call("LAUNCH_CONTAINER", own, command, token)).isEqualTo("200 ");
         assertThat(call("WAIT_CONTAINER", own, "", token)).endsWith("256}}");
         assertThat(call("LAUNCH_CONTAINER", child("x", plain), command, token)).startsWith("403");
+    }
+
+    @Test
+    void shouldCloseASessionThatNewAclsDeny() throws Exception {
+        var body = step(13).request().text().replace("85173648", "00000000").replace("sleep 1000", "exec sleep 777");
+        var session = send(step(13), body);
+        cluster.await("the command runs", () -> !Processes.find(cluster.agentData(), "777").isEmpty());
+        try {
+            applyAcls("{'exec_tasks':[{'principals':{'type':'ANY'},'users':{'type':'NONE'}}]}");
+
+            assertThatThrownBy(() -> text(session)).isInstanceOf(IOException.class);
+            cluster.await("the command is killed", () -> Processes.find(cluster.agentData(), "777").isEmpty());
+        } finally {
+            applyAcls("{}");
+        }
+    }
+
+    private void applyAcls(String acls) throws IOException {
+        cluster.api().post("/moorage/v1/rules", "{\"acls\":\"%s\"}".formatted(acls.replace("'", "\\\"")));
     }
 
     private String exec(String task, String script) {

@@ -156,6 +156,9 @@ public final class ExecRoutes implements Feature {
                 new TaskKey(new FrameworkId(call.frameworkId()), new TaskId(call.taskId())),
                 call.role().map(Role::new),
                 call.user().orElse(""))) {
+            if (call.running().orElse(false)) {
+                AuditLog.omit(context);
+            }
             Answers.json(context, 200, new Empty());
         }
     }

@@ -1,5 +1,6 @@
 package io.moorage.master.identity;
 
+import java.util.function.BooleanSupplier;
 import io.moorage.engine.state.Sight;
 import io.moorage.master.loop.MasterLoop;
 import io.moorage.protocol.Operation;
@@ -233,11 +234,20 @@ public final class Gate {
         return !caller.readOnly() && (!config.readwrite() || caller.principal().isPresent());
     }
 
-    /** Whether a process with this token may host a plugin that it brings along; any where nobody is asked. */
-    public boolean mayBring(String token) {
-        return !config.readwrite()
-                || (proofs.bearer(token) instanceof Proofs.Found.Known known
-                        && authority.manages(known.caller(), Optional.empty()));
+    /**
+     * Returns nothing if a process with this token may not host a plugin, and otherwise a check of whether it still may.
+     * The token's expiry does not count, because a host cannot renew it.
+     */
+    public Optional<BooleanSupplier> admitHost(String token) {
+        if (!config.readwrite()) {
+            return Optional.of(() -> true);
+        }
+        if (!(proofs.bearer(token) instanceof Proofs.Found.Known(var caller))
+                || !authority.manages(caller, Optional.empty())) {
+            return Optional.empty();
+        }
+        var revoked = caller.token().map(proofs::watchRevocation).orElse(() -> false);
+        return Optional.of(() -> !revoked.getAsBoolean() && authority.manages(caller, Optional.empty()));
     }
 
     /** Returns false once the request's token has expired or been revoked, or its password has been changed or removed. */

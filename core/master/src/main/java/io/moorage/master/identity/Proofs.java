@@ -1,5 +1,8 @@
 package io.moorage.master.identity;
 
+import java.util.function.BooleanSupplier;
+import java.time.Instant;
+import io.moorage.engine.change.IssuedToken;
 import io.moorage.engine.state.Decided;
 import io.moorage.master.loop.MasterLoop;
 import java.nio.charset.StandardCharsets;
@@ -137,6 +140,14 @@ final class Proofs {
         return Optional.ofNullable(decided.tokens().get(id))
                 .filter(token -> token.expiresAt().isAfter(clock.instant()))
                 .map(token -> new Found.Known(Caller.of(token)));
+    }
+
+    /** Returns a check of whether a token that is valid now has been revoked. An expired token has not. */
+    BooleanSupplier watchRevocation(String id) {
+        var expiresAt = Optional.ofNullable(loop.readable().state().decided().tokens().get(id))
+                .map(IssuedToken::expiresAt)
+                .orElse(Instant.MAX);
+        return () -> !valid(id) && clock.instant().isBefore(expiresAt);
     }
 
     /** Whether the token of that id still lets in; while nobody leads here it does. */

@@ -1,5 +1,7 @@
 package io.moorage.master.plugins;
 
+import java.util.function.BooleanSupplier;
+import java.util.function.Function;
 import io.moorage.api.PluginId;
 import io.moorage.hosting.SpiVersions;
 import io.moorage.hosting.link.FromHost;
@@ -29,7 +31,7 @@ public final class HostLinks {
     private volatile String address = "";
     private volatile String authority = "";
     /** Whether who says this may host a plugin that nobody asked for. */
-    private volatile Predicate<String> bringers = token -> true;
+    private volatile Function<String, Optional<BooleanSupplier>> bringers = token -> Optional.of(() -> true);
 
     private final Set<HostSession> sessions = ConcurrentHashMap.newKeySet();
     private final Map<PluginId, HostPlace> places = new ConcurrentHashMap<>();
@@ -89,8 +91,8 @@ public final class HostLinks {
         return authority;
     }
 
-    /** Only who sends a token that this takes may host a plugin by hand. Before the first one comes. */
-    public void admit(Predicate<String> tokens) {
+    /** Only who sends a token that this takes may host a plugin by hand, while its result holds. Before the first one comes. */
+    public void admit(Function<String, Optional<BooleanSupplier>> tokens) {
         bringers = tokens;
     }
 
@@ -134,11 +136,13 @@ public final class HostLinks {
         synchronized (places) {
             var place = places.get(hello.id());
             if (place == null || place.secret().isEmpty()) {
-                if (!bringers.test(hello.secret())) {
+                var admitted = bringers.apply(hello.secret());
+                if (admitted.isEmpty()) {
                     return Optional.of(new ToHost.Refused(
                             "Authentication required: set MOOR_TOKEN to a token that is authorized to manage plugins.",
                             true));
                 }
+                session.keepWhile(admitted.get());
                 hello = hello.withoutSecret();
             }
             if (place == null) {

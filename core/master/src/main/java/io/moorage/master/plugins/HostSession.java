@@ -46,6 +46,7 @@ final class HostSession {
     private long checkedAt = openedAt;
     private boolean introduced;
     private String closeReason = "";
+    private BooleanSupplier authorized = () -> true;
 
     HostSession(ServerWebSocket socket, HostLinks links) {
         this.socket = socket;
@@ -66,6 +67,10 @@ final class HostSession {
             links.vertx().cancelTimer(timer);
             closed();
         });
+    }
+
+    void keepWhile(BooleanSupplier condition) {
+        authorized = condition;
     }
 
     private void closed() {
@@ -93,6 +98,8 @@ final class HostSession {
                 && System.nanoTime() - openedAt > links.times().silenceMax().toNanos()) {
             violate("The scheduler host did not identify itself within %s."
                     .formatted(links.times().silenceMax()));
+        } else if (!authorized.getAsBoolean()) {
+            violate("The host's token was revoked, or is no longer authorized to manage plugins.");
         } else {
             socket.writePing(Buffer.buffer()).onFailure(error -> violate("The scheduler host is unreachable."));
         }

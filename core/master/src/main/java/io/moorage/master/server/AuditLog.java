@@ -90,6 +90,11 @@ public final class AuditLog implements AutoCloseable {
                 nothing -> written(context, context.response().getStatusCode()));
     }
 
+    /** Writes no line for the request. */
+    public static void omit(RoutingContext context) {
+        context.remove(OWED);
+    }
+
     /** Marks a request that anybody can send. */
     static void anonymous(RoutingContext context) {
         context.put(ANONYMOUS, true);

@@ -78,7 +78,10 @@ public final class AgentLinkApi {
             Optional<String> user,
             Optional<String> call,
             Optional<String> containerId,
-            Optional<List<String>> command) {}
+            Optional<List<String>> command,
+
+            @Field("Whether the call is already running. Only its denial is audited.")
+            Optional<Boolean> running) {}
 
     private AgentLinkApi() {}
 }

@@ -132,7 +132,16 @@ public final class ContainerCalls {
                         Future.succeededFuture(own.equals(request.target().id()) ? 200 : 403))
                 .orElseGet(() -> master.authorize(authorization(context), describe(request))
                         .otherwise(503));
-        return decision.compose(status -> status == 200 ? perform(request) : denied(context, status));
+        return decision.compose(status -> {
+            if (status != 200) {
+                return denied(context, status);
+            }
+            if (executor.isEmpty()) {
+                var running = describe(request).put("running", true);
+                new Reauthorization(context, () -> master.authorize(authorization(context), running)).schedule();
+            }
+            return perform(request);
+        });
     }
 
     private Future<Optional<Refused>> perform(Request request) {

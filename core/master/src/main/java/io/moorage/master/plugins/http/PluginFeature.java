@@ -44,7 +44,7 @@ public final class PluginFeature implements Feature {
         links = new HostLinks(
                 master.vertx(), host, HostLinks.Times.of(config.callbackTimeout()), master.version(), logs);
         host.reachedBy(links);
-        links.admit(master.gate()::mayBring);
+        links.admit(master.gate()::admitHost);
         replication.ifPresent(host::replicatedBy);
     }
 
