@@ -12,7 +12,7 @@ import io.moorage.cli.text.Words;
 import io.moorage.master.identity.RuleContent;
 import io.moorage.master.identity.RuleKind;
 import io.moorage.protocol.api.RulesApi;
-import io.moorage.server.tokens.OwnerFallback;
+import io.moorage.server.tokens.OwnerVerb;
 import java.nio.file.Path;
 import java.util.Locale;
 import java.util.Optional;
@@ -33,7 +33,7 @@ import picocli.CommandLine.Parameters;
             "",
             "These commands need no token if you can read the master's secret (DATA/secret, or --secret)."
         })
-public final class RulesVerb extends AskingVerb {
+public final class RulesVerb extends OwnerVerb {
 
     enum Action {
         show,
@@ -64,12 +64,6 @@ public final class RulesVerb extends AskingVerb {
 
     @Option(names = "--dry-run", description = "only validate the files")
     private boolean dryRun;
-
-    @Option(
-            names = "--secret",
-            paramLabel = "FILE",
-            description = "the master's secret file (default: the one created by 'moor up')")
-    private Optional<Path> secret = Optional.empty();
 
     public RulesVerb(Surroundings surroundings) {
         super(surroundings);
@@ -156,10 +150,6 @@ public final class RulesVerb extends AskingVerb {
 
     private static String name(String kind) {
         return kind.replaceAll("([A-Z])", "-$1").toLowerCase(Locale.ROOT);
-    }
-
-    private Answer send(ApiRequest<?, ?> request) {
-        return new OwnerFallback(master(), secret, surroundings()).send(request);
     }
 
     private FailedException usage(String problem) {

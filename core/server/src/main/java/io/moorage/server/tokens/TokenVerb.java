@@ -31,7 +31,7 @@ import picocli.CommandLine.Parameters;
             "moor authenticates with MOOR_TOKEN, or the token that 'create --save' stored in " + "~/.moor/tokens.",
             "These commands need no token if you can read the master's secret (DATA/secret, or --secret)."
         })
-public final class TokenVerb extends AskingVerb {
+public final class TokenVerb extends OwnerVerb {
     private static final ApiRequest<?, TokenApi.TokenList> LIST = ApiRequest.of(TokenApi.LIST_TOKENS);
 
     enum Action {
@@ -65,12 +65,6 @@ public final class TokenVerb extends AskingVerb {
     @Option(names = "--save", description = "save the token in ~/.moor/tokens for this cluster instead of printing it")
     private boolean save;
 
-    @Option(
-            names = "--secret",
-            paramLabel = "FILE",
-            description = "the master's secret file (default: the one created by 'moor up')")
-    private Optional<Path> secret = Optional.empty();
-
     public TokenVerb(Surroundings surroundings) {
         super(surroundings);
     }
@@ -84,16 +78,12 @@ public final class TokenVerb extends AskingVerb {
         };
     }
 
-    private Answer ask(ApiRequest<?, ?> request) {
-        return new OwnerFallback(master(), secret, surroundings()).send(request);
-    }
-
     private ExitCode create() {
         var principal = named("create", "moor token create ann --ttl 12h");
         var request = ApiRequest.of(TokenApi.CREATE_TOKEN)
                 .with(new TokenApi.TokenRequest(
                         principal, Ttl.parse(ttl).toSeconds(), Optional.of(readOnly), Optional.of(roles)));
-        var answer = ask(request).orFail("Cannot create the token.", "Run 'moor help token' for usage.");
+        var answer = send(request).orFail("Cannot create the token.", "Run 'moor help token' for usage.");
         var created = request.read(answer);
         var token = created.token();
         if (save) {
@@ -114,7 +104,7 @@ public final class TokenVerb extends AskingVerb {
     }
 
     private ExitCode list() {
-        var answer = ask(LIST).orFail("Cannot list the tokens.", "Run 'moor doctor' to diagnose the problem.");
+        var answer = send(LIST).orFail("Cannot list the tokens.", "Run 'moor doctor' to diagnose the problem.");
         answer(answer.json());
         var tokens = LIST.read(answer).tokens();
         if (tokens.isEmpty()) {
@@ -136,7 +126,7 @@ public final class TokenVerb extends AskingVerb {
 
     private ExitCode revoke() {
         var wanted = named("revoke", "moor token revoke ann");
-        var known = ask(LIST).orFail("Cannot look up the token.", "Run 'moor doctor' to diagnose the problem.");
+        var known = send(LIST).orFail("Cannot look up the token.", "Run 'moor doctor' to diagnose the problem.");
         var ids = LIST.read(known).tokens().stream()
                 .filter(token -> wanted.equals(token.id()) || wanted.equals(token.principal()))
                 .map(TokenApi.Token::id)
@@ -148,7 +138,7 @@ public final class TokenVerb extends AskingVerb {
                     "List valid tokens with 'moor token list'.");
         }
         for (var id : ids) {
-            ask(ApiRequest.of(TokenApi.REVOKE_TOKEN, id))
+            send(ApiRequest.of(TokenApi.REVOKE_TOKEN, id))
                     .orFail(
                             "Cannot revoke token '%s'.".formatted(id),
                             "List the remaining tokens with 'moor token list'.");

@@ -1,5 +1,7 @@
 package io.moorage.server.tokens;
 
+import io.moorage.cli.command.AskingVerb;
+import picocli.CommandLine.Option;
 import io.moorage.cli.client.Answer;
 import io.moorage.cli.client.ApiRequest;
 import io.moorage.cli.client.FailedException;
@@ -13,18 +15,29 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 
-/** Sends a request with the user's token, and if that is not enough, as the owner of the master's secret. */
-public record OwnerFallback(MasterClient master, Optional<Path> secret, Surroundings surroundings) {
+/** A command that sends its requests with the user's token, and if that is not enough, as the owner of the master's secret. */
+public abstract class OwnerVerb extends AskingVerb {
     private static final int UNAUTHORIZED = 401;
     private static final int FORBIDDEN = 403;
 
-    public Answer send(ApiRequest<?, ?> request) {
+    @Option(
+            names = "--secret",
+            paramLabel = "FILE",
+            description = "the master's secret file (default: the one created by 'moor up')")
+    private Optional<Path> secret = Optional.empty();
+
+    protected OwnerVerb(Surroundings surroundings) {
+        super(surroundings);
+    }
+
+    protected Answer send(ApiRequest<?, ?> request) {
+        var master = master();
         var answer = master.send(request);
         if (answer.status() != UNAUTHORIZED && answer.status() != FORBIDDEN) {
             return answer;
         }
         try {
-            return OwnerToken.make(secret.or(this::ofCluster), surroundings)
+            return OwnerToken.make(secret.or(() -> ofCluster(master)), surroundings())
                     .map(token -> master.bearing(token).send(request))
                     .orElse(answer);
         } catch (IOException unusable) {
@@ -36,8 +49,8 @@ public record OwnerFallback(MasterClient master, Optional<Path> secret, Surround
     }
 
     /** Where 'moor cluster init' puts the secret of masters that speak https. */
-    private Optional<Path> ofCluster() {
-        return Optional.of(surroundings.moorHome().resolve("cluster.secret"))
+    private Optional<Path> ofCluster(MasterClient master) {
+        return Optional.of(surroundings().moorHome().resolve("cluster.secret"))
                 .filter(file -> master.address().secure() && Files.isReadable(file))
                 .filter(file -> master.cluster().stream().allMatch(cluster -> isSecretOf(cluster, file)));
     }
