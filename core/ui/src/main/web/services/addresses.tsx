@@ -2,6 +2,7 @@
 import { Card, CopyButton, type Fact, Facts } from '../components';
 import { useData } from '../data/use-data';
 import { servicePath } from './api';
+import { Ingress, type ProxyRoutes } from './ingress';
 
 interface Published {
   hostName?: string;
@@ -9,9 +10,9 @@ interface Published {
   ports: { name: string; stablePorts: number[] }[];
 }
 
-interface Discovery {
+interface Discovery extends ProxyRoutes {
   name: string;
-  ports: { servicePort: number; hosts: string[] }[];
+  ports: (ProxyRoutes['ports'][number] & { servicePort: number })[];
   published: Published;
 }
 
@@ -31,18 +32,22 @@ export function Addresses({ id, role }: { id: string; role: string }) {
   const { data } = useData<Discovery>(servicePath('discovery/apps', id), { intervalMillis: 30_000 });
   if (!data) return null;
   const servicePorts = data.ports.map((port) => port.servicePort).filter((port) => port !== 0);
+  const hosts = new Set(data.ports.flatMap((port) => port.routes?.map((route) => route.host) ?? port.hosts));
   return (
-    <Card title="Addresses">
-      <div class="columns definition">
-        {data.published.ports.length > 0 && <Facts items={inCluster(data.published, role)} />}
-        <Facts
-          items={[
-            ['DNS name', `${data.name.replaceAll('.', '-')}.marathon.mesos`],
-            ['Proxy ports', servicePorts.join(', ')],
-            ['Proxy host names', data.ports.flatMap((port) => port.hosts).join(', ')],
-          ]}
-        />
-      </div>
-    </Card>
+    <>
+      <Card title="Addresses">
+        <div class="columns definition">
+          {data.published.ports.length > 0 && <Facts items={inCluster(data.published, role)} />}
+          <Facts
+            items={[
+              ['DNS name', `${data.name.replaceAll('.', '-')}.marathon.mesos`],
+              ['Proxy ports', servicePorts.join(', ')],
+              ['Proxy host names', [...hosts].join(', ')],
+            ]}
+          />
+        </div>
+      </Card>
+      <Ingress service={data} />
+    </>
   );
 }

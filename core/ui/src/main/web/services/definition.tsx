@@ -24,6 +24,7 @@ export interface AppOrPod extends Requested {
   healthChecks?: { protocol: string; path?: string; command?: { value: string } }[];
   env?: Record<string, unknown>;
   environment?: Record<string, unknown>;
+  secrets?: Record<string, { source: string; onChange?: string }>;
   labels?: Record<string, string>;
 }
 
@@ -41,6 +42,15 @@ const containerFact = ({ name, kind = 'main', image, exec, resources }: Containe
   </>,
 ];
 
+function secretLines(secrets: AppOrPod['secrets'] = {}) {
+  const lines = Object.entries(secrets).map(([alias, { source, onChange }]) => (
+    <p>
+      {code(alias)} from {code(source)}, {onChange ? `on change: ${onChange}` : 'read at the start'}
+    </p>
+  ));
+  return lines.length > 0 && lines;
+}
+
 export function ServiceDefinition({ service }: { service: Service }) {
   const facts = (app: AppOrPod): Fact[] => [
     ['Command', code(app.cmd ?? app.args?.join(' '))],
@@ -49,6 +59,7 @@ export function ServiceDefinition({ service }: { service: Service }) {
     ...(app.containers ?? []).map(containerFact),
     ['Health checks', app.healthChecks?.map((check) => `${check.protocol} ${check.path ?? check.command?.value ?? ''}`).join(', ')],
     ['Environment', pairs(app.env ?? app.environment)],
+    ['Secrets', secretLines(app.secrets)],
     ['Labels', pairs(app.labels)],
     ['Version', service.version],
   ];

@@ -17,6 +17,7 @@ import {
   Rocket,
   Scale,
   Server,
+  ShieldCheck,
   TriangleAlert,
   Users,
 } from 'lucide';
@@ -58,6 +59,7 @@ const AREAS: Area[] = [
   { area: 'frameworks', title: 'Frameworks', icon: Blocks },
   { area: 'volumes', title: 'Volumes', icon: HardDrive, shown: ofRoles },
   { area: 'secrets', title: 'Secrets', icon: KeyRound, shown: ofRoles },
+  { area: 'rules', title: 'Rules', icon: ShieldCheck, shown: (rights) => rights.may('manageRules') },
   { area: 'plugins', title: 'Plugins', icon: Plug },
 ];
 

@@ -19,6 +19,7 @@ import { PluginsPage } from '../plugins/list';
 import { RolesPage } from '../roles/list';
 import { RolePage } from '../roles/page';
 import { SharesPage } from '../roles/shares';
+import { RulesPage } from '../rules/page';
 import { SecretsPage } from '../secrets/list';
 import { ServicesPage } from '../services/list';
 import { ServicePage } from '../services/page';
@@ -76,6 +77,8 @@ export function Page({ parts: [area, id, child] }: { parts: string[] }) {
       return <VolumesPage />;
     case 'secrets':
       return <SecretsPage />;
+    case 'rules':
+      return <RulesPage />;
     case 'plugins':
       return <PluginsPage />;
     case 'plugin':

@@ -64,7 +64,8 @@ final class FakeHost implements AutoCloseable {
         return hello(protocolVersion, id, framework, process, "");
     }
 
-    private static FromHost.Hello hello(int protocolVersion, String id, TestFramework framework, String process, String token) {
+    private static FromHost.Hello hello(
+            int protocolVersion, String id, TestFramework framework, String process, String token) {
         return new FromHost.Hello(
                 protocolVersion,
                 SpiVersions.OLDEST,

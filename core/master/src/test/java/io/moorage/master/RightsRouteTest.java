@@ -25,6 +25,7 @@ class RightsRouteTest {
             "cluster.reactivateAgents", "POST agents/none/reactivate",
             "cluster.drainAgents", "POST agents/none/drain {}",
             "cluster.markAgentsGone", "POST agents/none/gone",
+            "cluster.manageRules", "GET rules",
             "cluster.viewAgentUsage", "GET usage/series?agent=none",
             "task.readFiles", "GET tasks/$FRAMEWORK/red-task/files",
             "task.exec", "POST tasks/$FRAMEWORK/red-task/exec {\"command\":[\"true\"]}",

@@ -3,8 +3,8 @@ package io.moorage.master;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.moorage.hosting.link.ToHost;
 import io.moorage.api.tenancy.LaunchPolicy;
+import io.moorage.hosting.link.ToHost;
 import io.moorage.master.identity.Acls;
 import io.moorage.master.identity.IdentityConfig;
 import io.moorage.master.identity.RuleContent;
@@ -61,8 +61,8 @@ class RulesTest {
             assertThat(status(Asker.basic(master, "bob", "hunter2"))).isEqualTo(200);
             assertThat(status(Asker.basic(master, "bob", "opssecret"))).isEqualTo(401);
             assertThat(ops.ask("GET", RULES, "").body())
-                    .contains("\"version\":1", "\"principals\":2")
-                    .doesNotContain("salt", "bob");
+                    .contains("\"version\":1", "\"principals\":2", "[\"bob\",\"ops\"]")
+                    .doesNotContain("salt", "pbkdf2", "hunter2");
             try (var lines = events.body()) {
                 assertThat(lines.filter(line -> line.contains("RulesChanged"))
                                 .findFirst()
@@ -162,7 +162,8 @@ class RulesTest {
             try (var expiring = host(master, "a", brief);
                     var denied = host(master, "b", issue(ops, "bob", 600));
                     var withdrawn = host(master, "c", revoked)) {
-                Await.eventually("the token expires", () -> status(Asker.bearer(master, brief.getString("token"))) == 401);
+                Await.eventually(
+                        "the token expires", () -> status(Asker.bearer(master, brief.getString("token"))) == 401);
 
                 assertThat(apply(ops, "acls", """
                         {"manage_plugins": [{"principals": {"values": ["bob"]}, "plugins": {"type": "NONE"}}]}""")).startsWith("200");
@@ -181,15 +182,22 @@ class RulesTest {
         try (var tenants = new TwoTenants(data)) {
             var call = "{\"frameworkId\":\"%s\",\"taskId\":\"%s\",\"running\":true}";
             var path = "/moorage/v1/access/container";
-            assertThat(tenants.ops.ask("POST", path, call.formatted(tenants.redId, "granted")).statusCode()).isEqualTo(200);
-            assertThat(tenants.blue.ask("POST", path, call.formatted(tenants.redId, "denied")).statusCode()).isEqualTo(403);
+            assertThat(tenants.ops
+                            .ask("POST", path, call.formatted(tenants.redId, "granted"))
+                            .statusCode())
+                    .isEqualTo(200);
+            assertThat(tenants.blue
+                            .ask("POST", path, call.formatted(tenants.redId, "denied"))
+                            .statusCode())
+                    .isEqualTo(403);
         }
         assertThat(data.resolve("audit.log")).content().contains("denied").doesNotContain("granted");
     }
 
     private static JsonObject issue(Asker who, String principal, int ttlSeconds) {
         var request = JsonObject.of("principal", principal, "ttlSeconds", ttlSeconds);
-        return new JsonObject(who.ask("POST", "/moorage/v1/tokens", request.encode()).body());
+        return new JsonObject(
+                who.ask("POST", "/moorage/v1/tokens", request.encode()).body());
     }
 
     private static FakeHost host(RunningMaster master, String id, JsonObject token) {

@@ -3,10 +3,17 @@ package io.moorage.browser;
 import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.options.AriaRole;
 import java.io.IOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import org.assertj.core.api.Assertions;
 
 /** Steps that the tests of service, job and task pages share. */
 abstract class DetailPageTest extends PageTest {
@@ -31,6 +38,28 @@ abstract class DetailPageTest extends PageTest {
             var status = up.api().get("/v2/status/" + id);
             return status.has("id") && !status.has("deployment");
         });
+    }
+
+    void signIn(String principal, String fields, String access) throws Exception {
+        var request = json("{'principal':'%s','ttlSeconds':600%s}".formatted(principal, fields));
+        var token = asOwner("POST", "/moorage/v1/tokens", request).path("token").asText();
+        visit("/cluster");
+        page.getByTestId("token").fill(token);
+        button("Sign in").click();
+        assertThat(page.getByTestId("principal")).hasText("Signed in as " + principal);
+        assertThat(page.getByTestId("access")).hasText(access);
+    }
+
+    static JsonNode asOwner(String method, String path, String body) throws Exception {
+        var request = HttpRequest.newBuilder(URI.create(up.url() + path))
+                .header("authorization", "Bearer " + ownerToken())
+                .header("content-type", "application/json")
+                .method(method, HttpRequest.BodyPublishers.ofString(body));
+        try (var client = HttpClient.newHttpClient()) {
+            var response = client.send(request.build(), HttpResponse.BodyHandlers.ofString());
+            Assertions.assertThat(response.statusCode()).as(response.body()).isLessThan(300);
+            return new ObjectMapper().readTree(response.body().isEmpty() ? "{}" : response.body());
+        }
     }
 
     Locator region(String name) {

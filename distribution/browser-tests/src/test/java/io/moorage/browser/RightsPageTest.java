@@ -3,16 +3,10 @@ package io.moorage.browser;
 import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.microsoft.playwright.options.AriaRole;
-import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import org.assertj.core.api.Assertions;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -129,16 +123,6 @@ class RightsPageTest extends DetailPageTest {
         });
     }
 
-    private void signIn(String principal, String fields, String access) throws Exception {
-        var request = json("{'principal':'%s','ttlSeconds':600%s}".formatted(principal, fields));
-        var token = asOwner("POST", "/moorage/v1/tokens", request).path("token").asText();
-        visit("/cluster");
-        page.getByTestId("token").fill(token);
-        button("Sign in").click();
-        assertThat(page.getByTestId("principal")).hasText("Signed in as " + principal);
-        assertThat(page.getByTestId("access")).hasText(access);
-    }
-
     /** Waits for the rights and the content first, because a page that is still loading has no actions either. */
     private void assertActions(String route, String... actions) {
         page.navigate("about:blank");
@@ -154,18 +138,6 @@ class RightsPageTest extends DetailPageTest {
 
     private void assertTabs(String... titles) {
         assertThat(page.getByRole(AriaRole.TAB)).hasText(titles);
-    }
-
-    private static JsonNode asOwner(String method, String path, String body) throws Exception {
-        var request = HttpRequest.newBuilder(URI.create(up.url() + path))
-                .header("authorization", "Bearer " + ownerToken())
-                .header("content-type", "application/json")
-                .method(method, HttpRequest.BodyPublishers.ofString(body));
-        try (var client = HttpClient.newHttpClient()) {
-            var response = client.send(request.build(), HttpResponse.BodyHandlers.ofString());
-            Assertions.assertThat(response.statusCode()).as(response.body()).isLessThan(300);
-            return new ObjectMapper().readTree(response.body().isEmpty() ? "{}" : response.body());
-        }
     }
 
     private static JsonNode task(String role) throws Exception {

@@ -216,12 +216,16 @@ class NestedContainersTest {
     void shouldCloseASessionThatNewAclsDeny() throws Exception {
         var body = step(13).request().text().replace("85173648", "00000000").replace("sleep 1000", "exec sleep 777");
         var session = send(step(13), body);
-        cluster.await("the command runs", () -> !Processes.find(cluster.agentData(), "777").isEmpty());
+        cluster.await(
+                "the command runs",
+                () -> !Processes.find(cluster.agentData(), "777").isEmpty());
         try {
             applyAcls("{'exec_tasks':[{'principals':{'type':'ANY'},'users':{'type':'NONE'}}]}");
 
             assertThatThrownBy(() -> text(session)).isInstanceOf(IOException.class);
-            cluster.await("the command is killed", () -> Processes.find(cluster.agentData(), "777").isEmpty());
+            cluster.await(
+                    "the command is killed",
+                    () -> Processes.find(cluster.agentData(), "777").isEmpty());
         } finally {
             applyAcls("{}");
         }

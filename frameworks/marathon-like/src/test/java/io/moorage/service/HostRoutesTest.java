@@ -135,6 +135,26 @@ class HostRoutesTest {
         assertThat(port("web").at("/routes/0/path").asText()).isEqualTo("/new");
     }
 
+    @Test
+    void shouldReportTheRouteThatAStoredAppLosesAndNameOnlyTheCallersApps() {
+        put("web", "red", "'HAPROXY_0_PATH':'/taken'");
+        assertThat(host.get("/v2/discovery/apps/web").has("routeConflicts")).isFalse();
+        // Earlier releases accepted conflicts.
+        host.committed()
+                .replaceAll((key, value) -> value.toUtf8().contains("/taken")
+                        ? Blob.utf8(value.toUtf8().replace("/taken", "/api"))
+                        : value);
+        host.restart();
+
+        assertThat(host.get("/v2/discovery/apps/api").has("routeConflicts")).isFalse();
+        assertThat(host.get("/v2/discovery/apps/web").path("routeConflicts").toString())
+                .contains("Port 0 gets no requests for 'shop.test/api'", "port 0 of '/api'");
+        actAsRed(List.of("shop.test"));
+        assertThat(host.get("/v2/discovery/apps/web").path("routeConflicts").toString())
+                .contains("another role")
+                .doesNotContain("'/api'");
+    }
+
     private void actAsRed(List<String> hosts) {
         var red = new Role("red");
         var rules = new LaunchRules(Optional.empty(), false, true, Map.of("proxy_hosts", hosts));

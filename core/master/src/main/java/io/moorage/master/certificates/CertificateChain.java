@@ -21,7 +21,13 @@ import java.util.Optional;
  * @param names the DNS names of the first certificate, in lower case
  */
 record CertificateChain(
-        List<String> encoded, String digest, String serial, List<String> names, Instant notBefore, Instant notAfter) {
+        List<String> encoded,
+        String digest,
+        String subject,
+        String serial,
+        List<String> names,
+        Instant notBefore,
+        Instant notAfter) {
     private static final int DNS_NAME = 2;
 
     /** Accepts a certificate that was issued a moment ago on a host whose clock is ahead. */
@@ -39,6 +45,7 @@ record CertificateChain(
         return new CertificateChain(
                 List.copyOf(encoded),
                 HexFormat.of().formatHex(digest.digest()),
+                own.getSubjectX500Principal().getName(),
                 own.getSerialNumber().toString(16),
                 alternatives.stream()
                         .filter(name -> name.getFirst().equals(DNS_NAME))

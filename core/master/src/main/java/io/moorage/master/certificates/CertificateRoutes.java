@@ -142,6 +142,7 @@ public final class CertificateRoutes implements Feature, ValueCheck {
                 use.secret().name(),
                 problem.map(cause -> unusable(use, cause)),
                 chain.map(CertificateChain::digest),
+                chain.map(CertificateChain::subject),
                 chain.map(CertificateChain::serial),
                 chain.map(CertificateChain::notAfter),
                 Optional.ofNullable(denials.get(use.host())).map(Denial::message));

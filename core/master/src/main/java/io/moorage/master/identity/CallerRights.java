@@ -48,7 +48,8 @@ public record CallerRights(Authority authority, Caller reader, Caller writer) {
                 changes(Action.DEACTIVATE_AGENT),
                 changes(Action.REACTIVATE_AGENT),
                 changes(Action.DRAIN_AGENT),
-                changes(Action.MARK_AGENT_GONE));
+                changes(Action.MARK_AGENT_GONE),
+                authority.managesBackups(writer));
     }
 
     /** Takes the workload kinds of each plugin on the master. */

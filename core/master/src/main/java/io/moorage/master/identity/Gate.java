@@ -1,6 +1,5 @@
 package io.moorage.master.identity;
 
-import java.util.function.BooleanSupplier;
 import io.moorage.engine.state.Sight;
 import io.moorage.master.loop.MasterLoop;
 import io.moorage.protocol.Operation;
@@ -13,6 +12,7 @@ import java.time.InstantSource;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 
 /** Authenticates a request and checks the {@link Permission} of its operation. {@link Proofs} identifies the caller. */
 public final class Gate {

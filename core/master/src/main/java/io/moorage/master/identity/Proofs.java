@@ -1,15 +1,15 @@
 package io.moorage.master.identity;
 
-import java.util.function.BooleanSupplier;
-import java.time.Instant;
 import io.moorage.engine.change.IssuedToken;
 import io.moorage.engine.state.Decided;
 import io.moorage.master.loop.MasterLoop;
 import java.nio.charset.StandardCharsets;
+import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Base64;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -144,7 +144,8 @@ final class Proofs {
 
     /** Returns a check of whether a token that is valid now has been revoked. An expired token has not. */
     BooleanSupplier watchRevocation(String id) {
-        var expiresAt = Optional.ofNullable(loop.readable().state().decided().tokens().get(id))
+        var expiresAt = Optional.ofNullable(
+                        loop.readable().state().decided().tokens().get(id))
                 .map(IssuedToken::expiresAt)
                 .orElse(Instant.MAX);
         return () -> !valid(id) && clock.instant().isBefore(expiresAt);

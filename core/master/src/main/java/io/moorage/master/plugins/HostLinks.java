@@ -1,7 +1,5 @@
 package io.moorage.master.plugins;
 
-import java.util.function.BooleanSupplier;
-import java.util.function.Function;
 import io.moorage.api.PluginId;
 import io.moorage.hosting.SpiVersions;
 import io.moorage.hosting.link.FromHost;
@@ -16,7 +14,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.Predicate;
+import java.util.function.BooleanSupplier;
+import java.util.function.Function;
 
 /** The links of schedulers in processes of their own. Opened by the HTTP server, each given to the place of its plugin. */
 public final class HostLinks {

@@ -110,7 +110,11 @@ public record RuleRoutes(MasterContext master, FlagFiles flags) implements Featu
         var rules = master.authority().rules().current();
         return new RulesApi.Rules(
                 rules.stored().version(),
-                Stream.of(RuleKind.values()).map(kind -> describe(kind, rules)).toList());
+                Stream.of(RuleKind.values()).map(kind -> describe(kind, rules)).toList(),
+                rules.launchPolicy().idPrefixes().stream()
+                        .map(prefix -> new RulesApi.ReservedPrefix(
+                                prefix.path(), prefix.role().value()))
+                        .toList());
     }
 
     private RulesApi.RuleStatus describe(RuleKind kind, ActiveRules.Version rules) {
@@ -128,6 +132,11 @@ public record RuleRoutes(MasterContext master, FlagFiles flags) implements Featu
                 stored.map(RuleFile::writtenAt),
                 secret ? Optional.empty() : inForce.or(() -> flag.map(RuleContent::text)),
                 secret ? Optional.of(rules.credentials().principals().size()) : Optional.empty(),
+                secret
+                        ? Optional.of(rules.credentials().principals().stream()
+                                .sorted()
+                                .toList())
+                        : Optional.empty(),
                 flag.flatMap(content -> warning(content, inForce)));
     }
 

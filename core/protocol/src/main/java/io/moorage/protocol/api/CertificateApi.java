@@ -42,6 +42,7 @@ public final class CertificateApi {
             @Field("Changes with the chain; absent if there is a problem.")
             Optional<String> digest,
 
+            @Field("The distinguished name; may be empty.") Optional<String> subject,
             @Field("In hexadecimal.") Optional<String> serial,
             Optional<Instant> expiresAt,
 

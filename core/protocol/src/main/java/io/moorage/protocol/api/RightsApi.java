@@ -49,7 +49,10 @@ public final class RightsApi {
             boolean deactivateAgents,
             boolean reactivateAgents,
             boolean drainAgents,
-            boolean markAgentsGone) {}
+            boolean markAgentsGone,
+
+            @Field("To view and change the launch policy, ACLs and credentials.")
+            boolean manageRules) {}
 
     public record PluginRights(
             @Field("The workload kinds that the caller may view; absent if all.")

@@ -18,7 +18,7 @@ public final class RulesApi {
     private static final int BODY_BYTES_MAX = 4 << 20;
 
     public static final Operation<Empty, Rules> GET_RULES = Operation.get(
-                    "/rules", MANAGE_RULES, "Get the launch policy, the ACLs and the number of credentials")
+                    "/rules", MANAGE_RULES, "Get the launch policy, the ACLs and the names of the principals")
             .needs(LEADER)
             .returns(Rules.class);
 
@@ -32,7 +32,12 @@ public final class RulesApi {
             .accepts(RulesReload.class)
             .commits(RulesChange.class);
 
-    public record Rules(@Field("0 until the first change.") long version, List<RuleStatus> files) {}
+    public record Rules(
+            @Field("0 until the first change.") long version,
+            List<RuleStatus> files,
+            @Field("From the launch policy.") List<ReservedPrefix> idPrefixes) {}
+
+    public record ReservedPrefix(String path, String role) {}
 
     public record RuleStatus(
             @Field(oneOf = {"launchPolicy", "acls", "credentials", "oidcGroups"})
@@ -46,6 +51,9 @@ public final class RulesApi {
             Optional<Instant> writtenAt,
             @Field("Absent for credentials.") Optional<String> text,
             @Field("The number of credentials.") Optional<Integer> principals,
+
+            @Field("The principals that have a password, sorted.")
+            Optional<List<String>> principalNames,
 
             @Field("Set if the leader's flag differs from the rules in force.")
             Optional<String> warning) {}

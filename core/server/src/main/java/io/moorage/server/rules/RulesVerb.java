@@ -1,19 +1,16 @@
 package io.moorage.server.rules;
 
-import io.moorage.cli.client.Answer;
 import io.moorage.cli.client.ApiRequest;
 import io.moorage.cli.client.ExitCode;
 import io.moorage.cli.client.FailedException;
 import io.moorage.cli.client.Surroundings;
 import io.moorage.cli.client.UserFile;
-import io.moorage.cli.command.AskingVerb;
 import io.moorage.cli.text.Table;
 import io.moorage.cli.text.Words;
 import io.moorage.master.identity.RuleContent;
 import io.moorage.master.identity.RuleKind;
 import io.moorage.protocol.api.RulesApi;
 import io.moorage.server.tokens.OwnerVerb;
-import java.nio.file.Path;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -26,7 +23,8 @@ import picocli.CommandLine.Parameters;
         description = "Show and change the launch policy, ACLs and credentials without a restart.",
         footer = {
             "",
-            "show [NAME]    list the version and sources, or print launch-policy, acls or oidc-groups",
+            "show [NAME]    list the version and sources, or print launch-policy, acls, oidc-groups",
+            "               or the principals in credentials",
             "apply [--launch-policy FILE] [--acls FILE] [--credentials FILE] [--oidc-groups FILE]",
             "               replace these files with local ones",
             "reload         read the leader's flag files again",
@@ -118,12 +116,13 @@ public final class RulesVerb extends OwnerVerb {
         var response = send(request).orFail("Cannot read the rules.", "Use an administrator's token, or --secret.");
         var rules = request.read(response);
         if (name.isPresent()) {
-            say(rules.files().stream()
-                    .filter(file ->
-                            file.principals().isEmpty() && name(file.kind()).equals(name.get()))
+            var file = rules.files().stream()
+                    .filter(one -> name(one.kind()).equals(name.get()))
                     .findFirst()
-                    .orElseThrow(() -> usage("Only 'launch-policy', 'acls' and 'oidc-groups' can be printed."))
-                    .text()
+                    .orElseThrow(() -> usage("NAME must be 'launch-policy', 'acls', 'credentials' or 'oidc-groups'."));
+            say(file.principalNames()
+                    .map(names -> String.join("\n", names))
+                    .or(file::text)
                     .orElse("{}")
                     .stripTrailing());
         } else {

@@ -1,12 +1,11 @@
 package io.moorage.server.tokens;
 
-import io.moorage.cli.command.AskingVerb;
-import picocli.CommandLine.Option;
 import io.moorage.cli.client.Answer;
 import io.moorage.cli.client.ApiRequest;
 import io.moorage.cli.client.FailedException;
 import io.moorage.cli.client.MasterClient;
 import io.moorage.cli.client.Surroundings;
+import io.moorage.cli.command.AskingVerb;
 import io.moorage.trust.Authority;
 import io.moorage.trust.Certificates;
 import io.moorage.trust.ClusterSecret;
@@ -14,6 +13,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
+import picocli.CommandLine.Option;
 
 /** A command that sends its requests with the user's token, and if that is not enough, as the owner of the master's secret. */
 public abstract class OwnerVerb extends AskingVerb {

@@ -1,6 +1,5 @@
 package io.moorage.server.tokens;
 
-import io.moorage.cli.client.Answer;
 import io.moorage.cli.client.ApiRequest;
 import io.moorage.cli.client.Credential;
 import io.moorage.cli.client.ExitCode;
@@ -8,11 +7,9 @@ import io.moorage.cli.client.FailedException;
 import io.moorage.cli.client.Json;
 import io.moorage.cli.client.MasterSearch;
 import io.moorage.cli.client.Surroundings;
-import io.moorage.cli.command.AskingVerb;
 import io.moorage.cli.command.Ttl;
 import io.moorage.cli.text.Table;
 import io.moorage.protocol.api.TokenApi;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import picocli.CommandLine.Command;

@@ -5,6 +5,7 @@ import io.moorage.api.discovery.ServiceAddresses;
 import io.moorage.api.discovery.ServiceHostName;
 import io.moorage.api.tenancy.Requester;
 import io.moorage.service.engine.HostRoutes;
+import io.moorage.service.engine.RouteConflicts;
 import io.moorage.service.engine.ServiceState;
 import io.moorage.service.engine.stored.App;
 import io.moorage.service.engine.stored.Instance;
@@ -22,12 +23,17 @@ final class CatalogJson {
     private CatalogJson() {}
 
     /** Also writes the addresses that agents get. */
-    static ObjectNode writeAlone(ServiceState state, App app) {
+    static ObjectNode writeAlone(ServiceState state, App app, Requester caller) {
         var json = write(state, app);
         writePublished(json.putObject("published"), AppAddresses.of(state, app));
         if (HostRoutes.ignoresPaths(app)) {
             json.put("pathLabelsIgnored", true);
         }
+        RouteConflicts.of(
+                        app,
+                        state.apps(),
+                        other -> caller.owns(other.definition().roles().role()))
+                .forEach(message -> json.withArrayProperty("routeConflicts").add(message));
         return json;
     }
 

@@ -65,7 +65,7 @@ public final class Discovery {
         }
         return AppId.parse(String.join("/", call.rest()))
                 .flatMap(id -> switch (call.resource()) {
-                    case "apps" -> view.app(id).map(app -> CatalogJson.writeAlone(engine.state(), app));
+                    case "apps" -> view.app(id).map(app -> CatalogJson.writeAlone(engine.state(), app, turn.caller()));
                     case "similar" -> Optional.of(CatalogJson.writeSimilar(id, view.apps()));
                     default -> Optional.<ObjectNode>empty();
                 })

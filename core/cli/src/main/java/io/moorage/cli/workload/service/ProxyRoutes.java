@@ -26,6 +26,7 @@ final class ProxyRoutes {
                 field.accept("proxy", String.join(", ", addresses));
             }
         }
+        service.path("routeConflicts").forEach(conflict -> field.accept("proxy", conflict.asText()));
         if (service.path("pathLabelsIgnored").asBoolean()) {
             field.accept("proxy", "path labels have no effect until you add the label MOORAGE_PATH_ROUTING=true");
         }
