@@ -12,6 +12,7 @@ import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -112,6 +113,27 @@ class RulesEndToEndTest {
         assertThat(operator.send("GET /moorage/v1/rules")).startsWith("403");
         moor("rules", "apply", "--acls", Files.writeString(acls, "{}").toString());
         assertThat(operator.send("GET /moorage/v1/rules")).startsWith("200");
+    }
+
+    /** Without the optimizing compiler, as under {@code moor up}, the hashes take longer than the CLI's usual timeout. */
+    @Test
+    void shouldWaitForTheHashesOfManyPasswords() throws Exception {
+        up = new LocalCluster("batch");
+        up.start("--authenticate");
+        operator = TokenHolder.create(up, "operator");
+        var lines =
+                IntStream.range(0, 130).mapToObj("user%d hunter2"::formatted).toList();
+
+        moor(
+                "rules",
+                "apply",
+                "--credentials",
+                Files.write(up.home().resolve("credentials"), lines).toString());
+
+        assertThat(moor("rules", "show", "credentials"))
+                .hasLineCount(130)
+                .contains("user129")
+                .doesNotContain("hunter2");
     }
 
     private String moor(String... arguments) {

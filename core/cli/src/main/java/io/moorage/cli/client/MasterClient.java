@@ -27,7 +27,7 @@ import javax.net.ssl.HttpsURLConnection;
 public final class MasterClient {
     private static final int CONNECT_MILLIS_MAX = 5_000;
     private static final int READ_MILLIS_MAX = 30_000;
-    private static final int DOWNLOAD_MILLIS_MAX = 300_000;
+    private static final int SLOW_READ_MILLIS_MAX = 300_000;
 
     private final String from;
     private final Optional<String> token;
@@ -124,7 +124,11 @@ public final class MasterClient {
     }
 
     public Answer send(ApiRequest<?, ?> request) {
-        return ask(request.operation().method(), request.url(), request.body());
+        return ask(
+                request.operation().method(),
+                request.url(),
+                request.body(),
+                request.slow() ? SLOW_READ_MILLIS_MAX : READ_MILLIS_MAX);
     }
 
     public Answer get(String path) {
@@ -193,7 +197,7 @@ public final class MasterClient {
 
     /** Posts an empty request and streams the response, which the master may take minutes to prepare. */
     public InputStream download(String path, String what, String remedy) {
-        return bytes(open("POST", path, DOWNLOAD_MILLIS_MAX), path, what, remedy);
+        return bytes(open("POST", path, SLOW_READ_MILLIS_MAX), path, what, remedy);
     }
 
     private InputStream bytes(HttpURLConnection connection, String path, String what, String remedy) {
@@ -263,7 +267,11 @@ public final class MasterClient {
     }
 
     private Answer ask(String method, String path, Optional<JsonNode> body) {
-        HttpURLConnection connection = open(method, path, READ_MILLIS_MAX);
+        return ask(method, path, body, READ_MILLIS_MAX);
+    }
+
+    private Answer ask(String method, String path, Optional<JsonNode> body, int readMillisMax) {
+        HttpURLConnection connection = open(method, path, readMillisMax);
         connection.setRequestProperty("Accept", "application/json, */*;q=0.5");
         try {
             if (body.isPresent()) {

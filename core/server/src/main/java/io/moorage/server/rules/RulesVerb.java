@@ -103,8 +103,10 @@ public final class RulesVerb extends OwnerVerb {
         }));
     }
 
+    /** The master computes a slow hash of each password. */
     private void change(ApiRequest<?, RulesApi.RulesChange> request) {
-        var response = send(request).orFail("Cannot change the rules.", "Run 'moor rules' to see the rules in force.");
+        var response = send(request.takingMinutes())
+                .orFail("Cannot change the rules.", "Run 'moor rules' to see the rules in force.");
         var names =
                 request.read(response).replaced().stream().map(RulesVerb::name).collect(Collectors.joining(", "));
         say((dryRun ? "Valid: %s. Nothing was changed." : "Replaced on all masters: %s.").formatted(names));
