@@ -2,6 +2,7 @@ package io.moorage.server;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.contentOf;
 
 import io.moorage.cli.Terminal;
 import io.moorage.cli.client.MasterSearch;
@@ -17,10 +18,13 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.InstantSource;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -28,7 +32,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** {@code moor login} with a real provider and a real master, both with TLS. */
+/** {@code moor login} with a real provider and real masters, all with TLS. */
 @Tag("full")
 @Tag("scenarios")
 @Timeout(400)
@@ -39,9 +43,9 @@ class SingleSignOnEndToEndTest {
     @TempDir
     private Path home;
 
-    private final String address = "127.0.0.1:" + Ports.free();
+    private final Map<String, MoorProcess> masters = new LinkedHashMap<>();
+    private String addresses;
     private IdentityProvider provider;
-    private MoorProcess master;
 
     @BeforeEach
     void start() throws IOException {
@@ -59,62 +63,80 @@ class SingleSignOnEndToEndTest {
     @AfterEach
     void stop() {
         provider.close();
-        if (master != null) {
-            master.killHard();
-        }
+        masters.values().forEach(MoorProcess::killHard);
     }
 
-    private void startMaster(List<String> flags) throws IOException {
-        var arguments = new ArrayList<>(List.of(
-                "master",
-                "--http",
-                address,
-                "--data",
-                home + "/data",
-                "--cluster-secret",
-                home + "/.moor/cluster.secret"));
-        arguments.addAll(flags);
-        master = new MoorProcess(home, "master", arguments.toArray(String[]::new));
+    private void startMasters(int count, List<String> flags) throws IOException {
+        var group = Stream.generate(Ports::free)
+                .limit(count)
+                .map(port -> "127.0.0.1:" + port)
+                .toList();
+        for (var address : group) {
+            var name = "master" + masters.size();
+            var arguments = new ArrayList<>(List.of("master", "--http", address, "--data", home + "/" + name));
+            if (count > 1) {
+                arguments.add("--masters=" + String.join(",", group));
+            }
+            arguments.addAll(List.of("--cluster-secret", home + "/.moor/cluster.secret"));
+            arguments.addAll(flags);
+            masters.put(address, new MoorProcess(home, name, arguments.toArray(String[]::new)));
+        }
+        addresses = "https://" + String.join(",https://", group);
         Await.atMost(Await.TIMEOUT.multipliedBy(2))
-                .reporting(master::output)
-                .until("the master leads", () -> asOwner("token", "list").exitCode() == 0);
+                .reporting(this::logs)
+                .until("a master leads", () -> asOwner("token", "list").exitCode() == 0);
+    }
+
+    private String logs() {
+        return masters.values().stream().map(MoorProcess::output).collect(Collectors.joining());
     }
 
     private Terminal.Result asOwner(String... arguments) {
-        return new Terminal(home, Map.of("MOOR_MASTER", "https://" + address)).run(InstantSource.system(), arguments);
+        return new Terminal(home, Map.of("MOOR_MASTER", addresses)).run(InstantSource.system(), arguments);
     }
 
     private Terminal.Result asAnn(String... arguments) {
-        return new Terminal(home.resolve("ann"), Map.of("MOOR_MASTER", "https://" + address))
+        return new Terminal(home.resolve("ann"), Map.of("MOOR_MASTER", addresses))
                 .run(InstantSource.system(), arguments);
     }
 
     /** Returns the command's exit code and output. The redirect either is pasted or reaches the loopback port. */
     private String login(String account, boolean paste) throws Exception {
+        return login(account, paste, () -> {});
+    }
+
+    private String login(String account, boolean paste, Runnable beforeRedirect) throws Exception {
         var log = home.resolve("login.log");
         var opened = Files.writeString(home.resolve("opened"), "");
         var browser = Files.writeString(home.resolve("browser"), "#!/bin/sh\necho \"$1\" > %s\n".formatted(opened));
         Files.setPosixFilePermissions(browser, PosixFilePermissions.fromString("rwx------"));
-        var arguments =
-                List.of("login", "--master", "https://" + address, paste ? "--no-browser" : "--port=" + Ports.free());
+        var arguments = List.of("login", "--master", addresses, paste ? "--no-browser" : "--port=" + Ports.free());
         var builder = new ProcessBuilder(MoorProcess.command(List.of(), arguments))
                 .redirectErrorStream(true)
                 .redirectOutput(log.toFile());
         builder.environment().putAll(Map.of("HOME", home + "/ann", "BROWSER", browser.toString()));
         var process = builder.start();
         try {
-            var shown = Await.until(
-                    "the URL is shown",
-                    () -> Files.readString(paste ? log : opened),
-                    text -> text.contains("nonce=") && text.endsWith("\n"));
+            var shown = Await.atMost(Await.TIMEOUT.multipliedBy(2))
+                    .reporting(() -> contentOf(log.toFile()))
+                    .until(
+                            "the URL is shown",
+                            () -> {
+                                assertThat(process.isAlive())
+                                        .as(Files.readString(log))
+                                        .isTrue();
+                                return Files.readString(paste ? log : opened);
+                            },
+                            text -> text.contains("nonce=") && text.endsWith("\n"));
             var redirect = provider.signIn(shown.replaceFirst("(?s).*?(https://\\S+).*", "$1"), account);
+            beforeRedirect.run();
             if (paste) {
                 process.getOutputStream().write((redirect + "\n").getBytes(UTF_8));
                 process.getOutputStream().flush();
             } else {
                 provider.visit(redirect);
             }
-            return "exit " + process.onExit().get(60, TimeUnit.SECONDS).exitValue() + "\n" + Files.readString(log);
+            return "exit " + process.onExit().get(120, TimeUnit.SECONDS).exitValue() + "\n" + Files.readString(log);
         } finally {
             process.destroyForcibly();
         }
@@ -122,7 +144,7 @@ class SingleSignOnEndToEndTest {
 
     @Test
     void shouldSignInAcrossAnOutageAndAKeyRotation() throws Exception {
-        startMaster(provider.masterFlags(GROUPS));
+        startMasters(1, provider.masterFlags(GROUPS));
         assertThat(asAnn("quota").errors()).contains("moor login");
 
         assertThat(login("ann+sales", false)).startsWith("exit 1").contains("none of the user's groups (sales)");
@@ -149,7 +171,7 @@ class SingleSignOnEndToEndTest {
         assertThat(asAnn("logout").output()).contains("not signed in");
         assertThat(asOwner("token", "list").output()).contains("No tokens");
         assertThat(home.resolve("ann/.moor/tokens")).isEmptyFile();
-        assertThat(master.output() + Files.readString(home.resolve("data/audit.log")))
+        assertThat(logs() + Files.readString(home.resolve("master0/audit.log")))
                 .contains("signed in")
                 .doesNotContain("moor1.", "moorlogin1.", "eyJ");
     }
@@ -157,12 +179,12 @@ class SingleSignOnEndToEndTest {
     @Test
     void shouldStartWithoutTheProviderAndSignInAsAPublicClient() throws Exception {
         provider.stop();
-        startMaster(provider.publicClientFlags(GROUPS));
+        startMasters(1, provider.publicClientFlags(GROUPS));
         assertThat(asAnn("login").errors()).contains("Cannot reach the identity provider");
 
         provider.start();
         var client = MasterSearch.find(
-                Optional.of("https://" + address),
+                Optional.of(addresses),
                 new Surroundings(System.out, System.err, Map.of(), home, InstantSource.system(), List.of()));
         Await.until(
                 "the master has found the provider",
@@ -173,10 +195,32 @@ class SingleSignOnEndToEndTest {
     }
 
     @Test
+    void shouldFinishALoginWhoseMasterDied() throws Exception {
+        startMasters(3, provider.masterFlags(GROUPS));
+        assertThat(login("ann+ops", false)).startsWith("exit 0");
+        var leader = asAnn("masters", "-o", "json")
+                .json()
+                .path("masters")
+                .valueStream()
+                .filter(master -> master.path("state").asText().equals("LEADS"))
+                .findFirst()
+                .orElseThrow()
+                .path("address")
+                .asText();
+        addresses = "https://" + leader;
+
+        assertThat(login("bob+ops", false, masters.get(leader)::killHard)).startsWith("exit 0");
+
+        assertThat(asAnn("token", "list").output()).contains("sso:ann@example.org", "sso:bob@example.org");
+    }
+
+    @Test
     void shouldNotTrustAProviderOfAnotherAuthority() throws Exception {
-        startMaster(provider.masterFlags(GROUPS).stream()
-                .filter(flag -> !flag.startsWith("--oidc-ca"))
-                .toList());
+        startMasters(
+                1,
+                provider.masterFlags(GROUPS).stream()
+                        .filter(flag -> !flag.startsWith("--oidc-ca"))
+                        .toList());
 
         assertThat(asAnn("login").errors()).contains("TLS failed; check --oidc-ca");
     }
