@@ -39,6 +39,8 @@ final class MultiHostCluster {
     private final Thread stopAtExit = new Thread(this::stopQuietly);
     private final TestHost operator;
     private TestHost team;
+    private String masterFlags = "";
+    private String proxyFlags = "";
 
     /** Creates the hosts. The directory's path must be short, because it will hold Unix sockets. */
     MultiHostCluster(Path directory) throws IOException, InterruptedException {
@@ -55,7 +57,8 @@ final class MultiHostCluster {
         team = client("team");
     }
 
-    private TestHost client(String name) throws IOException {
+    /** Returns a new shell beside the proxy, without a token or trust in the cluster. */
+    TestHost client(String name) throws IOException {
         return host(name, FaultNetwork.ROUTER, GATEWAY)
                 .with("MOOR_MASTER", "https://" + endpoint(masters().getFirst()))
                 .with("MOOR_WATCH", "0s")
@@ -80,6 +83,13 @@ final class MultiHostCluster {
                         "unix://" + home.resolve("docker.sock")));
     }
 
+    /** Starts the cluster with further flags for every master and for the proxy. */
+    void start(String masterFlags, String proxyFlags) throws IOException {
+        this.masterFlags = masterFlags;
+        this.proxyFlags = proxyFlags;
+        start();
+    }
+
     /** Starts one master with the agents and the proxy, and then adds the other masters. */
     void start() throws IOException {
         Runtime.getRuntime().addShutdownHook(stopAtExit);
@@ -100,7 +110,7 @@ final class MultiHostCluster {
                 operator.home().resolve(".moor/cluster.secret"), master.home().resolve("cluster.secret"));
         Files.writeString(master.home().resolve("policy.json"), POLICY);
         var command = "moor master --http %s --cluster-secret cluster.secret --launch-policy policy.json %s"
-                .formatted(endpoint(master), flags);
+                .formatted(endpoint(master), masterFlags + " " + flags);
         servers.put(master.name(), master.start("moor", command));
     }
 
@@ -136,8 +146,8 @@ final class MultiHostCluster {
 
     private void startProxy() throws IOException {
         var gateway = signIn(client("proxy"), "proxy");
-        servers.put(
-                "proxy", gateway.start("moor", "moor proxy --http %s:8000 --dns %s:8053".formatted(GATEWAY, GATEWAY)));
+        var command = "moor proxy --http %s:8000 --dns %s:8053 %s".formatted(GATEWAY, GATEWAY, proxyFlags);
+        servers.put("proxy", gateway.start("moor", command));
         gateway.await("curl -sS -i %s:8000; cat moor.log".formatted(GATEWAY), " 404 ");
     }
 

@@ -71,7 +71,7 @@ record TestHost(String name, String address, Path namespace, Path home, Map<Stri
     }
 
     /** Uses nsenter, because {@code ip netns exec} mounts a new /sys, which hides the cgroups. */
-    private List<String> command(String script) {
+    List<String> command(String script) {
         var command = new ArrayList<>(List.of("nsenter", "--net=" + namespace, "env", "-i", "-C", home.toString()));
         command.add("HOME=" + home);
         environment.forEach((variable, value) -> command.add(variable + "=" + value));
