@@ -52,6 +52,8 @@ class RulesTest {
             assertThat(apply(ops, "acls", " ".repeat(512 << 10) + "{}"))
                     .startsWith("400")
                     .contains("512 KiB");
+            assertThat(apply(ops, "credentials", "\n")).startsWith("400").contains("the file is empty");
+            assertThat(apply(ops, "credentials", "{}", "dryRun", true)).startsWith("200");
             assertThat(ops.ask("POST", RULES + "/reload", "").body()).contains("without a file");
             assertThat(status(Asker.basic(master, "ann"))).isEqualTo(200);
 

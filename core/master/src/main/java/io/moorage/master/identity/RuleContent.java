@@ -1,5 +1,7 @@
 package io.moorage.master.identity;
 
+import io.moorage.codec.text.InvalidTextException;
+import io.moorage.codec.text.UserText;
 import java.nio.file.Path;
 import java.util.Optional;
 
@@ -22,6 +24,14 @@ public record RuleContent(RuleKind kind, String text, Credentials credentials, O
             }
         }
         return new RuleContent(kind, text, Credentials.NONE, file);
+    }
+
+    /** As {@link #parse}, but rejects empty credentials, so that a truncated file does not remove every password. */
+    public static RuleContent parseReplacement(RuleKind kind, String text, Optional<Path> file) {
+        if (kind == RuleKind.CREDENTIALS && UserText.lines(text).isEmpty()) {
+            throw new InvalidTextException(1, "the file is empty; to remove all passwords, write {}");
+        }
+        return parse(kind, text, file);
     }
 
     /** Returns the form that may be written to the registry. Slow for credentials, as are the other methods. */

@@ -84,7 +84,11 @@ public final class FlagFiles {
             if (Files.size(file) > RuleChanges.TEXT_BYTES_MAX) {
                 throw new IllegalArgumentException(RuleChanges.TOO_LARGE);
             }
-            return RuleContent.parse(flag.kind(), UserText.read(file), flag.file());
+            var text = UserText.read(file);
+            // A master may start with an empty credentials file.
+            return flag.credentials().principals().isEmpty()
+                    ? RuleContent.parse(flag.kind(), text, flag.file())
+                    : RuleContent.parseReplacement(flag.kind(), text, flag.file());
         } catch (IOException e) {
             throw new IllegalArgumentException("Cannot read the leader's file '%s': %s.".formatted(file, e), e);
         } catch (IllegalArgumentException e) {

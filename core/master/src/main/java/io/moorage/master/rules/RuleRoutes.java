@@ -67,7 +67,7 @@ public record RuleRoutes(MasterContext master, FlagFiles flags) implements Featu
             if (Blob.utf8(text).length() > RuleChanges.TEXT_BYTES_MAX) {
                 throw new IllegalArgumentException(RuleChanges.TOO_LARGE);
             }
-            return RuleContent.parse(kind, text, Optional.empty());
+            return RuleContent.parseReplacement(kind, text, Optional.empty());
         } catch (IllegalArgumentException e) {
             throw new IllegalArgumentException("Cannot load '%s'. %s".formatted(kind.key(), e.getMessage()), e);
         }

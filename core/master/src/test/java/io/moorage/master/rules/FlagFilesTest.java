@@ -1,6 +1,7 @@
 package io.moorage.master.rules;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.moorage.api.Blob;
 import io.moorage.engine.change.ClusterRules;
@@ -25,6 +26,16 @@ class FlagFilesTest {
 
     @TempDir
     Path directory;
+
+    @Test
+    void shouldNotReloadCredentialsThatWereEmptiedSinceTheStart() throws IOException {
+        var file = Optional.of(Files.writeString(directory.resolve("c"), ""));
+        var empty = RuleContent.parse(RuleKind.CREDENTIALS, "", file);
+
+        assertThat(FlagFiles.reread(empty)).isEqualTo(empty);
+        assertThatThrownBy(() -> FlagFiles.reread(RuleContent.parse(RuleKind.CREDENTIALS, "ops secret", file)))
+                .hasMessageContaining("the file is empty");
+    }
 
     @Test
     void shouldReplaceStoredRulesOnlyWithALaterEdit() throws IOException {

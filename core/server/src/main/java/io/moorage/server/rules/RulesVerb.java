@@ -98,7 +98,7 @@ public final class RulesVerb extends OwnerVerb {
     /** Validates the file here too, so that the error has its name. */
     private static Optional<String> read(RuleKind kind, Optional<String> file) {
         return file.map(path -> UserFile.read(path, text -> {
-            RuleContent.parse(kind, text, Optional.empty());
+            RuleContent.parseReplacement(kind, text, Optional.empty());
             return text;
         }));
     }
