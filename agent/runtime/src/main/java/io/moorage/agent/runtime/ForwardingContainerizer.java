@@ -1,5 +1,7 @@
 package io.moorage.agent.runtime;
 
+import io.moorage.agent.runtime.account.ImageUsers;
+import io.moorage.agent.runtime.account.UserIds;
 import io.moorage.api.ContainerId;
 import io.moorage.api.containerizer.ContainerConfig;
 import io.moorage.api.containerizer.ContainerListener;
@@ -8,9 +10,11 @@ import io.moorage.api.containerizer.ExecProcess;
 import io.moorage.api.containerizer.ExecRequest;
 import java.io.IOException;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
 
 /** A runtime that wraps another and forwards every call that a subclass does not override. */
-public abstract class ForwardingContainerizer implements Containerizer {
+public abstract class ForwardingContainerizer implements Containerizer, ImageUsers {
     protected final Containerizer runtime;
 
     protected ForwardingContainerizer(Containerizer runtime) {
@@ -35,6 +39,12 @@ public abstract class ForwardingContainerizer implements Containerizer {
     @Override
     public void launch(ContainerConfig config) {
         runtime.launch(config);
+    }
+
+    @Override
+    public Optional<UserIds> userOf(ContainerConfig container, Consumer<String> progress)
+            throws IOException, InterruptedException {
+        return runtime instanceof ImageUsers images ? images.userOf(container, progress) : Optional.empty();
     }
 
     @Override

@@ -2,7 +2,6 @@ package io.moorage.agent.runtime.extension;
 
 import io.moorage.agent.runtime.ForwardingContainerizer;
 import io.moorage.agent.runtime.Turns;
-import io.moorage.agent.runtime.account.ImageUsers;
 import io.moorage.agent.runtime.account.UserIds;
 import io.moorage.api.ContainerId;
 import io.moorage.api.ExitStatus;
@@ -75,7 +74,7 @@ final class IsolatingContainerizer extends ForwardingContainerizer {
             var steps = track(config);
             var user = new FutureTask<>(() -> imageUser(config));
             // A pull can take minutes, and must not keep plugins from being replaced.
-            if (runtime instanceof ImageUsers && !extensions.useIfEmpty(none -> {})) {
+            if (config.hasImage() && !extensions.useIfEmpty(none -> {})) {
                 steps.addWithoutExtensions(() -> unlessKilled(config.containerId(), user::run));
             }
             steps.add((container, active) ->
@@ -84,9 +83,7 @@ final class IsolatingContainerizer extends ForwardingContainerizer {
     }
 
     private Optional<UserIds> imageUser(ContainerConfig config) throws IOException, InterruptedException {
-        return runtime instanceof ImageUsers images
-                ? images.userOf(config, message -> report(new ContainerEvent.Progress(config.containerId(), message)))
-                : Optional.empty();
+        return userOf(config, message -> report(new ContainerEvent.Progress(config.containerId(), message)));
     }
 
     /** Returns the terminal event of a container that does not reach the runtime. */
