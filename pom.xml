@@ -33,6 +33,7 @@
     <module>plugins/gpu</module>
     <module>plugins/cpuset</module>
     <module>plugins/cni</module>
+    <module>plugins/firewall</module>
     <module>plugins/sandbox</module>
     <module>plugins/reclaim</module>
     <module>frameworks/common</module>

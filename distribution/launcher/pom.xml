@@ -104,6 +104,13 @@
     </dependency>
     <dependency>
       <groupId>io.moorage</groupId>
+      <artifactId>moorage-firewall</artifactId>
+      <version>${project.version}</version>
+      <type>pom</type>
+      <scope>provided</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.moorage</groupId>
       <artifactId>moorage-sandbox</artifactId>
       <version>${project.version}</version>
       <type>pom</type>
@@ -269,6 +276,13 @@
                 </resource>
                 <resource>
                   <directory>${project.basedir}/../../plugins/cni/target</directory>
+                  <targetPath>agent</targetPath>
+                  <includes>
+                    <include>*.zip</include>
+                  </includes>
+                </resource>
+                <resource>
+                  <directory>${project.basedir}/../../plugins/firewall/target</directory>
                   <targetPath>agent</targetPath>
                   <includes>
                     <include>*.zip</include>

@@ -11,12 +11,12 @@ registry   | registry_there   | docker-registry    | -             | docker-regi
 browser    | browser_is_there | chromium           | -             | Chromium (for tests of the user interface)
 shellcheck | shellcheck_there | shellcheck         | -             | shellcheck (to lint the scripts)
 redis      | redis_there      | redis-server bind9-dnsutils python3 curl | - | Redis with dig (for the example group)
-hosts      | host_tools_there | docker.io iproute2 iptables bind9-dnsutils python3 curl | - | dockerd with ip, dig and curl (for the multi-host cluster)
+hosts      | host_tools_there | docker.io iproute2 iptables nftables bind9-dnsutils python3 curl | - | dockerd with ip, dig and curl (for the multi-host cluster)
 root       | is_root          | -                  | -             | root (for tests that use cgroups or network namespaces)
 TABLE
   [ -n "$full$pattern" ] || return 0
   [ "${suite:-scenarios}" != scenarios ] || cat <<'TABLE'
-isolation  | isolation_tools_there | bubblewrap containernetworking-plugins iproute2 iptables busybox-static curl | - | bubblewrap with CNI plugins (for the agent plugins)
+isolation  | isolation_tools_there | bubblewrap containernetworking-plugins iproute2 iptables nftables busybox-static curl | - | bubblewrap with CNI plugins (for the agent plugins)
 postgres   | postgres_there   | postgresql         | -             | PostgreSQL (for the test of stateful services)
 nginx      | nginx_there      | nginx-light        | -             | nginx (for the example stack)
 prometheus | find_prometheus  | -                  | -             | prometheus with promtool (for the monitoring examples)
@@ -38,7 +38,7 @@ engine_tools_there() {
   python3 -c 'import ensurepip' 2>/dev/null && hash mvn curl ip ss 2>/dev/null && compgen -G '/usr/lib/jvm/*17*/bin/javac' >/dev/null
 }
 
-isolation_tools_there() { [ -x /usr/lib/cni/bridge ] && hash bwrap ip iptables busybox curl 2>/dev/null; }
+isolation_tools_there() { [ -x /usr/lib/cni/bridge ] && hash bwrap ip iptables nft busybox curl 2>/dev/null; }
 
 # Unpacks Debian's package, because installing it would start a service that listens on every address.
 find_prometheus() {
@@ -87,7 +87,7 @@ browser_is_there() { command -v chromium >/dev/null || command -v chromium-brows
 
 registry_there() { command -v docker-registry >/dev/null; }
 
-host_tools_there() { [ -x /usr/bin/python3 ] && hash dockerd docker ip iptables nsenter dig curl 2>/dev/null; }
+host_tools_there() { [ -x /usr/bin/python3 ] && hash dockerd docker ip iptables nft nsenter dig curl 2>/dev/null; }
 
 redis_there() { hash redis-server redis-cli dig python3 curl 2>/dev/null; }
 nginx_there() { [ -x /usr/sbin/nginx ]; }

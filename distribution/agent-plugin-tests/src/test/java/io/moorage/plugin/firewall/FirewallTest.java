@@ -1,0 +1,144 @@
+package io.moorage.plugin.firewall;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.moorage.api.Resources;
+import io.moorage.api.TaskInfo;
+import io.moorage.api.Value.Ranges;
+import io.moorage.api.isolation.Isolator;
+import io.moorage.api.isolation.Launch;
+import io.moorage.api.isolation.Preparation;
+import io.moorage.testkit.agent.IsolatorContract;
+import io.moorage.testkit.agent.TaskRuntime;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.OptionalInt;
+import java.util.Random;
+import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicLong;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** The plugin with a fake nft. {@code ProtectedPortsTest} gives its rules to the kernel. */
+class FirewallTest extends IsolatorContract {
+    private static final Map<String, String> PROTECT = Map.of(Protection.REQUEST, "true");
+    private static final String GUARD = "tcp dport { 31000 } tcp ackseq != 1000 drop";
+
+    private final AtomicLong nanos = new AtomicLong();
+    private volatile String kernel = "";
+    private volatile boolean broken;
+
+    @Override
+    protected Isolator create() {
+        return new FirewallIsolator(this::nft, nanos::get, Path.of("/proc"));
+    }
+
+    private String nft(List<String> prefix, String script) throws IOException {
+        if (broken) {
+            throw new IOException("nft is missing");
+        }
+        if (!script.startsWith("list")) {
+            kernel = script;
+        }
+        return kernel;
+    }
+
+    @Test
+    void shouldGuardATaskFromBeforeItsStartUntilItsCleanupAcrossARestart() {
+        var task = task(1000, 31_000, PROTECT);
+        var first = start();
+        assertThat(first.prepare(task)).isEqualTo(task.unchanged().withVariable("MOORAGE_PORTS_PROTECTED", "true"));
+        first.close();
+        assertThat(kernel).contains(GUARD);
+
+        kernel = "";
+        var second = start(task.config());
+        assertThat(kernel).contains(GUARD);
+
+        second.cleanup(task.config().containerId());
+        assertThat(kernel).doesNotContain("drop");
+        second.close();
+        assertThat(kernel).contains("delete table");
+    }
+
+    @Test
+    void shouldRestoreDeletedRulesOrElseKillOnlyProtectedTasks() {
+        var firewall = start();
+        var guarded = task(1000, 31_000, PROTECT);
+        var plain = task(1000, 31_001, Map.of());
+        firewall.prepare(guarded);
+        firewall.prepare(plain);
+
+        kernel = "";
+        nanos.addAndGet(HostTable.CHECK_NANOS);
+        assertThat(firewall.watch(guarded.config().containerId())).isEmpty();
+        assertThat(kernel).contains(GUARD);
+
+        broken = true;
+        nanos.addAndGet(HostTable.CHECK_NANOS);
+        assertThat(firewall.watch(guarded.config().containerId())).isPresent();
+        assertThat(firewall.watch(plain.config().containerId())).isEmpty();
+        assertThat(firewall.problem().orElseThrow()).contains("nft is missing");
+        assertThat(firewall.prepare(task(1000, 31_002, PROTECT))).isInstanceOf(Preparation.Refused.class);
+        assertThat(firewall.prepare(task(1001, 31_003, Map.of()))).isInstanceOf(Preparation.Isolation.class);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            0    | 31000 | MOORAGE_PROTECT_ALLOW       |                         | other than root
+            1000 | 80    | MOORAGE_PROTECT_ALLOW       |                         | lowest-port
+            1000 | 31000 | MOORAGE_PROTECT_PORTS       | yes                     | true or false
+            1000 | 31000 | MOORAGE_PROTECT_ALLOW       | 10.0.0.1; flush ruleset | IPv4 networks
+            1000 | 31000 | MOORAGE_PROTECT_ALLOW       | 10.0.0.0/33             | IPv4 networks
+            1000 | 31000 | MOORAGE_PROTECT_EXTRA_PORTS | 30000-70000             | ports such as
+            1000 | 31000 | MOORAGE_PROTECT_EXTRA_PORTS | 30001-30000             | ports such as
+            """)
+    void shouldRejectWhatItCannotProtect(int uid, int port, String name, String value, String cause) {
+        var variables = new TreeMap<>(PROTECT);
+        variables.put(name, value == null ? "" : value);
+
+        assertThat(start().prepare(task(uid, port, variables)))
+                .isInstanceOfSatisfying(
+                        Preparation.Refused.class,
+                        refused -> assertThat(refused.sentence()).contains(cause));
+    }
+
+    @Test
+    void shouldPassOnlyABoundedListOfNetworksToTheScript() {
+        var firewall = start();
+        var random = new Random(1);
+        var networks = "10.1.0.0/16,".repeat(Protection.ENTRIES_MAX) + "10.2.0.1";
+        assertThat(firewall.prepare(allowing(networks))).isInstanceOf(Preparation.Refused.class);
+        int accepted = 0;
+        for (int i = 0; i < 200; i++) {
+            var text = new StringBuilder("10.1.0.0/16, 10.2.0.1");
+            text.insert(random.nextInt(text.length() + 1), "19 ,./;\n{}$#a".charAt(random.nextInt(13)));
+            var task = allowing(text.toString());
+            if (firewall.prepare(task) instanceof Preparation.Isolation) {
+                accepted++;
+                assertThat(kernel.lines().filter(line -> line.contains("ackseq 0")))
+                        .as(text.toString())
+                        .hasSize(4)
+                        .allMatch(line -> line.matches(".* ackseq 0 ip saddr [0-9./]+ (accept|update @.*)"));
+            }
+            firewall.cleanup(task.config().containerId());
+        }
+        assertThat(accepted).isBetween(1, 199);
+    }
+
+    private Launch allowing(String networks) {
+        return task(1000, 31_000, Map.of(Protection.REQUEST, "true", Protection.ALLOW, networks));
+    }
+
+    private Launch task(int uid, int port, Map<String, String> variables) {
+        var plain = launch(TaskRuntime.PROCESS);
+        TaskInfo task = plain.config().task().toBuilder()
+                .resources(Resources.of(1, 32, 0).with(Resources.PORTS, Ranges.of(port, port)))
+                .build();
+        var config = plain.config().withTask(task).withEnvironment(new TreeMap<>(variables));
+        return new Launch(config, plain.limits(), OptionalInt.of(uid), Map.of(), List.of());
+    }
+}

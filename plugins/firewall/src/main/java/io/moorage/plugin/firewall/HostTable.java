@@ -1,0 +1,101 @@
+package io.moorage.plugin.firewall;
+
+import io.moorage.api.ContainerId;
+import java.io.IOException;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.function.LongSupplier;
+
+/** Keeps the kernel's table equal to the {@link Ruleset} of the current tasks. Thread-safe. */
+final class HostTable {
+    static final long CHECK_NANOS = 2_000_000_000L;
+
+    private final Ruleset ruleset;
+    private final Nftables nftables;
+    private final LongSupplier nanos;
+    private final Map<ContainerId, Ruleset.Task> tasks =
+            new ConcurrentSkipListMap<>(Comparator.comparing(ContainerId::value));
+
+    /** A user stays after its last task, so that short tasks do not reload the table. */
+    private final SortedSet<Integer> users = new TreeSet<>();
+
+    private String loaded = "";
+    private String listing = "";
+    private long checkedAt;
+    private Optional<String> failure = Optional.empty();
+
+    HostTable(Ruleset ruleset, Nftables nftables, LongSupplier nanos) {
+        this.ruleset = ruleset;
+        this.nftables = nftables;
+        this.nanos = nanos;
+    }
+
+    /** Adds tasks, and returns why the rules are not in effect if they are not. */
+    synchronized Optional<String> add(Map<ContainerId, Ruleset.Task> added) {
+        tasks.putAll(added);
+        added.values().forEach(task -> users.add(task.uid()));
+        return update(added.values().stream().anyMatch(task -> task.protection().isPresent()));
+    }
+
+    synchronized void remove(ContainerId id) {
+        if (tasks.remove(id) != null) {
+            update(false);
+        }
+    }
+
+    /** Never blocks. */
+    Optional<Ruleset.Task> find(ContainerId id) {
+        return Optional.ofNullable(tasks.get(id));
+    }
+
+    /** Restores rules that another program has changed, and returns why that failed if it did. */
+    synchronized Optional<String> check() {
+        return failure.isPresent() || (!users.isEmpty() && nanos.getAsLong() - checkedAt >= CHECK_NANOS)
+                ? update(true)
+                : failure;
+    }
+
+    /** Deletes the table unless tasks need it. Those stay protected while no agent runs. */
+    synchronized void close() {
+        if (tasks.isEmpty() && !users.isEmpty()) {
+            users.clear();
+            update(false);
+        }
+    }
+
+    private Optional<String> update(boolean compare) {
+        var script = ruleset.script(users, tasks.values());
+        if (script.equals(loaded) && !compare) {
+            return failure;
+        }
+        try {
+            if (!script.equals(loaded) || failure.isPresent() || !intact()) {
+                loaded = script;
+                nftables.run(List.of(), script);
+                listing = users.isEmpty() ? "" : list();
+            }
+            failure = Optional.empty();
+        } catch (IOException e) {
+            failure = Optional.of("%s. The agent must run as root, with nftables installed".formatted(e.getMessage()));
+        }
+        checkedAt = nanos.getAsLong();
+        return failure;
+    }
+
+    private boolean intact() {
+        try {
+            return list().equals(listing);
+        } catch (IOException deleted) {
+            return false;
+        }
+    }
+
+    private String list() throws IOException {
+        return nftables.run(List.of(), "list table inet %s\n".formatted(ruleset.table()));
+    }
+}

@@ -1,0 +1,144 @@
+package io.moorage.plugin.firewall;
+
+import io.moorage.api.Resources;
+import io.moorage.api.Value.Ranges;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * The nftables script for the tasks of one agent; see docs/extend/adr/0023-protected-ports.md.
+ *
+ * <p>A SYN's acknowledgment number has no meaning in TCP, and only a privileged process can choose it. The sending host
+ * writes the user ID there, which is the <em>tag</em>, and the receiving host compares it with the port's user.
+ *
+ * @param table the name of the agent's table
+ * @param lowestPort connections to lower ports get no tag
+ * @param ephemeral the ports that the kernel gives to a listener that asks for any
+ */
+record Ruleset(String table, long lowestPort, Ranges ephemeral) {
+    private static final String SYN = "tcp flags & (syn | ack) == syn";
+    private static final String SYN_ACK = "tcp flags & (syn | ack) == syn | ack";
+    private static final List<String> FAMILIES = List.of("ip", "ip6");
+
+    /** A task that does not run as root, with the ports from its offer. */
+    record Task(int uid, Ranges ports, Optional<Protection> protection) {}
+
+    /** Returns a script that replaces the rules in one transaction. The sets keep what they have recorded. */
+    String script(SortedSet<Integer> users, Collection<Task> tasks) {
+        if (users.isEmpty()) {
+            return "add table inet %1$s\ndelete table inet %1$s\n".formatted(table);
+        }
+        var owners = tasks.stream()
+                .filter(task -> task.protection().isPresent())
+                .map(Task::uid)
+                .collect(Collectors.toCollection(TreeSet::new));
+        var script = new Script();
+        script.rule("input", SYN + " jump request");
+        script.rule("output", SYN_ACK + " jump reply");
+        script.rule("output", "%s tcp dport >= %d jump tag".formatted(SYN, lowestPort));
+        users.forEach(uid -> script.rule("tag", "meta skuid %1$d tcp ackseq set %1$d accept".formatted(uid)));
+        for (int uid : owners) {
+            var own = tasks.stream().filter(task -> task.uid() == uid).toList();
+            guardOtherPorts(script, uid, own);
+        }
+        tasks.forEach(task -> task.protection().ifPresent(request -> guardOfferedPorts(script, task, request)));
+        // Only a SYN cookie has no socket, and so no user. It is sent once earlier replies have recorded the listener.
+        script.rule("reply", "meta skuid != 4294967295 accept");
+        owners.forEach(uid -> script.rule("reply", "tcp sport @listeners_%1$d jump check_%1$d".formatted(uid)));
+        return script.toString();
+    }
+
+    private static void guardOfferedPorts(Script script, Task task, Protection request) {
+        if (task.ports().count() > 0) {
+            var ports = set(task.ports());
+            request.allowed()
+                    .forEach(network -> script.rule(
+                            "request", "tcp dport %s tcp ackseq 0 ip saddr %s accept".formatted(ports, network)));
+            script.rule("request", "tcp dport %s tcp ackseq != %d drop".formatted(ports, task.uid()));
+        }
+    }
+
+    /**
+     * Guards the ports that the user's programs choose. A listener's user is known only in its reply, so the request
+     * records whether the connection is admitted, and the reply is dropped if it is not.
+     */
+    private void guardOtherPorts(Script script, int uid, List<Task> tasks) {
+        var requests =
+                tasks.stream().flatMap(task -> task.protection().stream()).toList();
+        var candidates =
+                union(Stream.concat(Stream.of(ephemeral), requests.stream().map(Protection::extraPorts)));
+        var open =
+                union(tasks.stream().filter(task -> task.protection().isEmpty()).map(Task::ports));
+        var ports = candidates.minusUpTo(open).ports();
+        script.set("listeners_" + uid, "inet_service", "2m");
+        for (var family : FAMILIES) {
+            var name = "admitted_%s_%d".formatted(family, uid);
+            var address = family.equals("ip") ? "ipv4_addr" : "ipv6_addr";
+            script.set(name, "%1$s . inet_service . %1$s . inet_service".formatted(address), "5s");
+            var entry = "@%2$s { %1$s saddr . tcp sport . %1$s daddr . tcp dport }".formatted(family, name);
+            script.rule("request", "tcp ackseq %d update %s".formatted(uid, entry));
+            script.rule("request", "tcp ackseq != %d delete %s".formatted(uid, entry));
+            if (family.equals("ip")) {
+                requests.stream()
+                        .flatMap(request -> request.allowed().stream())
+                        .distinct()
+                        .forEach(network ->
+                                script.rule("request", "tcp ackseq 0 ip saddr %s update %s".formatted(network, entry)));
+            }
+            script.rule(
+                    "check_" + uid,
+                    "%1$s daddr . tcp dport . %1$s saddr . tcp sport @%2$s return".formatted(family, name));
+        }
+        script.rule("check_" + uid, "drop");
+        if (ports.count() > 0) {
+            script.rule(
+                    "reply",
+                    "meta skuid %1$d tcp sport %2$s update @listeners_%1$d { tcp sport } jump check_%1$d"
+                            .formatted(uid, set(ports)));
+        }
+    }
+
+    private static Resources union(Stream<Ranges> all) {
+        return Resources.sum(
+                all.map(ports -> Resources.NONE.with(Resources.PORTS, ports)).toList());
+    }
+
+    private static String set(Ranges ports) {
+        return ports.ranges().stream()
+                .map(range -> range.count() == 1 ? Long.toString(range.begin()) : range.begin() + "-" + range.end())
+                .collect(Collectors.joining(", ", "{ ", " }"));
+    }
+
+    /** Commands for nft(8), with the declarations before the rules that use them. */
+    private final class Script {
+        private final SortedSet<String> declarations = new TreeSet<>();
+        private final StringBuilder rules = new StringBuilder();
+
+        Script() {
+            declarations.add("add chain inet %s request\n".formatted(table));
+        }
+
+        void set(String name, String type, String timeout) {
+            declarations.add("add set inet %s %s { type %s; flags dynamic, timeout; timeout %s; size 65536; }\n"
+                    .formatted(table, name, type, timeout));
+        }
+
+        void rule(String chain, String rule) {
+            var hook = chain.matches("input|output") ? " { type filter hook %s priority -10; }".formatted(chain) : "";
+            declarations.add("add chain inet %s %s%s\n".formatted(table, chain, hook));
+            rules.append("add rule inet %s %s %s\n".formatted(table, chain, rule));
+        }
+
+        @Override
+        public String toString() {
+            return "add table inet %1$s\nflush table inet %1$s\n".formatted(table)
+                    + String.join("", declarations)
+                    + rules;
+        }
+    }
+}
