@@ -25,6 +25,6 @@ template:
   endpoints:
     files: "http://{{SERVER_IP}}:{{SERVER_PORT_HTTP}}"
   hints:
-    List the starts: "curl http://{{SERVER_IP}}:{{SERVER_PORT_HTTP}}/starts"
+    List the starts: "moor exec {{SERVER_TASK}} -- curl -s http://{{SERVER_IP}}:{{SERVER_PORT_HTTP}}/starts"
 components:
   worker: {count: 2}

@@ -42,6 +42,18 @@ class WorkloadPageTest extends DetailPageTest {
     }
 
     @Test
+    void shouldShowWhetherThePortsAreProtected() throws IOException {
+        var definition =
+                "{'id':'guarded','user':'nobody','protected':%s,'template':{'components':{'part':{'command':'true','scalable':true,'count':0}}}}";
+        up.api().post(ENGINES, json(definition.formatted(true)));
+        visit("/workloads/engine/guarded");
+        assertThat(page.locator("main")).containsText("Protected from other tenants");
+
+        up.api().put(ENGINES + "/guarded", json(definition.formatted(false)));
+        assertThat(page.locator("main")).containsText("Open to everyone on the network");
+    }
+
+    @Test
     void shouldRestoreAndDeleteTheKeptVolumeOfAService() throws IOException {
         var list = "/moorage/v1/lists/volumes";
         up.services().create(json("""

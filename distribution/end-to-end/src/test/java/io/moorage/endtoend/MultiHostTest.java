@@ -102,13 +102,17 @@ class MultiHostTest {
     }
 
     private static void checkEngine(String run) {
+        cluster.agents().forEach(agent -> agent.output("moor plugin install firewall"));
         var hint = team.output(run)
                 .lines()
-                .filter(line -> line.contains("curl http"))
+                .filter(line -> line.contains("moor exec"))
                 .findFirst()
                 .orElseThrow();
 
-        assertThat(team.output(hint.substring(hint.indexOf("curl")))).contains("Hello from files");
+        assertThat(team.output(hint.substring(hint.indexOf("moor exec")))).contains("Hello from files");
+        assertThat(team.run("curl -sS --connect-timeout 1 " + hint.substring(hint.indexOf("http:")))
+                        .output())
+                .contains("(28)");
         team.output("moor rm files --purge");
     }
 

@@ -183,7 +183,7 @@ final class OfflineHost implements AutoCloseable {
         }
     }
 
-    private static String namespace(ProcessHandle process) {
+    static String namespace(ProcessHandle process) {
         try {
             return Files.readSymbolicLink(Path.of("/proc/" + process.pid() + "/ns/net"))
                     .toString();

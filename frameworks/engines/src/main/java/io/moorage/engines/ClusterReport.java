@@ -6,6 +6,7 @@ import io.moorage.engines.cluster.Cluster;
 import io.moorage.engines.cluster.Clusters;
 import io.moorage.engines.cluster.Controller;
 import io.moorage.engines.cluster.Instance;
+import io.moorage.engines.cluster.PortProtection;
 import io.moorage.engines.model.Component;
 import io.moorage.engines.model.Placeholders;
 import io.moorage.engines.model.Variables;
@@ -28,7 +29,9 @@ record ClusterReport(Clusters clusters, Controller controller, Cluster cluster, 
     Workload build() {
         ObjectNode definition = cluster.definition().deepCopy();
         definition.remove("kind");
-        var report = new Workload(cluster.id(), cluster.role()).definition(definition);
+        var report = new Workload(cluster.id(), cluster.role())
+                .definition(definition)
+                .portsProtected(cluster.protect());
         var instances = clusters.instances(cluster.id());
         instances.forEach(task -> addTask(report, task));
         if (clusters.spec(cluster).revocable()) {
@@ -64,7 +67,7 @@ record ClusterReport(Clusters clusters, Controller controller, Cluster cluster, 
         spec.endpoints()
                 .forEach((name, text) ->
                         Placeholders.fill(text, variables).ifPresent(address -> report.endpoint(name, address)));
-        spec.hints()
+        PortProtection.usableHints(cluster, spec)
                 .forEach((title, text) ->
                         Placeholders.fill(text, variables).ifPresent(command -> report.hint(title, command)));
         return report;

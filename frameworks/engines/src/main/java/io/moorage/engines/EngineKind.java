@@ -5,6 +5,7 @@ import io.moorage.api.Role;
 import io.moorage.engines.cluster.Cluster;
 import io.moorage.engines.cluster.Clusters;
 import io.moorage.engines.cluster.Controller;
+import io.moorage.engines.cluster.PortProtection;
 import io.moorage.engines.model.ClusterReader;
 import io.moorage.engines.model.ClusterSpec;
 import io.moorage.engines.template.Templates;
@@ -57,8 +58,10 @@ record EngineKind(Clusters clusters, Controller controller) implements WorkloadK
             return () -> {};
         }
         var role = spec.hasVolumes() ? PersistentVolumes.roleFor(change.role()) : change.role();
-        var cluster = new Cluster(
-                change.id(), role, template, definition.node(), admit(change, role, spec), Cluster.Phase.ACTIVE);
+        var users = admit(change, role, spec);
+        boolean protect = PortProtection.decide(
+                spec, users, clusters.find(change.id()), change.turn().caller().confined());
+        var cluster = new Cluster(change.id(), role, template, definition.node(), users, Cluster.Phase.ACTIVE, protect);
         conflict(cluster, spec).ifPresent(message -> {
             throw new RejectedException(409, message);
         });

@@ -58,8 +58,10 @@ class DefinitionTest {
         assertThat(engine.names()).containsExactly("server-0", "worker-0", "worker-1");
         assertThat(engine.env("server-0")).containsValue("Hello from c\n");
         assertThat(engine.field("/hints/0/command"))
-                .isEqualTo("curl http://10.0.0.1:%s/starts"
-                        .formatted(engine.env("worker-0").get("SERVER_PORT_HTTP")));
+                .isEqualTo("moor exec %s -- curl -s http://10.0.0.1:%s/starts"
+                        .formatted(
+                                engine.task("server-0").info().taskId().value(),
+                                engine.env("worker-0").get("SERVER_PORT_HTTP")));
     }
 
     @Test

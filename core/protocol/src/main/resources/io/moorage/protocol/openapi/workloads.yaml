@@ -109,6 +109,7 @@ components:
         components: {type: array, items: {$ref: '#/components/schemas/WorkloadComponent'}}
         revocable: {type: boolean, description: Present if the workload has revocable tasks.}
         evictions: {type: integer}
+        protected: {type: boolean, description: Whether only tasks of the same user can connect to its ports. Engines report it.}
         endpoints:
           type: array
           items: {type: object, required: [name, address], properties: {name: {type: string}, address: {type: string}}}

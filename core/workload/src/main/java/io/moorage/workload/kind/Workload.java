@@ -142,6 +142,16 @@ public final class Workload {
         return this;
     }
 
+    /**
+     * Reports whether only tasks of the workload's user can connect to its ports. By default nothing is shown.
+     *
+     * @since 0.3
+     */
+    public Workload portsProtected(boolean protect) {
+        json.put("protected", protect);
+        return this;
+    }
+
     /** Adds the placement report of a component, for {@code moor explain}. */
     public Workload waiting(WaitingWork work) {
         waiting.add(work);

@@ -15,9 +15,16 @@ import java.util.Optional;
  *
  * @param template a copy of the template, so that upgrading the plugin restarts nothing
  * @param users the admitted user of each component that has one
+ * @param protect whether its ports are kept from other users; false in records of release 0.2
  */
 public record Cluster(
-        String id, Role role, JsonNode template, JsonNode definition, Map<String, String> users, Phase phase) {
+        String id,
+        Role role,
+        JsonNode template,
+        JsonNode definition,
+        Map<String, String> users,
+        Phase phase,
+        boolean protect) {
 
     /** Whether the cluster should run. A REMOVED cluster stays stored while it has volumes. */
     public enum Phase {
@@ -27,13 +34,13 @@ public record Cluster(
     }
 
     public Cluster in(Phase next) {
-        return new Cluster(id, role, template, definition, users, next);
+        return new Cluster(id, role, template, definition, users, next, protect);
     }
 
     public Cluster withCount(String component, int count) {
         JsonNode changed = definition.deepCopy();
         changed.withObjectProperty("components").withObjectProperty(component).put("count", count);
-        return new Cluster(id, role, template, changed, users, phase);
+        return new Cluster(id, role, template, changed, users, phase, protect);
     }
 
     public TaskSpec taskSpec(Component component) {

@@ -35,6 +35,9 @@ record TaskFactory(Clusters clusters, Cluster cluster, Component component) {
                 history.readyDigest().isEmpty());
         variables.putAll(Variables.ownAddress(component, place.ip(), place.ports()));
         dependencies().forEach(other -> variables.putAll(other.address()));
+        if (cluster.protect()) {
+            variables.put(PortProtection.REQUEST, "true");
+        }
         var command = Supervisor.command(spec.name(), component.program(), variables);
 
         var name = cluster.id() + "." + place.member().name();
@@ -72,6 +75,9 @@ record TaskFactory(Clusters clusters, Cluster cluster, Component component) {
         var settings = new HashMap<>(Variables.demandedSizes(clusters.spec(cluster), component));
         settings.put("digest", component.digest());
         settings.put("user", cluster.users().getOrDefault(component.name(), ""));
+        if (cluster.protect()) {
+            settings.put("protected", "true");
+        }
         inputs.put(component.name(), digest(settings));
         dependencies()
                 .filter(other -> !other.address().isEmpty())

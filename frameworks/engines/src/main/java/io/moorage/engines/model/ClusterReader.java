@@ -9,6 +9,7 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 
@@ -17,9 +18,10 @@ public final class ClusterReader {
     static final int TASKS_MAX = 2000;
     static final int DEMAND_MAX = 100;
     static final String REVOCABLE = "revocable";
+    private static final String PROTECTED = "protected";
     private static final String COMPONENTS = "components";
     private static final List<String> CLUSTER_FIELDS =
-            List.of("kind", "id", "role", "template", "name", COMPONENTS, "endpoints", "hints");
+            List.of("kind", "id", "role", "template", "name", COMPONENTS, "endpoints", "hints", PROTECTED);
 
     private ClusterReader() {}
 
@@ -34,7 +36,8 @@ public final class ClusterReader {
                 root.text("name", "engine", Cursor.NAME_LENGTH_MAX),
                 Collections.unmodifiableMap(components),
                 root.textByName("endpoints", ComponentReader.ENTRIES_MAX),
-                root.textByName("hints", ComponentReader.ENTRIES_MAX));
+                root.textByName("hints", ComponentReader.ENTRIES_MAX),
+                root.has(PROTECTED) ? Optional.of(root.bool(PROTECTED, false)) : Optional.empty());
         if (!spec.name().matches("[a-z][a-z0-9_-]{0,62}")) {
             root.invalidAt("name", "Must be a lower-case letter and up to 62 more letters, digits, '-' or '_'.");
         }

@@ -2,6 +2,7 @@ package io.moorage.engines.model;
 
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.SortedMap;
 
 /**
@@ -9,12 +10,14 @@ import java.util.SortedMap;
  *
  * @param name the engine's name, such as {@code ray}
  * @param components the components by name, each after those that it depends on
+ * @param protect whether the ports are kept from other users, if the definition or its template specifies it
  */
 public record ClusterSpec(
         String name,
         Map<String, Component> components,
         SortedMap<String, String> endpoints,
-        SortedMap<String, String> hints) {
+        SortedMap<String, String> hints,
+        Optional<Boolean> protect) {
     public Component component(String componentName) {
         return Objects.requireNonNull(components.get(componentName), componentName);
     }

@@ -12,7 +12,7 @@ public final class Placeholders {
 
     private Placeholders() {}
 
-    static List<String> names(String text) {
+    public static List<String> names(String text) {
         return PLACEHOLDER
                 .matcher(text)
                 .results()

@@ -142,6 +142,9 @@ public final class Supervisor {
                 Optional.of("Cannot install %s %s. Check 'version' and the task's stderr."
                         .formatted(engine, program.version()));
             case 72 -> Optional.of("%s is not installed in '%s'. Check 'home'.".formatted(engine, program.home()));
+            case 75 ->
+                Optional.of(
+                        "The agent cannot keep the ports from other tenants. Ask an operator to run 'moor plugin install firewall' on every agent, or set 'protected' to false.");
             case NOT_READY ->
                 Optional.of("It was not ready within %d s. Check the task's stderr, or raise 'readySeconds'."
                         .formatted(program.readySeconds()));

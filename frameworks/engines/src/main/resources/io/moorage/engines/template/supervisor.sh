@@ -103,6 +103,8 @@ stop_engine() {
 }
 
 report 1
+# An agent without the firewall plugin ignores the request.
+[ "$MOORAGE_PROTECT_PORTS" != true ] || [ "$MOORAGE_PORTS_PROTECTED" = true ] || fail 75 "The ports are not protected."
 if [ -n "$ENGINE_JAVA" ] && [ -n "$ENGINE_JAVA_HOME" ]; then
   select_java "$ENGINE_JAVA_HOME"
 elif [ -n "$ENGINE_JAVA" ]; then

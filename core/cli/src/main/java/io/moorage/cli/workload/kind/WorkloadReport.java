@@ -188,9 +188,14 @@ public class WorkloadReport implements Workload {
                 : summary() + ": " + String.join(" ", causes.before(List.of(message())));
     }
 
-    /** Returns one line for each endpoint and hint. */
+    /** Returns a line on who can connect, and one for each endpoint and hint. */
     List<String> usage() {
-        return Stream.concat(pairs("endpoints", "name", "address"), pairs("hints", "title", "command"))
+        var ports = Stream.ofNullable(json.get("protected"))
+                .map(value -> value.asBoolean()
+                        ? "  ports: protected from other tenants; connect from your own tasks or with 'moor exec'"
+                        : "  ports: open to everyone on the network");
+        return Stream.of(ports, pairs("endpoints", "name", "address"), pairs("hints", "title", "command"))
+                .flatMap(lines -> lines)
                 .toList();
     }
 

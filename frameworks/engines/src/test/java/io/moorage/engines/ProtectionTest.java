@@ -1,0 +1,130 @@
+package io.moorage.engines;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.moorage.api.Blob;
+import io.moorage.api.Role;
+import io.moorage.api.tenancy.LaunchPolicy;
+import io.moorage.api.tenancy.LaunchRules;
+import io.moorage.api.tenancy.Requester;
+import io.moorage.engines.cluster.Cluster;
+import io.moorage.engines.cluster.Clusters;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class ProtectionTest {
+    private static final Requester RED = Requester.of(List.of(new Role("red")), LaunchPolicy.NONE);
+    private static final String DIRECT_HINT = "'hints': {'Direct': 'client {{HEAD_IP}}'}";
+
+    private final EngineHost engine = new EngineHost();
+
+    @Test
+    void shouldProtectOnlyTheNewClustersOfConfinedRolesByDefault() {
+        engine.start("");
+        assertProtected(false);
+        engine.host.request("DELETE", EngineHost.PATH + "/c", "");
+        engine.converge();
+
+        engine.host.actAs(RED);
+        engine.start("");
+        engine.host.restart();
+        engine.scale(3, "");
+        engine.converge();
+
+        assertProtected(true);
+    }
+
+    @Test
+    void shouldLeaveTheClusterOfAnUnconfinedCallerOpenUnderALaunchPolicy() {
+        engine.host.actAs(
+                Requester.of(List.of(), new LaunchPolicy(Map.of(), Optional.of(LaunchRules.RESTRICTED), false)));
+
+        engine.start("'role': 'red'");
+
+        assertProtected(false);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void shouldKeepTheStoredChoiceUntilADefinitionChangesIt(boolean protect) {
+        engine.host.actAs(RED);
+        engine.start("'protected': " + protect);
+        var tasks = engine.host.live();
+
+        engine.start("");
+        assertThat(engine.host.live()).isEqualTo(tasks);
+        assertProtected(protect);
+
+        engine.start("'protected': " + !protect);
+        assertThat(engine.host.live()).hasSameSizeAs(tasks).doesNotContainAnyElementsOf(tasks);
+        assertProtected(!protect);
+    }
+
+    @Test
+    void shouldReadAClusterOfRelease02AsOpen() {
+        var record = """
+                {"v": 1, "fields": {"id": "c", "role": "red", "users": {"a": "ann"}, "phase": "ACTIVE",
+                 "template": {"components": {"a": {"command": "serve"}}}, "definition": {}}}""";
+
+        assertThat(new Clusters(Map.of("cluster/c", Blob.utf8(record)))
+                        .find("c")
+                        .map(Cluster::protect))
+                .contains(false);
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "'protected': true",
+                "'protected': true, 'user': 'root'",
+                "'protected': true, 'user': '0:5'",
+                "'protected': true, 'components': {'head': {'user': 'ann'}}",
+                "'protected': true, 'user': 'ann', 'components': {'head': {'user': 'bob'}}",
+                "'protected': true, 'user': 'ann', 'env': {'MOORAGE_PROTECT_PORTS': 'false'}",
+                "'protected': true, 'user': 'ann', 'env': {'MOORAGE_PORTS_PROTECTED': 'true'}",
+                "'protected': 'yes', 'user': 'ann'",
+                "'user': 'ann', 'components': {'head': {'protected': true}}"
+            })
+    void shouldRejectProtectionThatCannotHold(String fields) {
+        var response = engine.submit(fields);
+
+        assertThat(response.status()).isBetween(400, 422);
+        assertThat(response.body().toUtf8()).contains("protected");
+    }
+
+    @Test
+    void shouldFailOnAnAgentThatDoesNotConfirmTheProtection() {
+        engine.submit("'protected': true, 'user': 'ann'");
+        engine.host.settle(2);
+
+        engine.exit(engine.task("head-0"), 75);
+
+        assertThat(engine.field("/state")).isEqualTo("FAILED");
+        assertThat(engine.field("/message")).contains("moor plugin install firewall");
+    }
+
+    @Test
+    void shouldSuggestADirectConnectionOnlyIfANetworkIsAllowed() {
+        engine.host.actAs(RED);
+        engine.start(DIRECT_HINT);
+        assertThat(hints()).containsExactly("Submit");
+
+        engine.start(DIRECT_HINT + ", 'env': {'MOORAGE_PROTECT_ALLOW': '10.1.0.0/16'}");
+        assertThat(hints()).containsExactly("Direct", "Submit");
+    }
+
+    private List<String> hints() {
+        return engine.host.get(EngineHost.PATH + "/c").path("hints").findValuesAsText("title");
+    }
+
+    private void assertProtected(boolean protect) {
+        assertThat(engine.field("/protected")).isEqualTo(Boolean.toString(protect));
+        assertThat(engine.host.live())
+                .isNotEmpty()
+                .allMatch(task -> task.info().command().environment().containsKey("MOORAGE_PROTECT_PORTS") == protect);
+    }
+}
