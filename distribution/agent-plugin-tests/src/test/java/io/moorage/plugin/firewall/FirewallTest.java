@@ -1,6 +1,7 @@
 package io.moorage.plugin.firewall;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.moorage.api.Resources;
 import io.moorage.api.TaskInfo;
@@ -127,6 +128,17 @@ class FirewallTest extends IsolatorContract {
             firewall.cleanup(task.config().containerId());
         }
         assertThat(accepted).isBetween(1, 199);
+    }
+
+    /** Any task can fill a disk. The script is larger than a pipe's buffer. */
+    @Test
+    void shouldRunNftWithoutFiles() throws Exception {
+        var script = "rule\n".repeat(50_000);
+
+        assertThat(Nftables.execute(List.of("sh", "-c", "test -p /dev/stdin && test -p /dev/stdout && wc -l"), script))
+                .containsOnlyOnce("50000");
+        assertThatThrownBy(() -> Nftables.execute(List.of("sh", "-c", "echo denied >&2; exit 1"), script))
+                .hasMessage("nft failed: denied");
     }
 
     private Launch allowing(String networks) {
