@@ -80,6 +80,15 @@ class FirewallTest extends IsolatorContract {
 
         broken = true;
         nanos.addAndGet(HostTable.CHECK_NANOS);
+        assertThat(firewall.watch(guarded.config().containerId())).isEmpty();
+        broken = false;
+        nanos.addAndGet(HostTable.GRACE_NANOS);
+        assertThat(firewall.watch(guarded.config().containerId())).isEmpty();
+
+        broken = true;
+        nanos.addAndGet(HostTable.CHECK_NANOS);
+        assertThat(firewall.watch(guarded.config().containerId())).isEmpty();
+        nanos.addAndGet(HostTable.GRACE_NANOS);
         assertThat(firewall.watch(guarded.config().containerId())).isPresent();
         assertThat(firewall.watch(plain.config().containerId())).isEmpty();
         assertThat(firewall.problem().orElseThrow()).contains("nft is missing");

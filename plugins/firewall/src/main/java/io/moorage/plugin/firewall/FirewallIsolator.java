@@ -212,7 +212,7 @@ public final class FirewallIsolator implements Isolator, Configurable {
         // An exec prefix can join a network after the call of isolate.
         task.ifPresent(found -> tagPrivateNetwork(containerId, found.uid()));
         return task.flatMap(Ruleset.Task::protection)
-                .flatMap(request -> table().check())
+                .flatMap(request -> table().lastingFailure())
                 .map(cause -> Limitation.killed(message(cause)));
     }
 

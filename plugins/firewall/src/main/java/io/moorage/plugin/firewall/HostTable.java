@@ -15,6 +15,9 @@ import java.util.function.LongSupplier;
 final class HostTable {
     static final long CHECK_NANOS = 2_000_000_000L;
 
+    /** On an overloaded host nft can fail or time out, which leaves the rules as they were. */
+    static final long GRACE_NANOS = 60_000_000_000L;
+
     private final Ruleset ruleset;
     private final Nftables nftables;
     private final LongSupplier nanos;
@@ -27,6 +30,7 @@ final class HostTable {
     private String loaded = "";
     private String listing = "";
     private long checkedAt;
+    private long failingSince;
     private Optional<String> failure = Optional.empty();
 
     HostTable(Ruleset ruleset, Nftables nftables, LongSupplier nanos) {
@@ -60,6 +64,11 @@ final class HostTable {
                 : failure;
     }
 
+    /** Like {@link #check}, but returns only a failure that has lasted for the grace period. */
+    synchronized Optional<String> lastingFailure() {
+        return check().filter(cause -> nanos.getAsLong() - failingSince >= GRACE_NANOS);
+    }
+
     /** Deletes the table unless tasks need it. Those stay protected while no agent runs. */
     synchronized void close() {
         if (tasks.isEmpty() && !users.isEmpty()) {
@@ -81,6 +90,9 @@ final class HostTable {
             }
             failure = Optional.empty();
         } catch (IOException e) {
+            if (failure.isEmpty()) {
+                failingSince = nanos.getAsLong();
+            }
             failure = Optional.of("%s. The agent must run as root, with nftables installed".formatted(e.getMessage()));
         }
         checkedAt = nanos.getAsLong();
