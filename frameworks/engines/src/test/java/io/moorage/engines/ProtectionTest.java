@@ -96,6 +96,27 @@ class ProtectionTest {
         assertThat(response.body().toUtf8()).contains("protected");
     }
 
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "ALLOW': '10.1.0.0/33",
+                "ALLOW': '10.1.0.1,",
+                "EXTRA_PORTS': '30001-30000",
+                "EXTRA_PORTS': '70000"
+            })
+    void shouldKeepAClusterRunningIfAChangedListIsInvalid(String variable) {
+        engine.host.actAs(RED);
+        engine.start(
+                "'env': {'MOORAGE_PROTECT_ALLOW': '10.1.0.0/16, 10.2.0.7', 'MOORAGE_PROTECT_EXTRA_PORTS': '23000-23999,25000'}");
+        var running = List.copyOf(engine.host.live());
+
+        var response = engine.submit("'env': {'MOORAGE_PROTECT_%s'}".formatted(variable));
+
+        assertThat(response.status()).isEqualTo(422);
+        assertThat(response.body().toUtf8()).contains("must list up to 32");
+        assertThat(engine.host.live()).isNotEmpty().isEqualTo(running);
+    }
+
     @Test
     void shouldFailOnAnAgentThatDoesNotConfirmTheProtection() {
         engine.submit("'protected': true, 'user': 'ann'");

@@ -9,12 +9,19 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
 
 /** Decides whether the agents' {@code firewall} plugin keeps a cluster's ports from other users. */
 public final class PortProtection {
     static final String REQUEST = "MOORAGE_PROTECT_PORTS";
     private static final String CONFIRMATION = "MOORAGE_PORTS_PROTECTED";
     private static final String ALLOW = "MOORAGE_PROTECT_ALLOW";
+    private static final String EXTRA_PORTS = "MOORAGE_PROTECT_EXTRA_PORTS";
+    private static final int ENTRIES_MAX = 32;
+    private static final String OCTET = "(25[0-5]|2[0-4][0-9]|1[0-9][0-9]|[1-9]?[0-9])";
+    private static final Pattern NETWORK = Pattern.compile("%1$s(\\.%1$s){3}(/(3[0-2]|[12]?[0-9]))?".formatted(OCTET));
+    private static final Pattern PORTS = Pattern.compile("([1-9][0-9]{0,4})(?:-([1-9][0-9]{0,4}))?");
 
     private PortProtection() {}
 
@@ -36,7 +43,11 @@ public final class PortProtection {
                     "Cannot protect the cluster's ports: all components must run as one user other than root. Set 'user', or set 'protected' to false.");
         }
         if (protect) {
-            spec.components().values().forEach(component -> rejectOverrides(component.task()));
+            for (var component : spec.components().values()) {
+                rejectOverrides(component.task());
+                checkList(component.task(), ALLOW, NETWORK.asMatchPredicate(), "IPv4 networks such as 10.1.0.0/16");
+                checkList(component.task(), EXTRA_PORTS, PortProtection::isPortRange, "ports such as 23000-23999");
+            }
         }
         return protect;
     }
@@ -51,6 +62,31 @@ public final class PortProtection {
                                 .formatted(name));
             }
         }
+    }
+
+    /** Repeats the agent plugin's check, which would come only after a running cluster has been stopped for the change. */
+    private static void checkList(TaskSpec task, String name, Predicate<String> valid, String form) {
+        var text = task.env().getOrDefault(name, "");
+        if (text.isBlank() || !Placeholders.names(text).isEmpty()) {
+            return;
+        }
+        var entries = List.of(text.split(",", -1));
+        if (entries.size() > ENTRIES_MAX || !entries.stream().map(String::strip).allMatch(valid)) {
+            throw new RejectedException(
+                    422,
+                    "Cannot protect the cluster's ports: '%s' must list up to %d %s, separated by commas."
+                            .formatted(name, ENTRIES_MAX, form));
+        }
+    }
+
+    private static boolean isPortRange(String text) {
+        var ports = PORTS.matcher(text);
+        if (!ports.matches()) {
+            return false;
+        }
+        int first = Integer.parseInt(ports.group(1));
+        int last = ports.group(2) == null ? first : Integer.parseInt(ports.group(2));
+        return first <= last && last <= 65_535;
     }
 
     /** Returns the hints, without those that would connect from outside to a protected cluster that allows no network. */
