@@ -105,6 +105,8 @@
     <!-- The scheduler classes that frameworks/spark extends, and their Scala. Neither is shipped. -->
     <spark.version>4.3.0</spark.version>
     <scala.version>2.13.18</scala.version>
+    <!-- The filter interface of Spark's web UI, at Spark 4.0's version. Not shipped. -->
+    <servlet.version>5.0.0</servlet.version>
     <quartz.version>2.5.0</quartz.version>
 
     <errorprone.version>2.50.0</errorprone.version>

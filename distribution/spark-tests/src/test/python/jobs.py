@@ -5,7 +5,7 @@ import operator
 import pathlib
 import time
 
-from pyspark import SparkContext, TaskContext
+from pyspark import SparkContext, SparkFiles, TaskContext
 from pyspark.sql import SparkSession
 
 context = SparkContext()
@@ -98,6 +98,42 @@ def streaming():
 def on_executor(*command):
     """Runs a command through the JVM API, so that the executor needs no Python."""
     return list(context._jsc.parallelize([], 1).pipe(" ".join(command)).collect())
+
+
+def service(name):
+    """Py4J cannot call a method of Spark 4.3's SparkEnv, because one of its signatures needs a missing class."""
+    return context._jvm.org.apache.commons.lang3.reflect.FieldUtils.readField(context._jsc.sc().env(), name, True)
+
+
+def publish():
+    """Puts a file on the file server and a block into each block manager, and returns their addresses."""
+    global cached, broadcast
+    spark = context._jvm.org.apache.spark
+    (directory / "private.txt").write_text("payroll")
+    context.addFile(str(directory / "private.txt"))
+    cached = context._jsc.parallelize(["payroll"], 1).cache()
+    cached.count()
+    broadcast = context._jsc.broadcast("payroll")
+
+    def locate(block):
+        holder = service("blockManager").master().getLocations(spark.storage.BlockId.apply(block)).head()
+        return f"{holder.host()}:{holder.port()}:{holder.executorId()}:{block}"
+
+    driver = context.getConf().get("spark.driver.host") + ":" + context.getConf().get("spark.driver.port")
+    blocks = [locate(f"broadcast_{broadcast.id()}_piece0"), locate(f"rdd_{cached.id()}_0")]
+    return " ".join([driver, *blocks, context.uiWebUrl or "none"])
+
+
+def read_published():
+    return context.range(1, numSlices=1).map(lambda _: open(SparkFiles.get("private.txt")).read()).collect()
+
+
+def setting(key):
+    return context.getConf().get(key)
+
+
+def save_secret():
+    (directory / "secret").write_text(service("securityManager").getSecretKey())
 
 
 def large_shuffle(rows):

@@ -13,7 +13,10 @@ final class Application implements AutoCloseable {
     /** The numbers below 1,000, summed by their remainder modulo 3. */
     static final String SUMS = "[(0, 166833), (1, 166167), (2, 166500)]";
 
-    private static final Pattern RESULT = Pattern.compile("result: (.*)\n");
+    static final Path SOURCES = Path.of("src/test/python").toAbsolutePath();
+
+    /** A traceback quotes the line that prints results. */
+    private static final Pattern RESULT = Pattern.compile("(?<!\")result: (.*)\n");
 
     final Child process;
     private final Path directory;
@@ -24,16 +27,20 @@ final class Application implements AutoCloseable {
     }
 
     Application(Spark spark, String master, Path directory, String... properties) throws Exception {
+        this(List.of(), spark, master, directory, SOURCES.resolve("spark.properties"), properties);
+    }
+
+    Application(List<String> launcher, Spark spark, String master, Path directory, Path defaults, String... properties)
+            throws Exception {
         this.directory = directory;
-        var sources = Path.of("src/test/python").toAbsolutePath();
         var arguments = new ArrayList<>(List.of(
                 "--master", master, "--driver-class-path", spark.clientJar().toString()));
-        Collections.addAll(arguments, "--properties-file", sources + "/spark.properties");
+        Collections.addAll(arguments, "--properties-file", defaults.toString());
         for (var property : properties) {
             Collections.addAll(arguments, "--conf", property);
         }
-        arguments.add(sources + "/jobs.py");
-        process = spark.start(directory, "spark-submit", arguments);
+        arguments.add(SOURCES + "/jobs.py");
+        process = spark.start(launcher, directory, "spark-submit", arguments);
     }
 
     String run(String job) throws Exception {

@@ -123,12 +123,20 @@ final class Cluster implements AutoCloseable {
     }
 
     private Child moor(String name, List<String> arguments) throws IOException {
-        var command = new ArrayList<>(
-                List.of(System.getProperty("java.home") + "/bin/java", "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC"));
-        Collections.addAll(command, "-Dmoorage.home=" + (frameworks ? JAR.getParent() : ""), "-jar", JAR.toString());
+        var command = new ArrayList<>(moorCommand(frameworks));
         command.addAll(arguments);
         processes.add(new Child(name, home, Map.of("HOME", home.toString(), "MOOR_MASTER", address), command));
         return processes.getLast();
+    }
+
+    static List<String> moorCommand(boolean frameworks) {
+        return List.of(
+                System.getProperty("java.home") + "/bin/java",
+                "-XX:TieredStopAtLevel=1",
+                "-XX:+UseSerialGC",
+                "-Dmoorage.home=" + (frameworks ? JAR.getParent() : ""),
+                "-jar",
+                JAR.toString());
     }
 
     @Override

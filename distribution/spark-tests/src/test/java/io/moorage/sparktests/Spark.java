@@ -30,9 +30,11 @@ enum Spark {
         this.dockerPrefix = dockerPrefix;
     }
 
+    /** The system property selects another Java than the 17 that {@code ./moor test} finds. */
     static String javaHome() {
         return Objects.requireNonNull(
-                System.getenv("SPARK_JAVA_HOME"), "Set SPARK_JAVA_HOME to Java 17, or run './moor test --full spark'.");
+                System.getProperty("moorage.test.sparkJava", System.getenv("SPARK_JAVA_HOME")),
+                "Set SPARK_JAVA_HOME to Java 17, or run './moor test --full spark'.");
     }
 
     Path clientJar() {
@@ -66,7 +68,13 @@ enum Spark {
 
     /** Starts a script of Spark's {@code bin} directory that listens only on loopback. */
     Child start(Path directory, String script, List<String> arguments) throws Exception {
-        var command = new ArrayList<>(List.of(home() + "/bin/" + script));
+        return start(List.of(), directory, script, arguments);
+    }
+
+    /** Starts the script through a launcher such as {@code env}. */
+    Child start(List<String> launcher, Path directory, String script, List<String> arguments) throws Exception {
+        var command = new ArrayList<>(launcher);
+        command.add(home() + "/bin/" + script);
         command.addAll(arguments);
         return new Child(
                 script + "-" + version,

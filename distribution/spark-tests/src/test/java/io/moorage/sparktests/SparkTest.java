@@ -130,6 +130,7 @@ class SparkTest {
                 directory,
                 spark.dockerPrefix + "image=" + image,
                 spark.dockerPrefix + "volumes=" + volumes,
+                "spark.moorage.protect=true",
                 // Spark 3 does not pass this property to executors on Mesos.
                 "spark.authenticate=" + (spark == Spark.V4),
                 "spark.authenticate.secret=test")) {
@@ -168,6 +169,8 @@ class SparkTest {
                 directory,
                 "spark.moorage.role=analytics",
                 "spark.moorage.executor.revocable=true",
+                "spark.authenticate=true",
+                "spark.authenticate.secret=test",
                 "spark.task.maxFailures=1",
                 "spark.executor.maxNumFailures=1")) {
             var reached = directory.resolve("evicted.reached");

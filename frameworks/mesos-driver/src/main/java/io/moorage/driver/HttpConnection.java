@@ -53,10 +53,20 @@ final class HttpConnection implements Closeable {
 
     /** Sends a protobuf request. The previous response must have been read to its end. */
     Response post(Map<String, String> headers, byte[] body) throws IOException {
-        StringBuilder head = new StringBuilder("POST " + endpoint.getPath() + " HTTP/1.1\r\n")
+        String content = "Content-Type: application/x-protobuf\r\nAccept: application/x-protobuf\r\n"
+                + "Content-Length: " + body.length + "\r\n";
+        return send("POST " + endpoint.getPath(), content, headers, body);
+    }
+
+    Response get(String path, Map<String, String> headers) throws IOException {
+        return send("GET " + path, "Connection: close\r\n", headers, new byte[0]);
+    }
+
+    private Response send(String request, String fixedHeaders, Map<String, String> headers, byte[] body)
+            throws IOException {
+        StringBuilder head = new StringBuilder(request + " HTTP/1.1\r\n")
                 .append("Host: " + endpoint.getAuthority() + "\r\n")
-                .append("Content-Type: application/x-protobuf\r\nAccept: application/x-protobuf\r\n")
-                .append("Content-Length: " + body.length + "\r\n");
+                .append(fixedHeaders);
         headers.forEach((name, value) -> head.append(name + ": " + value + "\r\n"));
         OutputStream out = new BufferedOutputStream(socket.getOutputStream());
         out.write(head.append("\r\n").toString().getBytes(ISO_8859_1));

@@ -52,8 +52,7 @@ public class HttpSchedulerDriver implements InverseOfferDriver {
     @Override
     public Status start() {
         try {
-            boolean tls = environment.getOrDefault("LIBPROCESS_SSL_ENABLED", "").matches("1|true");
-            List<URI> masters = MasterAddresses.parse(master, tls);
+            List<URI> masters = MasterAddresses.parse(master, MasterAddresses.requiresTls(environment));
             return session.start(
                     new Subscriber(session, masters, endpoint -> new Subscription(endpoint, credential, environment)));
         } catch (IOException e) {

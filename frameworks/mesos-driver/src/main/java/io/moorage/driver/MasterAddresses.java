@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.nio.file.Paths;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 
 /** The parser of a driver's {@code master} argument. */
 final class MasterAddresses {
@@ -43,6 +44,10 @@ final class MasterAddresses {
     /** Returns the endpoint that a redirect names. A redirect never turns TLS off. */
     static URI redirect(URI from, String location) throws IOException {
         return endpoint(location, isTls(from) || location.startsWith("https://"));
+    }
+
+    static boolean requiresTls(Map<String, String> environment) {
+        return environment.getOrDefault("LIBPROCESS_SSL_ENABLED", "").matches("1|true");
     }
 
     static boolean isTls(URI endpoint) {

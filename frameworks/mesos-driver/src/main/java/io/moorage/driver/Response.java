@@ -49,7 +49,11 @@ final class Response {
 
     /** Reads the whole body and returns it with the status, for error messages. */
     String describe() throws IOException {
-        return ("HTTP " + status + " " + textUntil(this::bodyByte, -1)).trim();
+        return ("HTTP " + status + " " + text()).trim();
+    }
+
+    String text() throws IOException {
+        return textUntil(this::bodyByte, -1);
     }
 
     /** Reads the next RecordIO record. The end of the stream is an error. */

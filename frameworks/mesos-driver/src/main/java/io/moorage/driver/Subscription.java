@@ -38,11 +38,15 @@ final class Subscription implements Closeable {
         events = new HttpConnection(endpoint);
         calls = new HttpConnection(endpoint);
         if (credential != null) {
-            // The secret's accessor has different types in different Mesos versions.
-            String secret = new String(new ProtoFields(credential.toByteArray()).bytes(2), UTF_8);
-            byte[] login = (credential.getPrincipal() + ":" + secret).getBytes(UTF_8);
-            headers.put("Authorization", "Basic " + Base64.getEncoder().encodeToString(login));
+            headers.put("Authorization", authorization(credential));
         }
+    }
+
+    static String authorization(Credential credential) {
+        // The secret's accessor has different types in different Mesos versions.
+        String secret = new String(new ProtoFields(credential.toByteArray()).bytes(2), UTF_8);
+        byte[] login = (credential.getPrincipal() + ":" + secret).getBytes(UTF_8);
+        return "Basic " + Base64.getEncoder().encodeToString(login);
     }
 
     Response open(byte[] subscribe) throws IOException {

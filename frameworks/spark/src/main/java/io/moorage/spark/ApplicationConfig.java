@@ -17,6 +17,7 @@ import scala.Option;
 /** The Spark properties that describe the framework and the number and size of its executors. */
 final class ApplicationConfig {
     static final String ELASTIC_LABEL = "moorage.tasks.elastic";
+    static final String PROTECT = "spark.moorage.protect";
     static final String DECOMMISSION = "spark.decommission.enabled";
 
     private static final String PREFIX = "spark.moorage.";
@@ -28,6 +29,8 @@ final class ApplicationConfig {
             "connectTimeout",
             "failoverTimeout",
             "elastic",
+            "protect",
+            "ui.passwordFile",
             "executor.home",
             "executor.revocable",
             "docker.image",
@@ -99,6 +102,11 @@ final class ApplicationConfig {
                 throw new UncheckedIOException("Cannot read 'spark.moorage.secretFile': " + e, e);
             }
         });
+    }
+
+    /** Returns whether the application is protected from other tenants; empty if that depends on its credential. */
+    Optional<Boolean> protect() {
+        return get(PROTECT).map(value -> flag("protect", false));
     }
 
     /** Returns whether executors run on revocable resources. */

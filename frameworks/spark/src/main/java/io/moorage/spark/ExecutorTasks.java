@@ -10,7 +10,9 @@ import org.apache.mesos.Protos.CommandInfo;
 import org.apache.mesos.Protos.ContainerInfo;
 import org.apache.mesos.Protos.Environment;
 import org.apache.mesos.Protos.Offer;
+import org.apache.mesos.Protos.Secret;
 import org.apache.mesos.Protos.TaskInfo;
+import org.apache.mesos.protobuf.ByteString;
 import org.apache.spark.SparkConf;
 import org.apache.spark.SparkContext;
 import org.apache.spark.rpc.RpcEndpointAddress;
@@ -42,6 +44,8 @@ final class ExecutorTasks {
             "-Dspark.storage.decommission.enabled=true",
             "-Dspark.storage.decommission.replicationReattemptInterval=1s");
 
+    private static final String AUTH_SECRET = "_SPARK_AUTH_SECRET";
+
     private final SparkContext context;
     private final ApplicationConfig config;
     private final Optional<ContainerInfo> container;
@@ -61,15 +65,27 @@ final class ExecutorTasks {
                 .map(argument -> "'" + argument.replace("'", "'\\''") + "'")
                 .collect(Collectors.joining(" "));
         var command = CommandInfo.newBuilder().setValue(SCRIPT + arguments);
-        environment()
-                .forEach((name, value) -> command.getEnvironmentBuilder()
-                        .addVariables(
-                                Environment.Variable.newBuilder().setName(name).setValue(value)));
+        environment().forEach((name, value) -> command.getEnvironmentBuilder().addVariables(variable(name, value)));
         var task = TaskInfo.newBuilder()
                 .setName(context.appName() + " " + executorId)
                 .setCommand(command);
         container.ifPresent(task::setContainer);
         return task;
+    }
+
+    /** The master stores a secret variable encrypted, and no endpoint returns it. Release 0.1 rejects it. */
+    private Environment.Variable variable(String name, String value) {
+        var variable = Environment.Variable.newBuilder().setName(name);
+        boolean secret = name.equals(AUTH_SECRET) || name.startsWith("_SPARK_SSL_");
+        if (!secret || value.isEmpty() || !config.protect().orElse(false)) {
+            return variable.setValue(value).build();
+        }
+        variable.setType(Environment.Variable.Type.SECRET)
+                .getSecretBuilder()
+                .setType(Secret.Type.VALUE)
+                .getValueBuilder()
+                .setData(ByteString.copyFromUtf8(value));
+        return variable.build();
     }
 
     private List<String> arguments(String executorId, Offer offer) {
@@ -114,7 +130,7 @@ final class ExecutorTasks {
         config.get("spark.executor.extraLibraryPath").ifPresent(path -> environment.put("LD_LIBRARY_PATH", path));
         var security = context.env().securityManager();
         if (security.isAuthenticationEnabled()) {
-            environment.put("_SPARK_AUTH_SECRET", security.getSecretKey());
+            environment.put(AUTH_SECRET, security.getSecretKey());
         }
         environment.putAll(CollectionConverters.asJava(security.getEnvironmentForSslRpcPasswords()));
         environment.putAll(CollectionConverters.asJava(context.executorEnvs()));

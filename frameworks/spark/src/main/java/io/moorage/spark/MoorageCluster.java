@@ -23,6 +23,7 @@ public final class MoorageCluster implements ExternalClusterManager {
                     "Cannot use %s with Spark %s: it needs Spark 4. Use mesos:// with 'moor classpath mesos'."
                             .formatted(SCHEME, context.version()));
         }
+        DriverProtection.apply(context, master.substring(SCHEME.length()));
         return new TaskSchedulerImpl(context);
     }
 
