@@ -42,7 +42,8 @@ public final class RightsQuery {
                         throw new IOException(response.describe());
                     }
                     // During an upgrade, another master may have the route.
-                    rejected = true;
+                    // A master that is cut off may not know a new token, so a 401 counts only if all masters respond.
+                    rejected |= response.status() != 401;
                 } catch (IOException e) {
                     problem = e;
                 }

@@ -43,7 +43,13 @@ class RightsQueryTest {
     @Test
     void shouldReturnNothingIfTheRequestIsRejected() throws Exception {
         assertThat(fetch(master(404), LONG)).isEmpty();
-        assertThat(fetch(master(503) + "," + master(401), LONG)).isEmpty();
+        assertThat(fetch(master(503) + "," + master(404), LONG)).isEmpty();
+        assertThat(fetch(master(401) + "," + master(401), LONG)).isEmpty();
+    }
+
+    @Test
+    void shouldNotTrustOneMasterThatDoesNotKnowTheTokenWhileAnotherIsUnavailable() throws Exception {
+        assertThat(fetch(master(401, 401) + "," + master(503, 200), LONG)).contains(LOGIN);
     }
 
     @Test
