@@ -2,6 +2,7 @@
 
 import itertools
 import operator
+import os
 import pathlib
 import time
 
@@ -93,6 +94,15 @@ def streaming():
     sink = sink.option("checkpointLocation", str(directory / "checkpoint"))
     sink.trigger(availableNow=True).start().awaitTermination()
     return query("SELECT * FROM counts")
+
+
+def session_leader():
+    """Returns the program that leads the session of a Python worker."""
+
+    def look(_):
+        return pathlib.Path(f"/proc/{os.getsid(0)}/comm").read_text().strip()
+
+    return context.range(1, numSlices=1).map(look).first()
 
 
 def on_executor(*command):

@@ -185,6 +185,8 @@ class SparkTest {
             }
             assertThat(isRevocable(onlyExecutor(app))).isFalse();
             release(app, "evicted");
+            // The race with a Python worker's exit is rare, so also check that the agent's SIGTERM cannot reach one.
+            assertThat(app.run("session_leader")).isEqualTo("java");
             app.stop();
         }
     }

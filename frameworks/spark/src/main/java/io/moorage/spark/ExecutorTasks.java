@@ -22,7 +22,12 @@ import scala.jdk.javaapi.CollectionConverters;
 
 /** The command, environment and container of an application's executors. */
 final class ExecutorTasks {
-    /** Resolves the paths that only the agent or image knows. Skipping bin/spark-class saves starting a second JVM. */
+    /**
+     * Resolves the paths that only the agent or image knows. Skipping bin/spark-class saves starting a second JVM.
+     *
+     * <p>Only the JVM may get SIGTERM: a Python worker that died before the JVM began to shut down would count as a failed
+     * task. The JVM therefore runs in a session that the agent spares, and the shell forwards the signal.
+     */
     private static final String SCRIPT = """
             export SPARK_HOME="${SPARK_HOME:-/opt/spark}" SPARK_LOCAL_DIRS="${SPARK_LOCAL_DIRS:-$MESOS_SANDBOX}"
             if [ ! -d "$SPARK_HOME/jars" ]; then
@@ -33,7 +38,13 @@ final class ExecutorTasks {
             [ -x "$java" ] || java=java
             path=${SPARK_EXECUTOR_CLASSPATH:+$SPARK_EXECUTOR_CLASSPATH:}$SPARK_HOME/conf:$SPARK_HOME/jars/*
             path=$path${HADOOP_CONF_DIR:+:$HADOOP_CONF_DIR}${SPARK_DIST_CLASSPATH:+:$SPARK_DIST_CLASSPATH}
-            exec "$java" -cp "$path"\s""";
+            $(command -v setsid) "$java" -cp "$path" "$@" &
+            jvm=$!
+            trap 'signalled=1; kill $jvm' TERM
+            trap signalled=1 USR2
+            while signalled=; wait $jvm; status=$?; [ -n "$signalled" ]; do :; done
+            exit $status
+            """;
 
     /**
      * Defaults for executors only, which the application's properties override. In the driver, they would also change how
@@ -64,7 +75,7 @@ final class ExecutorTasks {
         var arguments = arguments(executorId, offer).stream()
                 .map(argument -> "'" + argument.replace("'", "'\\''") + "'")
                 .collect(Collectors.joining(" "));
-        var command = CommandInfo.newBuilder().setValue(SCRIPT + arguments);
+        var command = CommandInfo.newBuilder().setValue("set -- " + arguments + "\n" + SCRIPT);
         environment().forEach((name, value) -> command.getEnvironmentBuilder().addVariables(variable(name, value)));
         var task = TaskInfo.newBuilder()
                 .setName(context.appName() + " " + executorId)
@@ -115,7 +126,7 @@ final class ExecutorTasks {
     }
 
     private Map<String, String> environment() {
-        var environment = new TreeMap<String, String>();
+        var environment = new TreeMap<>(Map.of("MOORAGE_SIGTERM", "session"));
         if (container.isEmpty()) {
             // The agent's own runtime may be too new for Spark, or lack modules that it needs.
             environment.put("JAVA_HOME", System.getProperty("java.home"));
