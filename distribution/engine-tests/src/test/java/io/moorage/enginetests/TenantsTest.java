@@ -146,6 +146,7 @@ class TenantsTest {
                         """, "exitCode: 42", CURL_TIMEOUT),
                 new Probe("get \"$webhdfs/table?op=OPEN\"", "salaries", CURL_TIMEOUT),
                 new Probe("""
+                        echo '<configuration/>' >core-site.xml
                         java hadoop org.apache.hadoop.fs.FsShell -Dipc.client.connect.timeout=5000 \\
                           -Dipc.client.connect.max.retries.on.timeouts=0 -cat $hdfs/table
                         """, "salaries", JAVA_TIMEOUT));
@@ -229,7 +230,7 @@ class TenantsTest {
                 engines=%s
                 get() { curl -sSL --noproxy '*' --connect-timeout 5 "$@"; }
                 post() { get "$1" -H 'Content-Type: application/json' -d "$2"; }
-                java() { jars="$engines/$1/lib/*"; shift; %s/java -XX:TieredStopAtLevel=1 -Xmx200m -cp "$jars" "$@"; }
+                java() { jars="$engines/$1/lib/*"; shift; %s/java -XX:TieredStopAtLevel=1 -Xmx200m -cp ".:$jars" "$@"; }
                 """.formatted(cluster.directory, java17());
     }
 
