@@ -395,7 +395,9 @@ class HealthCheckerTest {
     @Test
     void shouldReportHealthOnlyOnceAllChecksPass() throws Exception {
         // given
-        var first = task(command("touch first"), LATE, 0);
+        // A check that still runs after the test must not create a file in the directory that is being deleted.
+        Files.createFile(sandbox.resolve("unchecked"));
+        var first = task(command("test -e first || mv unchecked first"), LATE, 0);
         var second = task(command("test -e first || exit 1; test -e second || exit 2"), LATE, 0);
         var checks = List.of(
                 first.task().healthChecks().getFirst(),
