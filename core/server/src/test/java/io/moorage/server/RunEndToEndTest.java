@@ -144,7 +144,9 @@ class RunEndToEndTest {
         for (var other : List.of("/", "", "/saved/..", "sub", "/saved/apps")) {
             assertThat(Terminal.at(up).run("rm", other).exitCode()).as(other).isOne();
         }
-        assertThat(Terminal.at(up).run("rm", "saved").output())
+        var removed = Terminal.at(up).run("rm", "saved");
+        assertThat(removed.output())
+                .as(removed.errors())
                 .contains("Removed /saved/sub/idle.", "moor volume restore /saved/data", "Removed group /saved.");
         assertThat(Terminal.at(up).run("rm", "/purged/", "--purge").output()).endsWith("Removed group /purged.\n");
 

@@ -27,7 +27,8 @@ public final class RmVerb extends AskingVerb {
     @Override
     protected ExitCode run() throws InterruptedException {
         var resolver = new WorkloadResolver(master());
-        var found = resolver.findIfPresent(id, report -> true);
+        var found = resolver.findIfPresent(
+                id, report -> true, () -> ServiceGroup.find(master(), id).isPresent());
         var volumes = new VolumeCommands(this, master());
         if (found.isEmpty() && purge && volumes.hasKept(id)) {
             volumes.destroy(id);

@@ -18,6 +18,7 @@ import io.moorage.cli.workload.service.Services;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -71,6 +72,11 @@ public final class WorkloadResolver {
 
     /** Returns empty if nothing matches. Still fails if the ID is ambiguous or a plugin is unavailable. */
     Optional<Workload> findIfPresent(String text, Predicate<WorkloadReport> useReport) {
+        return findIfPresent(text, useReport, () -> false);
+    }
+
+    /** Does the same, but ignores matching tasks if {@code namesGroup} holds, because their IDs begin with their group's. */
+    Optional<Workload> findIfPresent(String text, Predicate<WorkloadReport> useReport, BooleanSupplier namesGroup) {
         var unavailable = new ArrayList<FailedException>();
         var served = KindClient.all(master, unavailable::add);
         var reports = reports(served, text, unavailable::add);
@@ -83,7 +89,13 @@ public final class WorkloadResolver {
                     return exact(kind.search(id), id).stream().findFirst();
                 })
                 .or(() -> named.map(Pod::orReport))
-                .or(() -> only(text, search(served, text, reports, unavailable)));
+                .or(() -> {
+                    var matches = new ArrayList<>(search(served, text, reports, unavailable));
+                    if (matches.stream().anyMatch(SingleTask.class::isInstance) && namesGroup.getAsBoolean()) {
+                        matches.removeIf(SingleTask.class::isInstance);
+                    }
+                    return only(text, matches);
+                });
     }
 
     /** Returns the reports for {@code KIND:ID}, or for a plain ID of a kind that is not bundled. */
