@@ -74,7 +74,8 @@ class BinaryCompatibilityTest {
         options.setNewClassPath(List.of(current.toString()));
         options.setNoAnnotations(true);
         options.getIgnoreMissingClasses()
-                .setIgnoreMissingClassRegularExpression(List.of(Pattern.compile("(org[.]apache|scala)[.].*")));
+                .setIgnoreMissingClassRegularExpression(
+                        List.of(Pattern.compile("(org[.]apache|scala|jakarta[.]servlet)[.].*")));
         // Compatible by JLS 13.5, like a new default method: every released implementation overrides the method.
         options.addOverrideCompatibilityChange(new JarArchiveComparatorOptions.OverrideCompatibilityChange(
                 JApiCompatibilityChangeType.METHOD_ABSTRACT_NOW_DEFAULT, true, true, JApiSemanticVersionLevel.MINOR));
