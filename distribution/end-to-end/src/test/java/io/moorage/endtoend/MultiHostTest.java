@@ -105,7 +105,7 @@ class MultiHostTest {
         cluster.agents().forEach(agent -> agent.output("moor plugin install firewall"));
         var hint = team.output(run)
                 .lines()
-                .filter(line -> line.contains("moor exec"))
+                .filter(line -> line.contains(" -- curl "))
                 .findFirst()
                 .orElseThrow();
 
