@@ -170,6 +170,7 @@ class ForwarderTest {
 
         run("sh", "-c", "kill -STOP " + pid);
         try {
+            Await.until("every thread of the forwarder has stopped", () -> isStopped(pid));
             sendAndClose(denied);
             sendAndClose(allowed);
         } finally {
@@ -211,6 +212,20 @@ class ForwarderTest {
             forwarder.serve(table);
             return true;
         });
+    }
+
+    /** {@code kill} returns before the threads have received the signal. */
+    private static boolean isStopped(long pid) {
+        try (var threads = Files.list(Path.of("/proc/" + pid + "/task"))) {
+            for (var thread : threads.toList()) {
+                if (!Files.readString(thread.resolve("status")).contains("T (stopped)")) {
+                    return false;
+                }
+            }
+            return true;
+        } catch (IOException threadExited) {
+            return false;
+        }
     }
 
     private static void sendAndClose(int uid) throws Exception {
