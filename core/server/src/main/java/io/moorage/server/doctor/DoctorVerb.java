@@ -240,6 +240,7 @@ public final class DoctorVerb extends AskingVerb {
         }
         // Docker and root are optional, so these do not change the exit code.
         AgentRuntimes.warnings(agents).forEach(warning -> findings.add(new Finding(true, true, "runtimes", warning)));
+        FirewallCheck.warning(agents).ifPresent(warning -> findings.add(new Finding(true, true, "firewall", warning)));
     }
 
     /** Tasks run without reclaim too, so this does not change the exit code. */

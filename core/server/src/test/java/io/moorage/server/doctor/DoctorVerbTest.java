@@ -61,6 +61,18 @@ class DoctorVerbTest {
     }
 
     @Test
+    void shouldWarnOfAMissingFirewallOnlyIfOtherAgentsHaveIt() throws IOException {
+        var state = """
+                {"agents": [{"hostname": "a", "plugins": [{"id": "%s"}]}, {"hostname": "b", "plugins": []}]}""";
+
+        master.answerNow("GET /moorage/v1/state", 200, state.formatted("firewall"));
+        assertThat(terminal.run("doctor").output()).contains("warn firewall missing on b, where");
+
+        master.answerNow("GET /moorage/v1/state", 200, state.formatted("gpu"));
+        assertThat(terminal.run("doctor").output()).doesNotContain("firewall");
+    }
+
+    @Test
     void shouldSayWhichMastersDoNotAnswer() throws IOException {
         // given
         master.answerNow(
