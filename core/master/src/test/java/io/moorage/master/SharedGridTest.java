@@ -45,6 +45,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Three masters in this process that share one Hazelcast grid. */
+@Tag("full")
 @Tag("faults")
 class SharedGridTest {
     private static final Duration JOIN_MAX = Duration.ofSeconds(60);
@@ -96,8 +97,6 @@ class SharedGridTest {
     }
 
     @Test
-    @Tag("full")
-    @Tag("faults")
     void shouldSurviveTheLossOfTheGridAndRejectReadsWhenCutOff(@TempDir Path data) throws Exception {
         try (var masters = new SeveralMasters(data, address -> Map.of(), SharedGridTest::withGrid)) {
             var leader = masters.leader();
@@ -128,8 +127,6 @@ class SharedGridTest {
     }
 
     @Test
-    @Tag("full")
-    @Tag("faults")
     void shouldFormOverTlsAndAdmitOnlyMasters(@TempDir Path data) throws Exception {
         var file = data.resolve("cluster.secret");
         var secret = ClusterSecret.create(file);
@@ -169,8 +166,6 @@ class SharedGridTest {
     }
 
     @Test
-    @Tag("full")
-    @Tag("faults")
     void shouldCopyTasksAndHistoryToAnAddedMasterAndDropARemovedOne(@TempDir Path data) throws Exception {
         var addresses = SeveralMasters.freePlaces(2);
         var framework = new TaskLauncher("finished", "running");
