@@ -49,7 +49,7 @@ class WorkloadPageTest extends DetailPageTest {
         visit("/workloads/engine/guarded");
         assertThat(page.locator("main")).containsText("Protected from other tenants");
 
-        up.api().put(ENGINES + "/guarded", json(definition.formatted(false)));
+        up.api().post(ENGINES, json(definition.formatted(false)));
         assertThat(page.locator("main")).containsText("Open to everyone on the network");
     }
 

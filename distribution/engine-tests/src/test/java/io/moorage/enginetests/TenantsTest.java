@@ -45,6 +45,10 @@ class TenantsTest {
     private static final Pattern ENDPOINT = Pattern.compile("(?m)^  ([a-z]+): +(\\w+://\\S+)$");
     private static final String CURL_TIMEOUT = "curl: (28)";
     private static final String JAVA_TIMEOUT = "ConnectTimeoutException";
+
+    /** A connect timeout is an InterruptedIOException, whose message Hadoop's shell omits. */
+    private static final String HADOOP_TIMEOUT = "cat: Interrupted";
+
     private static final long CAP_SETUID = 1 << 7;
     private static final long CAP_NET_RAW = 1 << 13;
 
@@ -149,7 +153,7 @@ class TenantsTest {
                         echo '<configuration/>' >core-site.xml
                         java hadoop org.apache.hadoop.fs.FsShell -Dipc.client.connect.timeout=5000 \\
                           -Dipc.client.connect.max.retries.on.timeouts=0 -cat $hdfs/table
-                        """, "salaries", JAVA_TIMEOUT));
+                        """, "salaries", HADOOP_TIMEOUT));
     }
 
     @Test
