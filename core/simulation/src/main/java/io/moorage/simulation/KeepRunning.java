@@ -114,6 +114,7 @@ public record KeepRunning(String name, Role role, String command, Resources reso
                 case SchedulerEvent.UpdateRefused refused -> {}
                 case SchedulerEvent.ExecutorMessage message -> {}
                 case SchedulerEvent.ExecutorExited exited -> {}
+                case SchedulerEvent.CapacitySurveyed surveyed -> {}
                 case SchedulerEvent.AgentsChanged changed -> {}
                 case SchedulerEvent.ReleaseRequested release -> {}
                 case SchedulerEvent.Failure failure -> {}

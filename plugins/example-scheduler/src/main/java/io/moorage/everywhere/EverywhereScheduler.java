@@ -103,6 +103,7 @@ final class EverywhereScheduler implements Scheduler {
             case UpdateOperationStatus update -> {} // this scheduler reserves nothing
             case SchedulerEvent.ExecutorMessage message -> {}
             case SchedulerEvent.ExecutorExited exited -> {}
+            case SchedulerEvent.CapacitySurveyed surveyed -> {}
             case SchedulerEvent.AgentsChanged changed -> {}
             case SchedulerEvent.ReleaseRequested release -> {} // this scheduler has no elastic tasks
             case UpdateRefused refused -> {} // this scheduler never sends UpdateFramework

@@ -636,6 +636,10 @@ public final class SchedulerHost {
             case SchedulerCall.CancelTimer timer -> clock.cancelTimer(timer.name());
             case SchedulerCall.Respond respond -> responses.put(respond.requestId(), respond.response());
             case SchedulerCall.DeclareStored stored -> {}
+            case SchedulerCall.SurveyCapacity survey -> {}
+            case SchedulerCall.RetireAgent retire -> {}
+            case SchedulerCall.ReportSupply supply -> {}
+            case SchedulerCall.KeepAgents keep -> {}
             case SchedulerCall.PublishAddresses published -> addresses.apply(roles.info(), published);
             case SchedulerCall.ReportDemand demand -> sharing.apply(demand);
             case SchedulerCall.ReportElastic elastic -> sharing.apply(elastic.workload());

@@ -3,7 +3,10 @@ package io.moorage.api.scheduler;
 import io.moorage.api.Blob;
 import io.moorage.api.Experimental;
 import io.moorage.api.TaskId;
+import io.moorage.api.format.Compatible;
 import io.moorage.api.format.TypeName;
+import io.moorage.api.machine.ProviderAccount;
+import io.moorage.api.machine.ProviderCall;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -34,6 +37,7 @@ public sealed interface IoCall {
                 write.data().length() + 16L * write.streams().size();
             case CloseStream close -> 0;
             case ReadUsage read -> 128L * read.tasks().size();
+            case CallProvider call -> call.toString().length();
             case SendHttp send ->
                 (long) send.body().length()
                         + send.url().length()
@@ -124,6 +128,20 @@ public sealed interface IoCall {
         public String toString() {
             return "SendHttp[%s %s]".formatted(method, id);
         }
+    }
+
+    /**
+     * Calls a node provider. The result is one {@link IoEvent.ProviderResponded} or {@link IoEvent.ProviderFailed}, unless the incarnation
+     * ends first. The call may still take effect after that. Only plugins that run inside the master may send it.
+     *
+     * @param id any text; the result repeats it
+     * @since 0.3
+     */
+    @TypeName("CallProvider")
+    @Compatible("Only sent by plugins that are built for this call.")
+    record CallProvider(String id, ProviderAccount account, ProviderCall call) implements IoCall {
+        /** The unfinished calls of one plugin. Further ones fail as throttled. */
+        public static final int IN_FLIGHT_MAX = 64;
     }
 
     /** Replaces all of this plugin's metrics at the master's {@code /metrics}. */

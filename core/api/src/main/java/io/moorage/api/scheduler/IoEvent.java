@@ -2,7 +2,10 @@ package io.moorage.api.scheduler;
 
 import io.moorage.api.Experimental;
 import io.moorage.api.TaskUsage;
+import io.moorage.api.format.Compatible;
 import io.moorage.api.format.TypeName;
+import io.moorage.api.machine.Machine;
+import io.moorage.api.machine.ProviderException;
 import java.util.List;
 
 /**
@@ -31,6 +34,28 @@ public sealed interface IoEvent {
             usage = List.copyOf(usage);
         }
     }
+
+    /**
+     * The result of {@link IoCall.CallProvider}.
+     *
+     * @since 0.3
+     */
+    @TypeName("ProviderResponded")
+    @Compatible("Only sent in response to a request.")
+    record ProviderResponded(String id, List<Machine> machines) implements IoEvent {
+        public ProviderResponded {
+            machines = List.copyOf(machines);
+        }
+    }
+
+    /**
+     * An {@link IoCall.CallProvider} failed.
+     *
+     * @since 0.3
+     */
+    @TypeName("ProviderFailed")
+    @Compatible("Only sent in response to a request.")
+    record ProviderFailed(String id, ProviderException.Kind kind, String message) implements IoEvent {}
 
     /** Why a stream ended. */
     enum CloseCause {

@@ -19,6 +19,10 @@ import io.moorage.api.demand.ElasticTasks;
 import io.moorage.api.discovery.ServiceAddresses;
 import io.moorage.api.format.Compatible;
 import io.moorage.api.format.TypeName;
+import io.moorage.api.machine.KeptAgent;
+import io.moorage.api.machine.MachineTemplate;
+import io.moorage.api.machine.Retirement;
+import io.moorage.api.machine.SupplyNote;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -247,6 +251,65 @@ public sealed interface SchedulerCall {
         public PublishAddresses {
             changed = List.copyOf(changed);
             removed = List.copyOf(removed);
+        }
+    }
+
+    /**
+     * Requests one {@link SchedulerEvent.CapacitySurveyed}. It shows the demand of all roles, so the master ignores it from a plugin that is
+     * confined to some roles. The same holds for {@link RetireAgent} and {@link ReportSupply}.
+     *
+     * @param templates the machines that the plugin could rent
+     * @since 0.3
+     */
+    @TypeName("SurveyCapacity")
+    @Compatible("Only sent by plugins that are built for this call.")
+    record SurveyCapacity(List<MachineTemplate> templates) implements SchedulerCall {
+        public static final int TEMPLATES_MAX = 2_000;
+
+        public SurveyCapacity {
+            templates = List.copyOf(templates);
+            if (templates.size() > TEMPLATES_MAX) {
+                throw new IllegalArgumentException(
+                        "Cannot survey %d machine types (limit %d).".formatted(templates.size(), TEMPLATES_MAX));
+            }
+        }
+    }
+
+    /**
+     * Takes a rented agent out of the cluster. It is ignored for any other agent, and repeating it is safe. The next survey shows the result.
+     *
+     * @param maxGracePeriod limits the kill grace period of each task
+     * @since 0.3
+     */
+    @TypeName("RetireAgent")
+    @Compatible("Only sent by plugins that are built for this call.")
+    record RetireAgent(AgentId agentId, Retirement retirement, Optional<Duration> maxGracePeriod)
+            implements SchedulerCall {}
+
+    /**
+     * Replaces this framework's notes on shortages. The master forgets them when the subscription ends.
+     *
+     * @since 0.3
+     */
+    @TypeName("ReportSupply")
+    @Compatible("Only sent by plugins that are built for this call.")
+    record ReportSupply(List<SupplyNote> notes) implements SchedulerCall {
+        public ReportSupply {
+            notes = List.copyOf(notes);
+        }
+    }
+
+    /**
+     * Replaces the list of agents that must not be returned to their provider for being idle. The framework needs the label {@link
+     * io.moorage.api.machine.MachineLabels#KEEPS_AGENTS}. Persistent volumes need no entry.
+     *
+     * @since 0.3
+     */
+    @TypeName("KeepAgents")
+    @Compatible("Only sent by plugins that are built for this call.")
+    record KeepAgents(List<KeptAgent> agents) implements SchedulerCall {
+        public KeepAgents {
+            agents = List.copyOf(agents);
         }
     }
 

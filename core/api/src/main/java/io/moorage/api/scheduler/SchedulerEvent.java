@@ -14,6 +14,7 @@ import io.moorage.api.TaskStatus;
 import io.moorage.api.demand.ReleaseRequest;
 import io.moorage.api.format.Compatible;
 import io.moorage.api.format.TypeName;
+import io.moorage.api.machine.CapacitySurvey;
 import java.util.List;
 
 /**
@@ -130,6 +131,15 @@ public sealed interface SchedulerEvent {
             removed = List.copyOf(removed);
         }
     }
+
+    /**
+     * The response to {@link SchedulerCall.SurveyCapacity}.
+     *
+     * @since 0.3
+     */
+    @TypeName("CapacitySurveyed")
+    @Compatible("Only sent in response to a request.")
+    record CapacitySurveyed(CapacitySurvey survey) implements SchedulerEvent {}
 
     /** A timer set by this incarnation has expired. */
     @TypeName("TimerFired")

@@ -49,6 +49,7 @@ final class PluginIo {
                 case IoCall.CloseStream close ->
                     Optional.ofNullable(streams.remove(close.requestId())).ifPresent(ResponseStream::end);
                 case IoCall.SendHttp send -> send(incarnation, send);
+                case IoCall.CallProvider provider -> {}
                 case IoCall.ReadUsage read -> deliver(incarnation, new IoEvent.UsageRead(usage(read)));
                 case IoCall.PublishMetrics publish -> metrics = publish.metrics();
             }

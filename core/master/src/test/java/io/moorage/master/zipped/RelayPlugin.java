@@ -77,6 +77,8 @@ public final class RelayPlugin implements SchedulerFactory {
                     "result",
                     switch (event) {
                         case IoEvent.StreamClosed closed -> closed.cause().name();
+                        case IoEvent.ProviderResponded responded -> responded.toString();
+                        case IoEvent.ProviderFailed failed -> failed.toString();
                         case IoEvent.UsageRead read -> read.toString();
                         case IoEvent.HttpFailed failed -> failed.cause().name();
                         case IoEvent.HttpResponded done ->

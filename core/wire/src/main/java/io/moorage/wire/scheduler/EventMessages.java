@@ -84,6 +84,7 @@ final class EventMessages {
                         .build());
             case SchedulerEvent.Error error -> List.of(error(error.message()));
             case SchedulerEvent.AgentRecovered recovered -> List.of();
+            case SchedulerEvent.CapacitySurveyed surveyed -> List.of();
             case SchedulerEvent.AgentsChanged changed -> List.of();
             case SchedulerEvent.Recovered recovered -> List.of();
             case SchedulerEvent.TimerFired fired -> List.of();

@@ -71,6 +71,7 @@ public final class EventDispatcher<I extends LaunchedTask> {
             case SchedulerEvent.UpdateRefused refused -> {}
             case SchedulerEvent.ExecutorMessage message -> {}
             case SchedulerEvent.ExecutorExited exited -> {}
+            case SchedulerEvent.CapacitySurveyed surveyed -> {}
             case SchedulerEvent.AgentsChanged changed -> {}
             case SchedulerEvent.ReleaseRequested release -> {}
             case SchedulerEvent.Failure failure -> {}

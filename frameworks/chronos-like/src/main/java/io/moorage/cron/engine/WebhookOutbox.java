@@ -90,6 +90,8 @@ final class WebhookOutbox {
                         status / 100 == 2 ? Optional.empty() : Optional.of("HTTP status " + status),
                         status >= 500 || status == 408 || status == 429);
             }
+            case IoEvent.ProviderResponded responded -> {}
+            case IoEvent.ProviderFailed failed -> {}
             case IoEvent.UsageRead read -> {}
             case IoEvent.HttpFailed failed ->
                 finish(

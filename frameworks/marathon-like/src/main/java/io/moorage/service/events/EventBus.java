@@ -71,6 +71,8 @@ public final class EventBus {
         switch (event) {
             case IoEvent.StreamClosed closed -> streams.closed(closed);
             case IoEvent.HttpResponded responded -> callbacks.responded(responded.id());
+            case IoEvent.ProviderResponded responded -> {}
+            case IoEvent.ProviderFailed failed -> {}
             case IoEvent.UsageRead read -> {}
             case IoEvent.HttpFailed failed -> callbacks.failed(failed);
         }

@@ -60,6 +60,7 @@ final class EventText {
                 "ExecutorMessage: " + message.executorId().value();
             case SchedulerEvent.ReleaseRequested release ->
                 "ReleaseRequested: " + release.requests().size();
+            case SchedulerEvent.CapacitySurveyed surveyed -> "CapacitySurveyed";
             case SchedulerEvent.AgentsChanged changed ->
                 "AgentsChanged: %d changed, %d removed"
                         .formatted(changed.agents().size(), changed.removed().size());
@@ -127,6 +128,10 @@ final class EventText {
                 "MessageExecutor " + message.executorId().value();
             case SchedulerCall.CancelTimer timer -> "CancelTimer " + timer.name();
             case SchedulerCall.DeclareStored stored -> "DeclareStored";
+            case SchedulerCall.SurveyCapacity survey -> "SurveyCapacity";
+            case SchedulerCall.RetireAgent retire -> "RetireAgent";
+            case SchedulerCall.ReportSupply supply -> "ReportSupply";
+            case SchedulerCall.KeepAgents keep -> "KeepAgents";
             case SchedulerCall.PublishAddresses addresses -> "PublishAddresses";
             case SchedulerCall.ReportDemand demand -> "ReportDemand";
             case SchedulerCall.ReportElastic elastic ->

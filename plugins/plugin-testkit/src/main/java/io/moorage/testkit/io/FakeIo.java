@@ -79,6 +79,7 @@ public final class FakeIo {
             when exchanges.size() >= IoCall.SendHttp.IN_FLIGHT_MAX ->
                 results.accept(failure(send.id(), IoEvent.FailureCause.TOO_MANY));
             case IoCall.SendHttp send -> exchanges.add(new Exchange(send, now.plus(send.timeout()), results));
+            case IoCall.CallProvider provider -> {}
             case IoCall.ReadUsage read ->
                 results.accept(new IoEvent.UsageRead(read.tasks().stream()
                         .map(usage::get)

@@ -115,6 +115,10 @@ public final class SchedulerCallHandler {
                 sharing.report(frameworkId, c.workload(), now);
                 yield Result.Outcome.NOTHING;
             }
+            case SchedulerCall.SurveyCapacity c -> ofPlugin(caller, id -> draft());
+            case SchedulerCall.RetireAgent c -> ofPlugin(caller, id -> draft());
+            case SchedulerCall.ReportSupply c -> ofPlugin(caller, id -> draft());
+            case SchedulerCall.KeepAgents c -> ofPlugin(caller, id -> draft());
             case SchedulerCall.PublishAddresses c ->
                 ofPlugin(caller, id -> draft().add(addresses.publish(view, frameworkId, c)));
             case Put c -> Result.Outcome.NOTHING; // PluginPuts has all of a batch

@@ -84,6 +84,10 @@ public final class GatheredBatch {
                 case SchedulerCall.CancelTimer cancelTimer -> 0;
                 case SchedulerCall.Io io -> 0;
                 case SchedulerCall.ReportDemand demand -> 0;
+                case SchedulerCall.SurveyCapacity survey -> 0;
+                case SchedulerCall.RetireAgent retire -> 0;
+                case SchedulerCall.ReportSupply supply -> 0;
+                case SchedulerCall.KeepAgents keep -> 0;
                 case SchedulerCall.PublishAddresses addresses -> 0;
                 case SchedulerCall.ReportElastic elastic -> 0;
                 case SchedulerCall.DeclareStored stored ->

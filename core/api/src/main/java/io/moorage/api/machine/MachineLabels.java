@@ -1,0 +1,27 @@
+package io.moorage.api.machine;
+
+import io.moorage.api.Experimental;
+import io.moorage.api.FrameworkInfo;
+
+/**
+ * The framework labels that concern rented machines. Each has the value {@code true}.
+ *
+ * @since 0.3
+ */
+@Experimental(since = "0.3")
+public final class MachineLabels {
+    /** Only frameworks with this label are offered interruptible machines. */
+    public static final String INTERRUPTIBLE = "moorage.machines.interruptible";
+
+    /**
+     * The framework sends {@link io.moorage.api.scheduler.SchedulerCall.KeepAgents} after each subscription. Until it has, it keeps every
+     * rented agent.
+     */
+    public static final String KEEPS_AGENTS = "moorage.machines.keeps-agents";
+
+    private MachineLabels() {}
+
+    public static boolean has(FrameworkInfo framework, String label) {
+        return "true".equals(framework.profile().labels().get(label));
+    }
+}

@@ -1,0 +1,26 @@
+package io.moorage.api.machine;
+
+import io.moorage.api.Experimental;
+import java.util.List;
+
+/**
+ * A request to start one machine.
+ *
+ * @param id see {@link Machine#id}
+ * @param agentArguments the arguments that follow {@code moor agent}. They include a single-use join token. The provider adds those that
+ *     depend on the host, such as {@code --ip} and {@code --data}
+ * @since 0.3
+ */
+@Experimental(since = "0.3")
+public record MachineRequest(String id, MachineType type, List<String> agentArguments) {
+    public MachineRequest {
+        Machine.requireId(id);
+        agentArguments = List.copyOf(agentArguments);
+    }
+
+    /** Omits the join token. */
+    @Override
+    public String toString() {
+        return "MachineRequest[%s %s]".formatted(id, type.name());
+    }
+}

@@ -1,0 +1,36 @@
+package io.moorage.api.machine;
+
+import io.moorage.api.Experimental;
+import java.time.Duration;
+import java.util.List;
+import org.pf4j.ExtensionPoint;
+
+/**
+ * Creates, lists and deletes machines, such as those of one cloud. The leading master calls it. Calls are concurrent, may block, and are
+ * interrupted after {@link #TIMEOUT}. The master repeats calls whose outcome it does not know, possibly from another host, so a provider
+ * keeps no state of its own. Any other exception counts as {@link ProviderException.Kind#UNKNOWN}.
+ *
+ * @since 0.3
+ */
+@Experimental(since = "0.3")
+public interface NodeProvider extends ExtensionPoint {
+    Duration TIMEOUT = Duration.ofMinutes(2);
+
+    /** Returns the name by which a pool selects this provider. */
+    String name();
+
+    /** Returns one message for each invalid or missing setting. It must not create anything. */
+    List<String> check(ProviderContext context, List<MachineType> types);
+
+    /**
+     * Starts a machine that runs {@code moor agent} with the request's arguments, and tags it with the cluster, the pool and its ID in the
+     * same step. If a machine with this ID exists or existed, it returns that one and starts none.
+     */
+    Machine create(ProviderContext context, MachineRequest request) throws ProviderException;
+
+    /** Returns all machines that have the tags of this cluster and pool. It may omit terminated ones. It throws rather than return a part. */
+    List<Machine> list(ProviderContext context) throws ProviderException;
+
+    /** Terminates the machine with this ID. It does nothing if there is none, or if the machine lacks the tags of this cluster and pool. */
+    void delete(ProviderContext context, String machineId) throws ProviderException;
+}
