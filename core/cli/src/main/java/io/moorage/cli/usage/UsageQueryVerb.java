@@ -50,6 +50,14 @@ public abstract class UsageQueryVerb extends AskingVerb {
                 response.notFound() ? "Upgrade the masters." : "Check the cluster with 'moor doctor'.");
     }
 
+    String role() {
+        return role;
+    }
+
+    boolean selectsWorkload() {
+        return !workload.isEmpty();
+    }
+
     protected void sayIfTruncated(JsonNode page) {
         if (page.path("total").asInt() > page.path("items").size()) {
             say("Showing %d of %d rows. Use --limit to see more."

@@ -1,8 +1,10 @@
 package io.moorage.cli.usage;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.moorage.cli.client.ExitCode;
 import io.moorage.cli.client.FailedException;
+import io.moorage.cli.client.MasterClient;
 import io.moorage.cli.client.Surroundings;
 import io.moorage.cli.text.Words;
 import java.time.Duration;
@@ -22,7 +24,8 @@ public final class UsageVerb extends UsageQueryVerb {
         workloads,
         roles,
         oversized,
-        savings
+        savings,
+        machines
     }
 
     @Parameters(
@@ -59,8 +62,15 @@ public final class UsageVerb extends UsageQueryVerb {
         if (csv && view == View.savings) {
             throw FailedException.usage("Cannot print savings as CSV.", "The report is not one table.", "Use --json.");
         }
+        if (view == View.machines && (selectsWorkload() || !prices.isEmpty())) {
+            throw FailedException.usage(
+                    "Cannot report the cost of rented machines.",
+                    "It is recorded by pool and role, at the pools' prices.",
+                    "Leave out --workload and --prices.");
+        }
+        var master = master();
         var response = request(
-                master(),
+                master,
                 view == View.oversized || view == View.savings ? view.name() : "report",
                 Map.of(
                         "by",
@@ -72,14 +82,55 @@ public final class UsageVerb extends UsageQueryVerb {
                         "prices",
                         prices,
                         "format",
-                        csv ? "csv" : ""));
-        if (csv) {
+                        csv && view != View.machines ? "csv" : ""));
+        if (view == View.machines) {
+            printOnlyMachines(master, response.json());
+        } else if (csv) {
             response.text().lines().forEach(this::say);
         } else {
+            var costs = costsBeside(master, response.json());
+            if (!costs.rows().isEmpty()) {
+                ((ObjectNode) response.json()).set("machines", costs.json());
+            }
             answer(response.json());
             print(response.json());
+            if (!costs.rows().isEmpty()) {
+                say("");
+                say("Rented machines");
+                printMachines(costs);
+            }
         }
         return ExitCode.OK;
+    }
+
+    /** Returns the costs that go with a report. The report is still useful if the pools plugin is down. */
+    private MachineCosts costsBeside(MasterClient master, JsonNode report) {
+        try {
+            return (view == View.workloads || view == View.roles) && !selectsWorkload() && MachineCosts.visible(master)
+                    ? MachineCosts.read(master, report, role())
+                    : MachineCosts.NONE;
+        } catch (FailedException failed) {
+            warn(failed.what() + " " + failed.why());
+            return MachineCosts.NONE;
+        }
+    }
+
+    private void printOnlyMachines(MasterClient master, JsonNode report) {
+        var costs = MachineCosts.read(master, report, role());
+        answer(report.<ObjectNode>deepCopy().retain("from", "to").set("machines", costs.json()));
+        if (csv) {
+            costs.csvLines().forEach(this::say);
+        } else if (costs.rows().isEmpty()) {
+            say("No cost of rented machines is recorded for this period.");
+        } else {
+            say("Rented machines from %s to %s".formatted(time(report.path("from")), time(report.path("to"))));
+            printMachines(costs);
+        }
+    }
+
+    private void printMachines(MachineCosts costs) {
+        say(costs.table());
+        say("(unused) is boot time, idle time and the share of a machine that no task held.");
     }
 
     private void print(JsonNode report) {

@@ -41,7 +41,7 @@ public final class DescribeVerb extends AskingVerb {
             workload = Optional.empty();
         }
         if (workload.isPresent()) {
-            workload.get().describe(this);
+            NodePool.orOther(workload.get()).describe(this);
         } else if (agents.matching(id).isEmpty()) {
             var unknown = resolver.unknown(id);
             throw FailedException.refused(

@@ -1,0 +1,74 @@
+package io.moorage.cli.usage;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import io.moorage.cli.client.Json;
+import io.moorage.cli.client.MasterClient;
+import io.moorage.cli.text.Table;
+import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** The cost of rented machines, with a row for each pool and role. A row without a role is time that no task used. */
+record MachineCosts(List<JsonNode> rows) {
+    static final MachineCosts NONE = new MachineCosts(List.of());
+
+    /** Where a spreadsheet would find a formula. In many locales a cell also starts after a semicolon. */
+    private static final Pattern FORMULA = Pattern.compile("(^|;)(?=[\\p{Z}\"]*[-=+@＝＋－＠])");
+
+    /** Returns whether the cluster has node pools and the caller may see them. */
+    static boolean visible(MasterClient master) {
+        return Json.elements(master.get("/moorage/v1/workloads").json().path("kinds")).stream()
+                .anyMatch(kind -> kind.path("name").asText().equals("pool"));
+    }
+
+    /** Reads the costs in the period of a usage report. Unless it is empty, {@code role} selects a role and its sub-roles. */
+    static MachineCosts read(MasterClient master, JsonNode report, String role) {
+        var response = master.get("/moorage/v1/pools/costs?from=%s&to=%s"
+                        .formatted(
+                                MasterClient.query(report.path("from").asText()),
+                                MasterClient.query(report.path("to").asText())))
+                .orFail("Cannot read the cost of rented machines.", "Check the plugins with 'moor plugin list'.");
+        return new MachineCosts(Json.elements(response.json().path("rows")).stream()
+                .filter(row -> role.isEmpty() || (row.path("role").asText("") + "/").startsWith(role + "/"))
+                .toList());
+    }
+
+    ArrayNode json() {
+        return Json.object().arrayNode().addAll(rows);
+    }
+
+    Table table() {
+        var table = new Table("POOL", "ROLE", "MACHINE-H", "COST");
+        for (var row : rows) {
+            table.row(
+                    row.path("pool").asText(),
+                    row.path("role").asText("(unused)"),
+                    UsageTables.decimal(row.path("machineHours").asDouble(), 3),
+                    UsageTables.decimal(row.path("cost").asDouble(), 4));
+        }
+        return table.row("TOTAL", "", UsageTables.decimal(sum("machineHours"), 3), UsageTables.decimal(sum("cost"), 4));
+    }
+
+    Stream<String> csvLines() {
+        return Stream.concat(
+                Stream.of("pool,role,machineHours,cost"),
+                rows.stream()
+                        .map(row -> String.join(
+                                ",",
+                                quoted(row.path("pool").asText()),
+                                quoted(row.path("role").asText("")),
+                                UsageTables.decimal(row.path("machineHours").asDouble(), 6),
+                                UsageTables.decimal(row.path("cost").asDouble(), 6))));
+    }
+
+    private double sum(String field) {
+        return rows.stream().mapToDouble(row -> row.path(field).asDouble()).sum();
+    }
+
+    private static String quoted(String text) {
+        return text.isEmpty()
+                ? ""
+                : '"' + FORMULA.matcher(text).replaceAll("$1'").replace("\"", "\"\"") + '"';
+    }
+}

@@ -1,0 +1,59 @@
+package io.moorage.cli.workload;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.moorage.cli.agents.Agents;
+import io.moorage.cli.client.Json;
+import io.moorage.cli.client.MasterClient;
+import io.moorage.cli.command.Verb;
+import io.moorage.cli.text.Table;
+import io.moorage.cli.workload.kind.Workload;
+import io.moorage.cli.workload.kind.WorkloadReport;
+import java.util.Locale;
+
+/** A workload of the kind {@code pool}, which has machines in place of tasks. */
+final class NodePool extends WorkloadReport {
+    private NodePool(WorkloadReport report) {
+        super(report.client(), report.json());
+    }
+
+    /** Returns the workload as a pool if it is one, or else unchanged. */
+    static Workload orOther(Workload workload) {
+        return workload instanceof WorkloadReport report && report.kind().equals("pool")
+                ? new NodePool(report)
+                : workload;
+    }
+
+    @Override
+    public void describe(Verb verb) {
+        var machines = client().master()
+                .get("/moorage/v1/pools/machines?pool=" + MasterClient.query(id()))
+                .orFail(
+                        "Cannot list the machines of '%s'.".formatted(label()),
+                        "Check the plugins with 'moor plugin list'.")
+                .json()
+                .path("machines");
+        ((ObjectNode) json()).set("machines", machines);
+        super.describe(verb);
+        verb.say(machines.isEmpty() ? "No machines." : table(verb, machines));
+    }
+
+    private Table table(Verb verb, JsonNode machines) {
+        var agentName = new Agents(client().master()).names();
+        var table = new Table("MACHINE", "TYPE", "STATE", "AGENT", "PROVIDER ID", "PRICE/H", "REQUESTED", "KEPT BY");
+        for (var machine : Json.elements(machines)) {
+            table.row(
+                    machine.path("id").asText(),
+                    machine.path("type").asText(""),
+                    machine.path("state").asText().toLowerCase(Locale.ROOT),
+                    machine.hasNonNull("agentId")
+                            ? agentName.apply(machine.path("agentId").asText())
+                            : "",
+                    machine.path("providerId").asText(""),
+                    machine.path("pricePerHour").asText(""),
+                    verb.ago(machine.path("since")),
+                    String.join("; ", Json.texts(machine.path("keptBy"))));
+        }
+        return table;
+    }
+}
