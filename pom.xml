@@ -36,6 +36,8 @@
     <module>plugins/firewall</module>
     <module>plugins/sandbox</module>
     <module>plugins/reclaim</module>
+    <module>plugins/local-provider</module>
+    <module>plugins/command-provider</module>
     <module>frameworks/common</module>
     <module>frameworks/marathon-like</module>
     <module>frameworks/chronos-like</module>

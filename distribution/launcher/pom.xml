@@ -69,6 +69,20 @@
     </dependency>
     <dependency>
       <groupId>io.moorage</groupId>
+      <artifactId>moorage-command-provider</artifactId>
+      <version>${project.version}</version>
+      <type>pom</type>
+      <scope>provided</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.moorage</groupId>
+      <artifactId>moorage-local-provider</artifactId>
+      <version>${project.version}</version>
+      <type>pom</type>
+      <scope>provided</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.moorage</groupId>
       <artifactId>moorage-licenses</artifactId>
       <version>${project.version}</version>
       <type>pom</type>
@@ -244,6 +258,20 @@
                   <directory>${project.basedir}/../../plugins/bin-packing-allocator/target</directory>
                   <includes>
                     <include>*-${project.version}.zip</include>
+                  </includes>
+                </resource>
+                <resource>
+                  <directory>${project.basedir}/../../plugins/command-provider/target</directory>
+                  <targetPath>providers</targetPath>
+                  <includes>
+                    <include>*.zip</include>
+                  </includes>
+                </resource>
+                <resource>
+                  <directory>${project.basedir}/../../plugins/local-provider/target</directory>
+                  <targetPath>providers</targetPath>
+                  <includes>
+                    <include>*.zip</include>
                   </includes>
                 </resource>
                 <resource>

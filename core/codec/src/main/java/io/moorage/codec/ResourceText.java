@@ -101,6 +101,11 @@ public final class ResourceText {
         return values("attribute", text);
     }
 
+    /** Returns whether the text is a valid name of an attribute. */
+    public static boolean isName(String text) {
+        return NAME.matcher(text).matches();
+    }
+
     private static SortedMap<String, Value> values(String kind, String text) {
         var byName = new TreeMap<String, Value>();
         for (var part : text.split("[;\\n]", -1)) {

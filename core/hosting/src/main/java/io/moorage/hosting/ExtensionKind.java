@@ -2,6 +2,7 @@ package io.moorage.hosting;
 
 import io.moorage.api.allocation.SnapshotAllocator;
 import io.moorage.api.isolation.Isolator;
+import io.moorage.api.machine.NodeProvider;
 import io.moorage.api.reclaim.QosController;
 import io.moorage.api.reclaim.ResourceEstimator;
 import io.moorage.api.resource.ResourceType;
@@ -17,6 +18,7 @@ public enum ExtensionKind {
     SCHEDULER,
     ALLOCATOR,
     SECRET_STORE,
+    NODE_PROVIDER,
     /** Isolators, resource types, resource estimators and QoS controllers. */
     AGENT;
 
@@ -56,6 +58,7 @@ public enum ExtensionKind {
             case SCHEDULER -> SchedulerFactory.class.isAssignableFrom(type);
             case ALLOCATOR -> SnapshotAllocator.class.isAssignableFrom(type);
             case SECRET_STORE -> SecretStore.class.isAssignableFrom(type);
+            case NODE_PROVIDER -> NodeProvider.class.isAssignableFrom(type);
             case AGENT ->
                 isolates(type)
                         || ResourceEstimator.class.isAssignableFrom(type)
@@ -68,6 +71,7 @@ public enum ExtensionKind {
             case SCHEDULER -> "SchedulerFactory";
             case ALLOCATOR -> "SnapshotAllocator";
             case SECRET_STORE -> "SecretStore";
+            case NODE_PROVIDER -> "NodeProvider";
             case AGENT -> "Isolator, ResourceType, ResourceEstimator or QosController";
         };
     }
@@ -80,6 +84,7 @@ public enum ExtensionKind {
                 "It holds an allocator: set plugin.kind=allocator in plugin.properties, and start the master with --allocator ID.";
             case SECRET_STORE ->
                 "It holds a secret store: put it in 'secret-stores' in each master's data directory, and restart the masters.";
+            case NODE_PROVIDER -> "It holds a node provider: run 'moor plugin install FILE' on each master's host.";
             case AGENT -> "It holds agent extensions: run 'moor plugin install FILE' on each agent's host.";
         };
     }

@@ -29,6 +29,8 @@ import java.util.Optional;
  *   DATA/secret            signs tokens and encrypts secrets, unless a cluster has a secret of its own
  *   DATA/plugins/          the operator's zips
  *   DATA/plugins-unpacked/ ours: their content, by hash
+ *   DATA/node-providers/   the operator's zips of node providers
+ *   DATA/machines/         the agents of the provider "local"
  *   DATA/usage/            the usage history
  * </pre>
  */
@@ -141,6 +143,18 @@ final class DataDirectory implements AutoCloseable {
                 secret(ofCluster),
                 Files.exists(own) ? Optional.of(ClusterSecret.read(own)) : Optional.empty(),
                 dir.resolve("secret-keys"));
+    }
+
+    Path nodeProviders() {
+        return dir.resolve("node-providers");
+    }
+
+    Path unpackedProviders() {
+        return dir.resolve("node-providers-unpacked");
+    }
+
+    Path localMachines() {
+        return dir.resolve("machines").toAbsolutePath();
     }
 
     Path secretStores() {

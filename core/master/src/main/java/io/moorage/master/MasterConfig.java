@@ -8,6 +8,7 @@ import io.moorage.engine.EngineConfig;
 import io.moorage.engine.Sorters.Sorter;
 import io.moorage.engine.state.Decided;
 import io.moorage.grid.RingBounds;
+import io.moorage.hosting.SettingChanges;
 import io.moorage.master.agents.AgentLinkConfig;
 import io.moorage.master.history.Chronicle;
 import io.moorage.master.identity.IdentityConfig;
@@ -17,10 +18,12 @@ import io.moorage.master.outbound.AllowedDestination;
 import io.moorage.master.peers.MasterAddress;
 import io.moorage.master.plugins.allocator.ChosenAllocator;
 import io.moorage.master.plugins.runtime.PluginHostConfig;
+import io.moorage.master.providers.ProviderZips;
 import io.moorage.master.server.HttpConfig;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -274,6 +277,16 @@ public record MasterConfig(
 
     private static String seconds(Duration time) {
         return MesosDuration.format(time);
+    }
+
+    ProviderZips providerZips(DataDirectory data) {
+        var settings = new HashMap<>(plugins.settings());
+        settings.merge(
+                new PluginId("local"),
+                Map.of("directory", data.localMachines().toString()),
+                (given, defaults) -> SettingChanges.overlay(defaults, given));
+        var shipped = plugins.bundled().stream().map(directory -> directory.resolve("providers"));
+        return new ProviderZips(data.nodeProviders(), shipped.toList(), data.unpackedProviders(), settings);
     }
 
     PluginHostConfig pluginHost(DataDirectory data) {

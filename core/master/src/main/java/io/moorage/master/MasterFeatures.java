@@ -1,6 +1,7 @@
 package io.moorage.master;
 
 import io.moorage.api.Epoch;
+import io.moorage.api.machine.NodeProvider;
 import io.moorage.endpoints.ProcessLog;
 import io.moorage.endpoints.SteadyClock;
 import io.moorage.engine.allocation.DrfAllocator;
@@ -47,6 +48,9 @@ import io.moorage.master.plugins.allocator.AllocatorHost;
 import io.moorage.master.plugins.http.PendingResponses;
 import io.moorage.master.plugins.http.PluginFeature;
 import io.moorage.master.plugins.replication.PluginReplication;
+import io.moorage.master.providers.AgentArguments;
+import io.moorage.master.providers.NodeProviders;
+import io.moorage.master.providers.ProviderZips;
 import io.moorage.master.roles.RoleRoutes;
 import io.moorage.master.roles.SharesRoute;
 import io.moorage.master.rules.RuleRoutes;
@@ -111,6 +115,8 @@ final class MasterFeatures {
     private final Membership membership;
     private final Chronicle chronicle;
     private final Secrets secrets;
+    private final ProviderZips providerZips;
+    private final NodeProviders providers;
     private final UsageReports usageReports;
     private final Readiness readiness;
     private volatile int port;
@@ -164,6 +170,12 @@ final class MasterFeatures {
                 replication.changes(),
                 resources.trust().map(shared -> new PluginReplication(vertx, peers, data.plugins(), this::committed)),
                 this::checkReady);
+        providerZips = config.providerZips(data);
+        providers = new NodeProviders(
+                providerZips::find,
+                secrets.resolver()::read,
+                new AgentArguments(config.http(), peers::members, resources.trust(), config.identity().readonly() || config.identity().readwrite()),
+                NodeProvider.TIMEOUT);
         rules = new RuleUpdates(context, resources.ruleFlags(), plugins.host(), plugins.responses()::ask);
         usage = new UsageHistory(data.usage(), clock);
         usageReports = new UsageReports(usage.store());
@@ -273,6 +285,7 @@ final class MasterFeatures {
         var host = plugins.host();
         host.amongMastersWith(membership::commonCapabilities);
         host.readUsageFrom(agents.links().usage());
+        host.callProviders(providers, providerZips);
         allocator.ifPresent(host::allocates);
         config.plugins().schedulers().forEach(host::register);
         host.reachedAt(config.http().hostname(), () -> port == 0 ? config.http().port() : port);
@@ -295,6 +308,8 @@ final class MasterFeatures {
         membership.handOver();
         usage.close();
         plugins.host().close();
+        providers.close();
+        providerZips.close();
         allocator.ifPresent(AllocatorHost::close);
         replication.grid().close();
     }

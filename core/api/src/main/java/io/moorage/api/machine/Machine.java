@@ -8,7 +8,7 @@ import java.util.regex.Pattern;
  * A machine as its provider reports it.
  *
  * @param id the ID that the cluster chose and never reuses: up to 63 lower-case letters, digits and inner hyphens
- * @param providerId the provider's own name for the machine, which is only shown
+ * @param providerId the provider's own name for the machine, which is only shown; empty if it is not known yet
  * @since 0.3
  */
 @Experimental(since = "0.3")

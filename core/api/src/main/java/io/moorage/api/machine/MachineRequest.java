@@ -7,8 +7,9 @@ import java.util.List;
  * A request to start one machine.
  *
  * @param id see {@link Machine#id}
- * @param agentArguments the arguments that follow {@code moor agent}. They include a single-use join token. The provider adds those that
- *     depend on the host, such as {@code --ip} and {@code --data}
+ * @param agentArguments the arguments that follow {@code moor agent}. They start with {@code join} and a single-use token, or with
+ *     {@code --master=} in a cluster without a secret. Each flag is one argument. The provider adds those that depend on the host,
+ *     such as {@code --ip} and {@code --data}
  * @since 0.3
  */
 @Experimental(since = "0.3")

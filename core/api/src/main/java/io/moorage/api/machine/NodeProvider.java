@@ -19,6 +19,14 @@ public interface NodeProvider extends ExtensionPoint {
     /** Returns the name by which a pool selects this provider. */
     String name();
 
+    /**
+     * Returns whether its machines may run on the master's own host. If not, the master rejects pools and new machines while it has only
+     * loopback addresses, because those machines could never join.
+     */
+    default boolean reachesLoopback() {
+        return false;
+    }
+
     /** Returns one message for each invalid or missing setting. It must not create anything. */
     List<String> check(ProviderContext context, List<MachineType> types);
 

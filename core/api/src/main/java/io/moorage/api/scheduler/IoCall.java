@@ -132,7 +132,7 @@ public sealed interface IoCall {
 
     /**
      * Calls a node provider. The result is one {@link IoEvent.ProviderResponded} or {@link IoEvent.ProviderFailed}, unless the incarnation
-     * ends first. The call may still take effect after that. Only plugins that run inside the master may send it.
+     * ends first. The call may still take effect after that. Only bundled and trusted plugins that run inside the master may send it.
      *
      * @param id any text; the result repeats it
      * @since 0.3

@@ -29,6 +29,8 @@ import io.moorage.master.plugins.status.PluginListing;
 import io.moorage.master.plugins.status.PluginSource;
 import io.moorage.master.plugins.status.PluginState;
 import io.moorage.master.plugins.status.PluginStatus;
+import io.moorage.master.providers.NodeProviders;
+import io.moorage.master.providers.ProviderZips;
 import io.moorage.master.usage.UsageTable;
 import io.moorage.workload.TurnScheduler;
 import java.security.SecureRandom;
@@ -79,6 +81,8 @@ public final class PluginHost implements AutoCloseable {
     private volatile boolean closed;
     private volatile UsageTable usage = new UsageTable(InstantSource.system());
     private volatile @Nullable HostLinks hosts;
+    private volatile @Nullable NodeProviders providers;
+    private volatile Supplier<List<ProviderZips.Loaded>> loadedProviders = List::of;
     private volatile Optional<AllocatorHost> allocator = Optional.empty();
     private volatile Supplier<Map<String, String>> address = Map::of;
     private volatile Supplier<Set<String>> commonCapabilities = Set::of;
@@ -331,6 +335,7 @@ public final class PluginHost implements AutoCloseable {
                 new ArrayList<>(byId.values().stream().map(HostedPlugin::status).toList());
         list.addAll(wanted.notHosted());
         allocator.ifPresent(chosen -> list.add(chosen.pluginStatus()));
+        loadedProviders.get().forEach(provider -> list.add(PluginStatus.provider(provider.zip(), provider.bundled())));
         return list;
     }
 
@@ -405,6 +410,22 @@ public final class PluginHost implements AutoCloseable {
 
     UsageTable usage() {
         return usage;
+    }
+
+    /** Sets the node providers, before {@link #load}. */
+    public void callProviders(NodeProviders calls, ProviderZips zips) {
+        providers = calls;
+        loadedProviders = zips::loaded;
+    }
+
+    NodeProviders providers() {
+        return java.util.Objects.requireNonNull(providers, "must be set before load");
+    }
+
+    /** A provider can start programs and read any role's secrets, so calling one needs the same trust as starting a process. */
+    boolean mayCallProviders(PluginSource source) {
+        return source.place().equals(PluginSource.MASTER)
+                && (source.bundled() || config.trusted().contains(source.id()));
     }
 
     OutboundHttp outbound() {

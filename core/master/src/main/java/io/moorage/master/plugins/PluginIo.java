@@ -2,6 +2,7 @@ package io.moorage.master.plugins;
 
 import io.moorage.api.TaskKey;
 import io.moorage.api.TaskUsage;
+import io.moorage.api.machine.ProviderException;
 import io.moorage.api.scheduler.Incarnation;
 import io.moorage.api.scheduler.IoCall;
 import io.moorage.api.scheduler.IoEvent;
@@ -24,6 +25,7 @@ final class PluginIo {
     private final PluginHost host;
     private final Map<RequestId, ResponseStream> streams = new HashMap<>();
     private final List<CompletableFuture<IoEvent>> requests = new ArrayList<>();
+    private final List<CompletableFuture<IoEvent>> providerCalls = new ArrayList<>();
     private volatile List<Metric> metrics = List.of();
 
     PluginIo(HostedPlugin plugin, PluginHost host) {
@@ -49,7 +51,7 @@ final class PluginIo {
                 case IoCall.CloseStream close ->
                     Optional.ofNullable(streams.remove(close.requestId())).ifPresent(ResponseStream::end);
                 case IoCall.SendHttp send -> send(incarnation, send);
-                case IoCall.CallProvider provider -> {}
+                case IoCall.CallProvider provider -> callProvider(incarnation, provider);
                 case IoCall.ReadUsage read -> deliver(incarnation, new IoEvent.UsageRead(usage(read)));
                 case IoCall.PublishMetrics publish -> metrics = publish.metrics();
             }
@@ -67,6 +69,8 @@ final class PluginIo {
             streams.clear();
             requests.forEach(request -> request.cancel(false));
             requests.clear();
+            providerCalls.forEach(call -> call.cancel(false));
+            providerCalls.clear();
             metrics = List.of();
         }
     }
@@ -99,11 +103,27 @@ final class PluginIo {
                             "The plugin already has %d requests in flight.".formatted(requests.size())));
             return;
         }
-        var result = host.outbound().send(plugin.id(), call);
-        requests.add(result);
+        await(incarnation, host.outbound().send(plugin.id(), call), requests);
+    }
+
+    private void callProvider(Incarnation incarnation, IoCall.CallProvider call) {
+        if (!host.mayCallProviders(plugin.source())) {
+            var message = "Plugin '%s' may not call node providers. Run it in the master's process, and start the masters with --trust %s."
+                    .formatted(plugin.id().value(), plugin.id().value());
+            deliver(incarnation, new IoEvent.ProviderFailed(call.id(), ProviderException.Kind.REJECTED, message));
+        } else if (providerCalls.size() >= IoCall.CallProvider.IN_FLIGHT_MAX) {
+            var message = "The plugin already has %d provider calls in flight.".formatted(providerCalls.size());
+            deliver(incarnation, new IoEvent.ProviderFailed(call.id(), ProviderException.Kind.THROTTLED, message));
+        } else {
+            await(incarnation, host.providers().call(incarnation.epoch().clusterId(), call), providerCalls);
+        }
+    }
+
+    private void await(Incarnation incarnation, CompletableFuture<IoEvent> result, List<CompletableFuture<IoEvent>> inFlight) {
+        inFlight.add(result);
         var unused = result.thenAccept(event -> {
             synchronized (plugin) {
-                requests.removeIf(CompletableFuture::isDone);
+                inFlight.removeIf(CompletableFuture::isDone);
                 deliver(incarnation, event);
             }
         });

@@ -29,6 +29,7 @@ public record AgentFlags(
         RuntimeChoice runtime,
         String resources,
         String attributes,
+        Map<String, String> textAttributes,
         Optional<String> ip,
         Optional<String> hostname,
         Optional<FaultDomain> domain,

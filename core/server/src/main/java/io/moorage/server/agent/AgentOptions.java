@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
@@ -31,6 +32,12 @@ public final class AgentOptions {
 
     @Option(names = "--attributes", paramLabel = "TEXT", description = "agent attributes, such as 'rack:r1;zone:z'")
     private String attributes = "";
+
+    @Option(
+            names = "--text-attribute",
+            paramLabel = "NAME=TEXT",
+            description = "an attribute whose value is text even if it looks like a number; may be repeated")
+    private Map<String, String> textAttributes = new TreeMap<>();
 
     @Option(
             names = "--ip",
@@ -155,6 +162,7 @@ public final class AgentOptions {
                 runtime,
                 resources,
                 attributes,
+                textAttributes,
                 ip,
                 hostname,
                 domain,

@@ -73,7 +73,7 @@ public final class AgentPart {
                 hostname,
                 flags.ip().orElse(LOOPBACK),
                 resources,
-                attributes(flags.attributes()),
+                attributes(flags),
                 environment,
                 HostVersion.text(),
                 masterSilence,
@@ -178,6 +178,20 @@ public final class AgentPart {
                     String.valueOf(malformed.getMessage()),
                     "Example: 'cpus:4;mem:2048;ports:[31000-32000]'");
         }
+    }
+
+    private static TreeMap<String, Value> attributes(AgentFlags flags) {
+        var attributes = attributes(flags.attributes());
+        flags.textAttributes().forEach((name, text) -> {
+            if (!ResourceText.isName(name) || text.isEmpty()) {
+                throw FailedException.usage(
+                        "Invalid value for --text-attribute: '%s=%s'.".formatted(name, text),
+                        "Expected a name of letters, digits, '_', '.', '-' and '/', and a value.",
+                        "Example: --text-attribute rack=12");
+            }
+            attributes.put(name, new Value.Text(text));
+        });
+        return attributes;
     }
 
     private static TreeMap<String, Value> attributes(String said) {

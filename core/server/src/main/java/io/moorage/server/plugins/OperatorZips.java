@@ -67,6 +67,11 @@ public record OperatorZips(Path folder) {
                                 "Run this on the master's host and pass its data directory with --data DIR; clients cannot upload zips."));
     }
 
+    /** Returns the directory of the master in a data directory, alone or as part of {@code moor up}. */
+    static OperatorZips in(Path data) {
+        return new OperatorZips(masterData(data).resolve("plugins"));
+    }
+
     /** Returns whether a data directory belongs to a master, alone or as part of {@code moor up}. */
     static boolean hasMaster(Path data) {
         return port(masterData(data)).isPresent();

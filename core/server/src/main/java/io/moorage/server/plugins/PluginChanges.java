@@ -13,6 +13,8 @@ import io.moorage.cli.client.Json;
 import io.moorage.cli.client.MasterClient;
 import io.moorage.cli.client.Surroundings;
 import io.moorage.cli.text.Words;
+import io.moorage.hosting.ExtensionKind;
+import io.moorage.hosting.PluginZip;
 import io.moorage.hosting.SettingChanges;
 import io.moorage.protocol.api.PluginApi;
 import io.moorage.protocol.api.WorkloadApi;
@@ -21,6 +23,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
@@ -58,6 +61,9 @@ public final class PluginChanges {
     public ObjectNode install(String name, SettingChanges settings) throws InterruptedException {
         var found = InstallableZip.find(name, surroundings);
         var failure = "Cannot install '%s'.".formatted(name);
+        if (found.kinds().equals(Set.of(ExtensionKind.NODE_PROVIDER))) {
+            return installProvider(found.zip(), settings, failure);
+        }
         var agents = localAgents();
         boolean onAgents = found.forAgents() && !agents.directories().isEmpty();
         if (!onAgents && !found.forMaster()) {
@@ -87,6 +93,20 @@ public final class PluginChanges {
             print.accept("The zip also holds agent extensions. Install it on each agent's host too.");
         }
         return output;
+    }
+
+    private ObjectNode installProvider(PluginZip zip, SettingChanges settings, String failure) {
+        var id = zip.id().value();
+        if (patch(settings).isPresent()) {
+            throw FailedException.usage(
+                    failure,
+                    "A node provider has no stored settings.",
+                    "Put them in the pool's definition, or start the masters with --set %s.KEY=VALUE.".formatted(id));
+        }
+        InstalledProviders.beside(OperatorZips.of(master.get().address(), data, surroundings)).install(zip);
+        print.accept("Installed node provider %s %s, SHA-256 %s.".formatted(id, zip.version(), zip.sha256()));
+        print.accept("It is loaded when a pool uses it. If there are masters on other hosts, install it there too.");
+        return Json.object().put("id", id).put("version", zip.version()).put("sha256", zip.sha256());
     }
 
     private JsonNode installOnMaster(Path file, SettingChanges settings, String failure) {
@@ -121,6 +141,10 @@ public final class PluginChanges {
 
     public ObjectNode remove(String id) throws InterruptedException {
         var failure = "Cannot remove plugin '%s'.".formatted(id);
+        if (!otherCluster() && InstalledProviders.beside(OperatorZips.in(localAgents().data())).remove(id)) {
+            print.accept("Removed node provider '%s' from this host. Its machines keep running.".formatted(id));
+            return Json.object().put("id", id);
+        }
         var agents = localAgents().having(id);
         boolean onMaster = concernsMaster(agents, id);
         var done = agents.send(new Request(Action.REMOVE, id, SettingChanges.NONE), Optional.empty(), failure);
@@ -169,14 +193,17 @@ public final class PluginChanges {
     /** A command aimed at another cluster must not change the agents of this host's {@code moor up}. */
     private LocalAgents localAgents() {
         var agents = LocalAgents.find(data, surroundings);
-        boolean otherCluster = data.isEmpty()
+        return otherCluster() ? new LocalAgents(agents.data(), List.of()) : agents;
+    }
+
+    private boolean otherCluster() {
+        return data.isEmpty()
                 && masterNamed
                 && CurrentMaster.read(surroundings)
                         .filter(up -> !up.address()
                                 .authority()
                                 .equals(master.get().address().authority()))
                         .isPresent();
-        return otherCluster ? new LocalAgents(agents.data(), List.of()) : agents;
     }
 
     /** Removing a plugin from one agent's host must not remove its scheduler from the whole cluster. */

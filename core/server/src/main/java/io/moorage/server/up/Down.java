@@ -17,6 +17,7 @@ import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executors;
+import java.util.stream.Stream;
 
 /** Ends what {@code up} started on a data directory, and nothing else. */
 public final class Down {
@@ -41,7 +42,7 @@ public final class Down {
         boolean forced = process.isPresent() && stop(process.get());
         MasterProcesses.stopOrphans(files.data());
         var agents = files.agentDirectories();
-        int ended = keepTasks ? 0 : stopTasks(agents);
+        int ended = keepTasks ? 0 : stopWithLocalMachines(agents);
         int kept = keepTasks
                 ? agents.stream()
                         .mapToInt(agent -> new LeftTasks(agent).count() + DockerPart.left(agent))
@@ -52,6 +53,19 @@ public final class Down {
             purge();
         }
         return new Report(process.map(ProcessHandle::pid), forced, ended, kept);
+    }
+
+    private int stopWithLocalMachines(List<Path> agents) throws InterruptedException {
+        try {
+            var machines = LocalMachines.of(files);
+            machines.stopAgents();
+            int stopped = stopTasks(Stream.concat(agents.stream(), machines.agentDirectories().stream()).toList());
+            machines.delete();
+            return stopped;
+        } catch (IOException e) {
+            throw FailedException.refused(
+                    "Cannot delete the machines of the provider 'local'.", e.toString(), "Fix the error above and retry.");
+        }
     }
 
     /** Stops all agents' tasks in parallel, so that their grace periods overlap. */

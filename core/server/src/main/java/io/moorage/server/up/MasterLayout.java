@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.StandardCopyOption;
 import java.util.List;
 import java.util.concurrent.ThreadLocalRandom;
@@ -48,6 +49,7 @@ final class MasterLayout {
             if (stored.isEmpty() && !secure) {
                 shareFiles(local, count);
             }
+            shareProviders(local, count);
             local.write(addresses);
             return addresses;
         } catch (IOException e) {
@@ -82,6 +84,19 @@ final class MasterLayout {
             return true;
         } catch (IOException | IllegalArgumentException unavailable) {
             return false;
+        }
+    }
+
+    /** Every leader needs the same node providers, and must see the local machines that the others started. */
+    private static void shareProviders(LocalMasters local, int count) throws IOException {
+        for (var name : List.of("node-providers", LocalMachines.DIRECTORY)) {
+            var shared = Files.createDirectories(local.directory(0).resolve(name));
+            for (int index = 1; index < count; index++) {
+                var directory = Files.createDirectories(local.directory(index));
+                if (!Files.exists(directory.resolve(name), LinkOption.NOFOLLOW_LINKS)) {
+                    Files.createSymbolicLink(directory.resolve(name), directory.relativize(shared));
+                }
+            }
         }
     }
 

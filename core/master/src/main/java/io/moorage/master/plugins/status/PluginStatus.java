@@ -2,6 +2,7 @@ package io.moorage.master.plugins.status;
 
 import io.moorage.api.PluginId;
 import io.moorage.engine.state.WantedPlugin;
+import io.moorage.hosting.PluginZip;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
@@ -56,6 +57,12 @@ public record PluginStatus(
                 0,
                 0,
                 List.of());
+    }
+
+    /** Returns the status of a loaded node provider. */
+    public static PluginStatus provider(PluginZip zip, boolean bundled) {
+        return new PluginStatus(zip.id().value(), zip.version(), zip.file().toString(), bundled, zip.sha256(),
+                PluginSource.MASTER, PluginState.RUNNING, "", List.of(), "", 0, 0, List.of());
     }
 
     /** Of a zip that tells no id. */
