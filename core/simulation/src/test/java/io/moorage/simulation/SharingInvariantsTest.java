@@ -88,7 +88,7 @@ class SharingInvariantsTest {
     @Test
     void shouldSeeAHoldWithoutDemand() {
         assertThat(holds(sharing ->
-                        new SharingStatus(HashTreePMap.empty(), Map.of(), sharing.holds(), sharing.counts())))
+                        new SharingStatus(HashTreePMap.empty(), Map.of(), sharing.holds(), sharing.counts(), Map.of())))
                 .get()
                 .asString()
                 .endsWith("its demand has ended.");
@@ -96,7 +96,8 @@ class SharingInvariantsTest {
 
     @Test
     void shouldSeeResourcesThatAreWithheldWithoutAHold() {
-        assertThat(holds(sharing -> new SharingStatus(sharing.demands(), Map.of(), List.of(), sharing.counts())))
+        assertThat(holds(sharing ->
+                        new SharingStatus(sharing.demands(), Map.of(), List.of(), sharing.counts(), Map.of())))
                 .get()
                 .asString()
                 .endsWith("withholds more than its holds need.");
@@ -107,7 +108,8 @@ class SharingInvariantsTest {
         var hold = RUN.getLast().sharing().holds().getFirst();
         var forever = new Hold(hold.agentId(), hold.frameworkId(), hold.role(), "t", true, hold.resources(), List.of());
 
-        assertThat(holds(sharing -> new SharingStatus(sharing.demands(), Map.of(), List.of(forever), sharing.counts())))
+        assertThat(holds(sharing ->
+                        new SharingStatus(sharing.demands(), Map.of(), List.of(forever), sharing.counts(), Map.of())))
                 .get()
                 .asString()
                 .endsWith("its time is up.");
@@ -139,7 +141,8 @@ class SharingInvariantsTest {
                 HashTreePMap.singleton(new FrameworkId("other"), HashTreePMap.singleton("job", gang)),
                 Map.of(),
                 List.of(),
-                sharing.counts());
+                sharing.counts(),
+                Map.of());
     }
 
     private static UnaryOperator<Turn> quota(String role, double guaranteed, double limit) {

@@ -255,8 +255,8 @@ public sealed interface SchedulerCall {
     }
 
     /**
-     * Requests one {@link SchedulerEvent.CapacitySurveyed}. It shows the demand of all roles, so the master ignores it from a plugin that is
-     * confined to some roles. The same holds for {@link RetireAgent} and {@link ReportSupply}.
+     * Requests one {@link SchedulerEvent.CapacitySurveyed}. It shows the demand of all roles, so only plugins can send it,
+     * which no token confines to roles. The same holds for {@link RetireAgent} and {@link ReportSupply}.
      *
      * @param templates the machines that the plugin could rent
      * @since 0.3

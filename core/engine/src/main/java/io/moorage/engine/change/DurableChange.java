@@ -41,9 +41,19 @@ public sealed interface DurableChange extends Change {
             @Compatible("Only shown to operators.") Resources resources,
 
             @Compatible("An older master assigns a new ID at each attempt.")
-            Optional<Long> nonce)
+            Optional<Long> nonce,
+
+            @Compatible("An older master retires no agents, and a newer one also reads the agent's attributes.")
+            Optional<RentedMachine> machine)
             implements DurableChange {
+        /** Admits an agent that is not rented. */
+        public AgentAdmitted(
+                AgentId agentId, int slot, String hostname, Instant at, Resources resources, Optional<Long> nonce) {
+            this(agentId, slot, hostname, at, resources, nonce, Optional.empty());
+        }
+
         public AgentAdmitted {
+            machine = machine == null ? Optional.empty() : machine;
             nonce = nonce == null ? Optional.empty() : nonce;
             resources = resources == null ? Resources.NONE : resources;
         }

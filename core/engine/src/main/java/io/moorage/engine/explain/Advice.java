@@ -8,6 +8,7 @@ import io.moorage.api.Resources;
 import io.moorage.api.Role;
 import io.moorage.api.TaskKey;
 import io.moorage.api.Value.Scalar;
+import io.moorage.api.machine.MachineLabels;
 import java.time.Instant;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -63,6 +64,9 @@ public sealed interface Advice {
                             .formatted(frameworkId.value());
                 case "region" ->
                     "subscribe framework '%s' with the REGION_AWARE capability".formatted(frameworkId.value());
+                case "interruptible" ->
+                    "subscribe framework '%s' with the label %s=true, if its tasks may be interrupted"
+                            .formatted(frameworkId.value(), MachineLabels.INTERRUPTIBLE);
                 case UnknownKind.NAME ->
                     "subscribe framework '%s' with the REVOCABLE_RESOURCES capability".formatted(frameworkId.value());
                 default ->

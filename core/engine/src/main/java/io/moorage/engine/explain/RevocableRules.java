@@ -11,6 +11,7 @@ final class RevocableRules {
             new AgentWithheld(),
             new Barred("region"),
             new Barred("gpus"),
+            new Barred("interruptible"),
             new Barred("offer constraints"),
             new NotLending(),
             new NoDeviceFits(true),

@@ -10,6 +10,7 @@ final class Rules {
             new AgentWithheld(),
             new Barred("region"),
             new Barred("gpus"),
+            new Barred("interruptible"),
             new Barred("offer constraints"),
             new AgentTooSmall(),
             new NoDeviceFits(true),

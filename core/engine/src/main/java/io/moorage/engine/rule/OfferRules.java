@@ -24,6 +24,7 @@ public record OfferRules(List<OfferRule> all) {
         if (config.filterGpuResources()) {
             rules.add(new GpuRule());
         }
+        rules.add(new InterruptibleRule());
         rules.add(new ConstraintRule());
         return new OfferRules(rules);
     }

@@ -4,6 +4,7 @@ import io.moorage.api.Devices;
 import io.moorage.api.Resources;
 import io.moorage.api.Role;
 import io.moorage.api.Value.Scalar;
+import io.moorage.engine.state.AgentPreference;
 import io.moorage.engine.state.LiveAgent;
 import io.moorage.engine.state.LiveTask;
 import java.time.Instant;
@@ -15,6 +16,8 @@ import java.util.function.Predicate;
 final class AgentSpace {
     final LiveAgent agent;
     final int index;
+    final AgentPreference preference;
+    String region = "";
     /** Unreserved and not assigned. It includes ordinary offers, which come back unless they are used. */
     long[] free;
     /** What stopping tasks are about to free. */
@@ -37,6 +40,7 @@ final class AgentSpace {
     AgentSpace(LiveAgent agent, int index, Resources unused, Axes axes) {
         this.agent = agent;
         this.index = index;
+        preference = AgentPreference.of(agent);
         this.unused = unused;
         free = axes.plain(unused);
         soon = axes.zero();

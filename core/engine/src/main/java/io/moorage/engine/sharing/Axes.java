@@ -1,10 +1,12 @@
 package io.moorage.engine.sharing;
 
+import io.moorage.api.AgentInfo;
 import io.moorage.api.Resources;
 import io.moorage.api.Value.Scalar;
 import io.moorage.engine.state.LiveAgent;
 import java.util.List;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /** Converts scalar resources to vectors of thousandths, with one element for each resource that some agent has. */
 final class Axes {
@@ -12,9 +14,13 @@ final class Axes {
     private final long[] total;
 
     Axes(List<LiveAgent> agents) {
+        this(agents.stream().map(LiveAgent::info));
+    }
+
+    Axes(Stream<AgentInfo> agents) {
         var sums = new TreeMap<String, Long>();
-        for (var agent : agents) {
-            agent.info().resources().nonRevocable().flattened().byName().forEach((name, value) -> {
+        for (var agent : agents.toList()) {
+            agent.resources().nonRevocable().flattened().byName().forEach((name, value) -> {
                 if (value instanceof Scalar amount) {
                     sums.merge(name, amount.thousandths(), Long::sum);
                 }

@@ -1,6 +1,8 @@
 package io.moorage.engine.sharing;
 
+import io.moorage.api.AgentInfo;
 import io.moorage.api.Devices;
+import io.moorage.api.FaultDomain;
 import io.moorage.api.Resources;
 import io.moorage.api.TaskKey;
 import io.moorage.engine.change.Claimant;
@@ -12,8 +14,8 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -26,8 +28,11 @@ final class Cluster {
     final Instant now;
     final Axes axes;
     final OfferRules rules;
-    /** The fullest agents come first. */
+    /** Owned agents come first, then rented ones in use, then idle ones. Among each, the fullest come first. */
     final List<AgentSpace> spaces = new ArrayList<>();
+
+    /** The regions of the agents, the masters' first. */
+    final List<String> regions;
 
     final List<Running> running = new ArrayList<>();
     final QuotaBounds quota;
@@ -40,7 +45,7 @@ final class Cluster {
     private final Releases releases;
     private final Set<TaskKey> onTurn;
     private final Set<TaskKey> asked;
-    private final Map<Claimant, long[]> gained = new HashMap<>();
+    private final Map<Claimant, long[]> gained = new LinkedHashMap<>();
     private @Nullable FairShares shares;
     private @Nullable List<Running> finite;
 
@@ -66,6 +71,7 @@ final class Cluster {
             if (!taken.isEmpty()) {
                 space.promised.add(taken);
             }
+            space.region = region(agent.info());
             space.maintenanceSoon = view.decided()
                     .maintenance()
                     .windowOf(agent.info())
@@ -78,8 +84,15 @@ final class Cluster {
             agent.tasks().values().forEach(task -> add(task, space));
         }
         mostFree = most;
-        spaces.sort(Comparator.comparingDouble((AgentSpace space) -> axes.dominant(space.free))
+        spaces.sort(Comparator.comparing((AgentSpace space) -> space.preference)
+                .thenComparingDouble(space -> axes.dominant(space.free))
                 .thenComparingInt(space -> space.agent.slot()));
+        var home = homeRegion();
+        regions = spaces.stream()
+                .map(space -> space.region)
+                .distinct()
+                .sorted(Comparator.comparing(region -> !region.equals(home)))
+                .toList();
         // Direct offers are about to become tasks.
         var offered = memory.openOffers.ids().stream()
                 .flatMap(id -> view.live().offers().find(id).stream())
@@ -91,6 +104,15 @@ final class Cluster {
         quotaNow = new QuotaBounds(quota);
         offered.forEach(
                 offer -> charge(new Claimant(offer.frameworkId(), offer.role()), axes.plain(offer.resources())));
+    }
+
+    /** Returns the agent's region. An agent without a fault domain is in the masters' region. */
+    String region(AgentInfo agent) {
+        return agent.domain().map(FaultDomain::region).orElseGet(this::homeRegion);
+    }
+
+    private String homeRegion() {
+        return view.config().allocation().domain().map(FaultDomain::region).orElse("");
     }
 
     private void add(LiveTask task, AgentSpace space) {
@@ -169,10 +191,42 @@ final class Cluster {
     /** Counts work that starts when stopping tasks have gone. */
     void promise(Claimant claimant, long[] amounts) {
         quota.take(claimant.role(), amounts);
-        if (shares == null) {
-            gained.merge(claimant, amounts, Vectors::plus);
-        } else {
+        gained.merge(claimant, amounts, Vectors::plus);
+        if (shares != null) {
             shares.move(claimant, amounts, 1);
         }
+    }
+
+    /** Returns what has been charged or promised to each claimant. */
+    Map<Claimant, long[]> gained() {
+        return gained;
+    }
+
+    Placement placeNow(Work work, int units) {
+        return mayFitNow(work)
+                ? withinQuota(work, units, List.of(space -> space.free))
+                : new Placement(work, space -> Devices.NONE);
+    }
+
+    Placement withinQuota(Work work, int units, List<Function<AgentSpace, long[]>> rooms) {
+        var bound = Vectors.min(quota.bound(work.role(), List.of()), quotaNow.bound(work.role(), List.of()));
+        var devices = devicesWithout(List.of());
+        // One unit may need no quota, because it fits the role's reservations.
+        var placement =
+                Placement.of(work, Math.clamp(Vectors.howMany(bound, work.unit), 1, units), spaces, rooms, devices);
+        return Vectors.covers(bound, placement.plain()) ? placement : new Placement(work, devices);
+    }
+
+    void assign(Work work, Placement placement) {
+        placement.parts().forEach((space, part) -> space.free = Vectors.minus(space.free, part.plain()));
+        charge(work.claimant, placement.plain());
+        work.served(placement);
+    }
+
+    /** Assigns room that stopping tasks are about to free. */
+    void assignWhenStopped(Work work, Placement placement) {
+        placement.parts().forEach((space, part) -> space.assign(part.plain()));
+        promise(work.claimant, placement.plain());
+        work.served(placement);
     }
 }

@@ -6,6 +6,7 @@ import io.moorage.api.demand.Shape;
 import io.moorage.engine.change.Claimant;
 import io.moorage.engine.change.DurableChange;
 import io.moorage.engine.change.Preemption;
+import io.moorage.engine.command.View;
 import io.moorage.engine.effect.Effect;
 import io.moorage.engine.preemption.Candidate;
 import io.moorage.engine.preemption.RolePriorities;
@@ -55,7 +56,11 @@ final class HandOver {
 
     /** Returns whether any task could ever be stopped for other work. */
     boolean enabled() {
-        var config = cluster.view.config();
+        return enabled(cluster.view, anyElastic);
+    }
+
+    static boolean enabled(View view, boolean anyElastic) {
+        var config = view.config();
         return anyElastic
                 || config.preemptAfter().isPresent()
                 || config.fairShareAfter().isPresent();
@@ -74,15 +79,11 @@ final class HandOver {
             return false;
         }
         askIdle(work);
-        int made = promised > 0 || isEntitled(work) ? search(work, rights, promised) : 0;
+        int made = promised > 0 || work.isEntitled() ? search(work, rights, promised) : 0;
         if (made == 0) {
             failures.add(work.waiting.demand.shapes());
         }
         return made > 0;
-    }
-
-    private boolean isEntitled(Work work) {
-        return work.overdue || cluster.shares().below(work.claimant) || cluster.quota.owes(work.role(), work.unit);
     }
 
     private RoomSearch.Rights rights(Work work) {
@@ -92,10 +93,7 @@ final class HandOver {
                 work, cluster.shares().below(work.claimant), config.fairShareAfter(), memory.belowSince, belowSince);
         boolean forGuarantee = waited(
                 work, cluster.quota.owes(work.role(), work.unit), config.preemptAfter(), memory.owedSince, owedSince);
-        // Work that fits somewhere and still does not start needs something that it has not reported.
-        boolean trusted = waiting.fitsSince == null
-                || waiting.fitsSince.plus(Times.ASK_BUSY_AFTER).isAfter(cluster.now);
-        boolean ready = trusted
+        boolean ready = work.isTrusted()
                 && decisions.reached(waiting.seenAt.plus(Times.ASK_BUSY_AFTER))
                 && decisions.reached(waiting.stopsNothingUntil)
                 && decisions.reached(memory.demands.staleUntil(work.claimant.frameworkId()));
@@ -121,7 +119,7 @@ final class HandOver {
         var limit = cluster.quota.shortLimit(work.role(), work.unit);
         var placements = new ArrayList<Placement>();
         var stopped = new ArrayList<Running>();
-        while (work.units > 0 && (placements.size() < promised || (isEntitled(work) && mayStopMore()))) {
+        while (work.units > 0 && (placements.size() < promised || (work.isEntitled() && mayStopMore()))) {
             var found = search.next();
             if (found.isEmpty()) {
                 break;
@@ -129,9 +127,7 @@ final class HandOver {
             stop(work, search, found.get().victims());
             stopped.addAll(found.get().victims());
             var placement = found.get().placement();
-            placement.parts().forEach((space, part) -> space.assign(part.plain()));
-            cluster.promise(work.claimant, placement.plain());
-            work.served(placement);
+            cluster.assignWhenStopped(work, placement);
             placements.add(placement);
         }
         if (!placements.isEmpty()) {

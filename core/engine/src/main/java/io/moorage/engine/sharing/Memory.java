@@ -1,14 +1,19 @@
 package io.moorage.engine.sharing;
 
+import io.moorage.api.FrameworkId;
 import io.moorage.api.Role;
 import io.moorage.api.TaskKey;
+import io.moorage.api.machine.SupplyNote;
 import io.moorage.engine.change.Claimant;
 import io.moorage.engine.sharing.status.DemandKey;
 import io.moorage.engine.sharing.status.Remedy;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /** What the planner keeps between passes. It belongs to the leader's loop and ends with the leadership. */
 final class Memory {
@@ -35,6 +40,12 @@ final class Memory {
      * them from ever finishing.
      */
     final Map<TaskKey, Instant> onTurn = new HashMap<>();
+
+    /** The notes of each plugin that rents machines. */
+    final Map<FrameworkId, List<SupplyNote>> supply = new LinkedHashMap<>();
+
+    /** The tasks that were expected to stop on request at the last pass. */
+    Set<TaskKey> asked = Set.of();
 
     Map<DemandKey, Remedy> remedies = Map.of();
 

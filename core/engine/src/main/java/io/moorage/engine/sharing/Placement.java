@@ -38,21 +38,28 @@ final class Placement {
             List<AgentSpace> spaces,
             List<Function<AgentSpace, long[]>> rooms,
             Function<AgentSpace, Devices> devices) {
+        for (var scope : work.scopes(spaces)) {
+            var placement = within(work, units, scope, rooms, devices);
+            if (placement.units() > 0) {
+                return placement;
+            }
+        }
+        return new Placement(work, devices);
+    }
+
+    private static Placement within(
+            Work work,
+            int units,
+            List<AgentSpace> spaces,
+            List<Function<AgentSpace, long[]>> rooms,
+            Function<AgentSpace, Devices> devices) {
         var placement = new Placement(work, devices);
         var left = work.pieces.stream()
                 .mapToLong(piece -> (long) piece.count() * units)
                 .toArray();
         for (var room : rooms) {
             for (int i = 0; i < left.length; i++) {
-                var piece = work.pieces.get(i);
-                for (int at = 0; at < spaces.size() && left[i] > 0; at++) {
-                    var space = spaces.get(at);
-                    int count = (int) Math.min(left[i], placement.capacity(piece, space, room.apply(space)));
-                    if (count > 0 && work.mayUse(piece, space)) {
-                        placement.add(piece, space, count);
-                        left[i] -= count;
-                    }
-                }
+                left[i] -= placement.fill(work.pieces.get(i), spaces, room, left[i]);
             }
         }
         if (placement.units() > 0) {
@@ -60,17 +67,35 @@ final class Placement {
         }
         // Small tasks in an earlier room can take the place of a large one.
         return rooms.size() > 1 && left.length > 1
-                ? of(work, units, spaces, List.of(rooms.getLast()), devices)
+                ? within(work, units, spaces, List.of(rooms.getLast()), devices)
                 : new Placement(work, devices);
+    }
+
+    /** Places up to the wanted number of tasks in the order of the agents, and returns how many fit. */
+    long fill(Work.Piece piece, List<AgentSpace> spaces, Function<AgentSpace, long[]> room, long wanted) {
+        long left = wanted;
+        for (int at = 0; at < spaces.size() && left > 0; at++) {
+            var space = spaces.get(at);
+            int count = (int) Math.min(left, capacity(piece, space, room.apply(space)));
+            if (count > 0 && work.mayUse(piece, space)) {
+                add(piece, space, count);
+                left -= count;
+            }
+        }
+        return wanted - left;
     }
 
     /** Returns whether one unit would fit if the agents were empty. */
     static boolean possible(Work work, Cluster cluster) {
+        return work.scopes(cluster.spaces).stream().anyMatch(scope -> possible(work, cluster, scope));
+    }
+
+    private static boolean possible(Work work, Cluster cluster, List<AgentSpace> spaces) {
         var placement = new Placement(work, space -> Devices.of(space.agent.info()));
         for (var piece : work.pieces) {
             long left = piece.count();
-            for (int at = 0; at < cluster.spaces.size() && left > 0; at++) {
-                var space = cluster.spaces.get(at);
+            for (int at = 0; at < spaces.size() && left > 0; at++) {
+                var space = spaces.get(at);
                 var all = space.agent.info().resources().allocatableTo(work.role());
                 var room = Vectors.minus(cluster.axes.regular(all), work.reserved(space));
                 int count = (int) Math.min(left, placement.capacity(piece, space, room));

@@ -1,6 +1,5 @@
 package io.moorage.engine.sharing;
 
-import io.moorage.api.Devices;
 import io.moorage.api.Resources;
 import io.moorage.api.Role;
 import io.moorage.engine.sharing.status.Remedy;
@@ -61,11 +60,7 @@ final class Planner {
     }
 
     void run() {
-        var roles = new ArrayList<>(lines.keySet());
-        if (roles.size() > 1) {
-            var ratios = roles.stream().collect(Collectors.toMap(role -> role, cluster.shares()::ratio));
-            roles.sort(Comparator.comparing(ratios::get));
-        }
+        var roles = furthestBehindFirst(cluster, lines.keySet());
         var claimed = lines.values().stream()
                 .flatMap(ArrayDeque::stream)
                 .filter(one -> one.claim != null)
@@ -90,6 +85,15 @@ final class Planner {
         handOver.finish();
     }
 
+    static List<Role> furthestBehindFirst(Cluster cluster, Set<Role> waiting) {
+        var roles = new ArrayList<>(waiting);
+        if (roles.size() > 1) {
+            var ratios = roles.stream().collect(Collectors.toMap(role -> role, cluster.shares()::ratio));
+            roles.sort(Comparator.comparing(ratios::get));
+        }
+        return roles;
+    }
+
     private void serveWhile(Role role, Predicate<Waiting> condition) {
         var line = Objects.requireNonNull(lines.get(role));
         while (!line.isEmpty() && condition.test(line.getFirst())) {
@@ -99,7 +103,7 @@ final class Planner {
 
     /** Serves only the units for which tasks were stopped. Further ones could take the room that was made for a later demand. */
     private void keepPromise(Waiting waiting) {
-        var work = work(waiting);
+        var work = Work.unplaced(cluster, memory, waiting);
         int promised =
                 Math.min(work.units, Objects.requireNonNull(waiting.claim).units());
         int further = work.units - promised;
@@ -119,17 +123,13 @@ final class Planner {
         }
         var rest = partlyServed.get(waiting);
         if (rest == null) {
-            serve(work(waiting));
+            serve(Work.unplaced(cluster, memory, waiting));
         } else if (!decisions.isPaused(rest)) {
-            assign(rest, placeNow(rest, rest.units));
+            cluster.assign(rest, cluster.placeNow(rest, rest.units));
             if (rest.units > 0) {
                 handOver.makeRoom(rest, 0);
             }
         }
-    }
-
-    private Work work(Waiting waiting) {
-        return new Work(cluster, waiting, waiting.offeredTasks + memory.replacements.placesFor(waiting));
     }
 
     private void serve(Work work) {
@@ -147,7 +147,7 @@ final class Planner {
         }
         if (promised == 0 && (turns.isHolding(work.role()) || decisions.isPaused(work))) {
             behind.computeIfAbsent(work.role(), role -> new ArrayList<>()).add(work);
-            if (!handOver.enabled() || placeNow(work, 1).units() > 0) {
+            if (!handOver.enabled() || cluster.placeNow(work, 1).units() > 0) {
                 waiting.wasBlocked = true;
                 return;
             }
@@ -176,7 +176,7 @@ final class Planner {
     /** Offers directly what the allocator would not give to this work, and sets aside the rest of what fits for ordinary offers. */
     private void useFree(Work work, Waiting.@Nullable Claim claim) {
         var waiting = work.waiting;
-        var fitting = placeNow(work, work.units);
+        var fitting = cluster.placeNow(work, work.units);
         if (fitting.units() == 0) {
             waiting.fitsSince = null;
             return;
@@ -185,23 +185,23 @@ final class Planner {
         decisions.note(waiting, Remedy.Kind.FITS);
         boolean alone = competition.isAlone(work.role());
         if (claim != null) {
-            offerHeld(work, placeNow(work, Math.min(claim.units(), fitting.units())), claim);
+            offerHeld(work, cluster.placeNow(work, Math.min(claim.units(), fitting.units())), claim);
         } else if (memory.withholding.anyPlanned() && cluster.quota.owes(work.role(), work.unit)) {
             // The allocator cannot see what a hold withholds, and a guarantee goes first.
-            var first = placeNow(work, 1);
+            var first = cluster.placeNow(work, 1);
             offer(work, first, false);
-            assign(work, first);
+            cluster.assign(work, first);
         } else if (work.gang()
                 ? alone || decisions.reached(waiting.fitsSince.plus(Times.SETTLE))
                 : alone
                         && waiting.wasBlocked
                         && decisions.reached(waiting.demand.since().plus(Times.HOLD_AFTER))) {
-            var first = placeNow(work, 1);
+            var first = cluster.placeNow(work, 1);
             offer(work, first, false);
-            assign(work, first);
+            cluster.assign(work, first);
         }
         if (work.units > 0) {
-            assign(work, placeNow(work, work.units));
+            cluster.assign(work, cluster.placeNow(work, work.units));
         }
     }
 
@@ -236,7 +236,7 @@ final class Planner {
         } else {
             waiting.giveUp(cluster.now);
         }
-        assign(work, placement);
+        cluster.assign(work, placement);
     }
 
     /** Starts work behind a hold, largest first: on held resources if it ends in time, and otherwise on those that no hold needs. */
@@ -259,8 +259,8 @@ final class Planner {
                     space -> end.isBefore(Instant.MAX) && !end.isAfter(space.gapEnd) ? space.gap : cluster.axes.zero();
             var lent = cluster.spaces.stream().map(gap).reduce(cluster.axes.zero(), Vectors::plus);
             cluster.quota.setAside(lent, -1);
-            var placement =
-                    withinQuota(work, work.units, List.of(gap, space -> Vectors.plus(space.free, gap.apply(space))));
+            var placement = cluster.withinQuota(
+                    work, work.units, List.of(gap, space -> Vectors.plus(space.free, gap.apply(space))));
             cluster.quota.setAside(lent, 1);
             boolean usesGap = placement.parts().entrySet().stream()
                     .anyMatch(entry -> Vectors.overlap(
@@ -280,30 +280,8 @@ final class Planner {
                 space.free = Vectors.plus(space.free, fromGap);
                 cluster.quota.setAside(fromGap, -1);
             });
-            assign(work, placement);
+            cluster.assign(work, placement);
         }
-    }
-
-    private Placement placeNow(Work work, int units) {
-        return cluster.mayFitNow(work)
-                ? withinQuota(work, units, List.of(space -> space.free))
-                : new Placement(work, space -> Devices.NONE);
-    }
-
-    private Placement withinQuota(Work work, int units, List<Function<AgentSpace, long[]>> rooms) {
-        var bound = Vectors.min(
-                cluster.quota.bound(work.role(), List.of()), cluster.quotaNow.bound(work.role(), List.of()));
-        var devices = Cluster.devicesWithout(List.of());
-        // One unit may need no quota, because it fits the role's reservations.
-        var placement = Placement.of(
-                work, Math.clamp(Vectors.howMany(bound, work.unit), 1, units), cluster.spaces, rooms, devices);
-        return Vectors.covers(bound, placement.plain()) ? placement : new Placement(work, devices);
-    }
-
-    private void assign(Work work, Placement placement) {
-        placement.parts().forEach((space, part) -> space.free = Vectors.minus(space.free, part.plain()));
-        cluster.charge(work.claimant, placement.plain());
-        work.served(placement);
     }
 
     private boolean offer(Work work, Placement placement, boolean stoppedTasks) {

@@ -140,10 +140,20 @@ final class RoomSearch {
 
     /** Finds room for one more unit, and counts its victims as leaving. */
     Optional<Found> next() {
+        for (var scope : work.scopes(cluster.spaces)) {
+            var found = next(scope);
+            if (found.isPresent()) {
+                return found;
+            }
+        }
+        return Optional.empty();
+    }
+
+    private Optional<Found> next(List<AgentSpace> scope) {
         owed = cluster.quota.owes(work.role(), work.unit);
         chosen.clear();
         var placement = new Placement(work, space -> devices(space, List.of()));
-        boolean fits = work.pieces.stream().allMatch(piece -> place(piece, placement));
+        boolean fits = work.pieces.stream().allMatch(piece -> place(piece, placement, scope));
         var all = Stream.concat(leaving.stream(), chosen.stream()).toList();
         if (!fits || !Vectors.covers(cluster.quota.bound(work.role(), all), placement.plain())) {
             chosen.forEach(task -> stop(task, false));
@@ -153,16 +163,17 @@ final class RoomSearch {
         return Optional.of(new Found(placement, List.copyOf(chosen)));
     }
 
-    private boolean place(Work.Piece piece, Placement placement) {
+    private boolean place(Work.Piece piece, Placement placement, List<AgentSpace> scope) {
         long left = piece.count();
-        for (int at = 0; at < cluster.spaces.size() && left > 0; at++) {
-            left -= fill(piece, cluster.spaces.get(at), placement, left);
+        for (int at = 0; at < scope.size() && left > 0; at++) {
+            left -= fill(piece, scope.get(at), placement, left);
         }
         if (left == 0) {
             return true;
         }
         var options = new PriorityQueue<>(Comparator.comparing(Option::victims, Victims.BEST_FIRST));
         candidates.keySet().stream()
+                .filter(space -> !work.gang() || space.region.equals(scope.getFirst().region))
                 .filter(space -> work.mayUse(piece, space))
                 .flatMap(space -> option(piece, space, placement).stream())
                 .limit(Math.max(AGENTS_COMPARED, left))

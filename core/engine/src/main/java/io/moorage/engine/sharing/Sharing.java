@@ -10,6 +10,10 @@ import io.moorage.api.TaskKey;
 import io.moorage.api.TaskState;
 import io.moorage.api.demand.ElasticTasks;
 import io.moorage.api.demand.Shape;
+import io.moorage.api.machine.CapacitySurvey;
+import io.moorage.api.machine.MachineTemplate;
+import io.moorage.api.machine.Shortage;
+import io.moorage.api.machine.SupplyNote;
 import io.moorage.api.scheduler.SchedulerCall;
 import io.moorage.engine.allocation.QuotaGate;
 import io.moorage.engine.change.Change;
@@ -35,6 +39,7 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -63,6 +68,7 @@ public final class Sharing implements Handler<Command.Share> {
     private boolean promisedStart;
     private boolean offersOwed;
     private @Nullable SharingStatus status;
+    private @Nullable Map<DemandKey, SupplyNote> supply;
 
     /** @param nominated whether an agent is kept for a role whose frameworks report no demand */
     public Sharing(Function<ClusterState, QuotaGate> gates, Predicate<AgentId> nominated) {
@@ -97,6 +103,27 @@ public final class Sharing implements Handler<Command.Share> {
     public void report(FrameworkId frameworkId, ElasticTasks workload, Instant now) {
         memory.releases.report(frameworkId, workload);
         changed(now);
+    }
+
+    /** Returns the work that only new machines can serve. It changes nothing. */
+    public List<Shortage> shortages(View view, List<MachineTemplate> templates, Instant now) {
+        var wants = new HashMap<Claimant, Boolean>();
+        var lines = memory.demands.lines(waiting -> !waiting.demand.revocable()
+                && !waiting.seenAt.isAfter(now)
+                && !memory.demands.staleUntil(waiting.key.frameworkId()).isAfter(now)
+                && wants.computeIfAbsent(waiting.claimant(), claimant -> DirectOffers.wantsOffers(view, claimant)));
+        if (lines.isEmpty()) {
+            return List.of();
+        }
+        var cluster = new Cluster(view, memory, memory.asked, agent -> unavailable(view, agent), now);
+        return new Survey(cluster, memory).run(lines, templates);
+    }
+
+    /** Replaces a plugin's notes on shortages. */
+    public void supply(FrameworkId frameworkId, List<SupplyNote> notes) {
+        memory.supply.put(frameworkId, notes.subList(0, Math.min(notes.size(), CapacitySurvey.SHORTAGES_MAX)));
+        supply = null;
+        status = null;
     }
 
     /** Records an answer to release requests. The filters are present if the framework declined. */
@@ -166,6 +193,8 @@ public final class Sharing implements Handler<Command.Share> {
     private void forget(FrameworkId frameworkId, Instant now) {
         memory.demands.forget(frameworkId);
         memory.releases.forget(frameworkId);
+        memory.supply.remove(frameworkId);
+        supply = null;
         status = null;
         recheck(now);
     }
@@ -219,7 +248,7 @@ public final class Sharing implements Handler<Command.Share> {
         memory.onTurn
                 .entrySet()
                 .removeIf(turn -> view.task(turn.getKey()).isEmpty() || decisions.reached(turn.getValue()));
-        var asked = memory.releases.refresh(view, draft, now);
+        memory.asked = memory.releases.refresh(view, draft, now);
         engaged = false;
         var wants = new HashMap<Claimant, Boolean>();
         var lines = memory.demands.lines(waiting -> isReady(waiting, decisions, now)
@@ -230,7 +259,7 @@ public final class Sharing implements Handler<Command.Share> {
             memory.belowSince = Map.of();
             memory.owedSince = Map.of();
         } else {
-            var cluster = new Cluster(view, memory, asked, agent -> unavailable(view, agent), now);
+            var cluster = new Cluster(view, memory, memory.asked, agent -> unavailable(view, agent), now);
             var offers = directOffers(view, draft, now);
             new Planner(cluster, memory, decisions, offers, lines).run();
             offers.finish();
@@ -316,8 +345,22 @@ public final class Sharing implements Handler<Command.Share> {
                     memory.remedies,
                     holds,
                     new SharingStatus.Counts(
-                            memory.heldOffers, memory.backfillOffers, memory.releases.asked(), memory.preempted));
+                            memory.heldOffers, memory.backfillOffers, memory.releases.asked(), memory.preempted),
+                    supplyNotes());
         }
         return status;
+    }
+
+    /** If several plugins rent machines, a starting machine matters more than another plugin's reason for starting none. */
+    private Map<DemandKey, SupplyNote> supplyNotes() {
+        if (supply == null) {
+            supply = memory.supply.values().stream()
+                    .flatMap(List::stream)
+                    .collect(Collectors.toUnmodifiableMap(
+                            note -> new DemandKey(note.frameworkId(), note.demandId()),
+                            note -> note,
+                            (one, other) -> other.starting() && !one.starting() ? other : one));
+        }
+        return supply;
     }
 }

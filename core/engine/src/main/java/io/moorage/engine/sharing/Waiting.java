@@ -1,6 +1,7 @@
 package io.moorage.engine.sharing;
 
 import io.moorage.api.AgentId;
+import io.moorage.api.AgentInfo;
 import io.moorage.api.FrameworkId;
 import io.moorage.api.TaskKey;
 import io.moorage.api.demand.AgentChoice;
@@ -38,7 +39,7 @@ final class Waiting {
     final long number;
 
     Demand demand;
-    private List<Predicate<LiveAgent>> choices;
+    private List<Choice> choices;
     private final Map<AgentId, Instant> avoided = new HashMap<>();
     private int declines;
 
@@ -160,22 +161,32 @@ final class Waiting {
     }
 
     boolean accepts(int shape, LiveAgent agent) {
-        return choices.get(shape).test(agent);
+        var choice = choices.get(shape);
+        return (choice.only().isEmpty() || choice.only().contains(agent.id()))
+                && !choice.except().contains(agent.id())
+                && choice.suits().test(agent.info());
     }
 
-    private static List<Predicate<LiveAgent>> compile(Demand demand) {
+    /** Returns whether the tasks could run on an agent that does not exist yet. */
+    boolean acceptsNew(int shape, AgentInfo agent) {
+        var choice = choices.get(shape);
+        return choice.only().isEmpty() && choice.suits().test(agent);
+    }
+
+    private record Choice(Set<AgentId> only, Set<AgentId> except, Predicate<AgentInfo> suits) {}
+
+    private static List<Choice> compile(Demand demand) {
         return each(demand, shape -> compile(shape.agents()));
     }
 
-    private static Predicate<LiveAgent> compile(AgentChoice choice) {
-        var only = Set.copyOf(choice.only());
-        var except = Set.copyOf(choice.except());
+    private static Choice compile(AgentChoice choice) {
         var constraints = OfferRules.matcher(choice.constraints());
-        return agent -> (only.isEmpty() || only.contains(agent.id()))
-                && !except.contains(agent.id())
-                && (choice.runtimes().isEmpty()
-                        || Collections.disjoint(choice.runtimes(), agent.info().missingRuntimes()))
-                && constraints.test(agent.info());
+        return new Choice(
+                Set.copyOf(choice.only()),
+                Set.copyOf(choice.except()),
+                agent -> (choice.runtimes().isEmpty()
+                                || Collections.disjoint(choice.runtimes(), agent.missingRuntimes()))
+                        && constraints.test(agent));
     }
 
     private static <T> List<T> each(Demand demand, Function<Shape, T> part) {

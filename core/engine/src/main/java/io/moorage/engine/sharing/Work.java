@@ -28,6 +28,9 @@ final class Work {
     /** Whether the next unit may take elastic tasks from roles that are within their fair share. */
     boolean overdue;
 
+    /** Whether agents that the framework has declined count as usable. */
+    boolean retriesDeclined;
+
     private final Cluster cluster;
     private final Map<AgentSpace, Integer> assigned = new HashMap<>();
 
@@ -69,6 +72,11 @@ final class Work {
         units = demand.together() ? (served > 0 ? 0 : 1) : (int) Math.max(0, demand.count() - served);
     }
 
+    /** Returns the tasks that have neither a direct offer nor the place of a terminated task. */
+    static Work unplaced(Cluster cluster, Memory memory, Waiting waiting) {
+        return new Work(cluster, waiting, waiting.offeredTasks + memory.replacements.placesFor(waiting));
+    }
+
     private static Resources units(Resources plain) {
         var amounts = new TreeMap<>(plain.scalars().byName());
         amounts.keySet().removeAll(Resources.BUILT_IN);
@@ -83,6 +91,29 @@ final class Work {
         return waiting.demand.together();
     }
 
+    /** Returns the sets of agents within one of which each unit must be placed: a gang stays in one region. */
+    List<List<AgentSpace>> scopes(List<AgentSpace> spaces) {
+        if (!gang() || cluster.regions.size() < 2) {
+            return List.of(spaces);
+        }
+        return cluster.regions.stream()
+                .map(region -> spaces.stream()
+                        .filter(space -> space.region.equals(region))
+                        .toList())
+                .toList();
+    }
+
+    /** Returns whether other tasks may be stopped for the next unit. */
+    boolean isEntitled() {
+        return overdue || cluster.shares().below(claimant) || cluster.quota.owes(role(), unit);
+    }
+
+    /** Work that fits somewhere and still does not start needs something that it has not reported. */
+    boolean isTrusted() {
+        return waiting.fitsSince == null
+                || waiting.fitsSince.plus(Times.ASK_BUSY_AFTER).isAfter(cluster.now);
+    }
+
     /** Returns whether the cluster has every kind of resource that the work needs. */
     boolean known() {
         return waiting.demand.shapes().stream().allMatch(shape -> cluster.axes.knows(shape.resources()));
@@ -94,7 +125,7 @@ final class Work {
                 || Boolean.parseBoolean(framework().profile().labels().get(SharingLabels.FINITE));
     }
 
-    private FrameworkInfo framework() {
+    FrameworkInfo framework() {
         return cluster.view
                 .live()
                 .framework(claimant.frameworkId())
@@ -118,7 +149,9 @@ final class Work {
     }
 
     boolean mayUse(Piece piece, AgentSpace space) {
-        return space.hasFree(piece.ports()) && !waiting.avoids(space.agent.id(), cluster.now) && suits(piece, space);
+        return space.hasFree(piece.ports())
+                && (retriesDeclined || !waiting.avoids(space.agent.id(), cluster.now))
+                && suits(piece, space);
     }
 
     long[] reserved(AgentSpace space) {

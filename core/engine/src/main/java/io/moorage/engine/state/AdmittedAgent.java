@@ -3,6 +3,7 @@ package io.moorage.engine.state;
 import io.moorage.api.AgentId;
 import io.moorage.api.Resources;
 import io.moorage.api.TaskKey;
+import io.moorage.engine.change.RentedMachine;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -19,6 +20,7 @@ import java.util.Optional;
  * @param told tasks whose end their frameworks heard when its machine was taken down; none once it is back
  * @param resources the unreserved resources with which it first registered
  * @param nonce from its first registration; identifies the agent until it has learned its ID
+ * @param machine present if it was rented when it first registered
  */
 public record AdmittedAgent(
         AgentId id,
@@ -32,7 +34,8 @@ public record AdmittedAgent(
         Optional<String> identity,
         List<TaskKey> told,
         Resources resources,
-        Optional<Long> nonce) {
+        Optional<Long> nonce,
+        Optional<RentedMachine> machine) {
     public AdmittedAgent {
         // A page of a master that knows nothing of these leaves them out, and a codec then gives null.
         converted = converted == null ? Resources.NONE : converted;
@@ -41,11 +44,18 @@ public record AdmittedAgent(
         identity = identity == null ? Optional.empty() : identity;
         resources = resources == null ? Resources.NONE : resources;
         nonce = nonce == null ? Optional.empty() : nonce;
+        machine = machine == null ? Optional.empty() : machine;
         told = told == null ? List.of() : List.copyOf(told);
     }
 
     static AdmittedAgent admitted(
-            AgentId id, int slot, String hostname, Instant at, Resources resources, Optional<Long> nonce) {
+            AgentId id,
+            int slot,
+            String hostname,
+            Instant at,
+            Resources resources,
+            Optional<Long> nonce,
+            Optional<RentedMachine> machine) {
         return new AdmittedAgent(
                 id,
                 slot,
@@ -58,7 +68,8 @@ public record AdmittedAgent(
                 Optional.empty(),
                 List.of(),
                 resources,
-                nonce);
+                nonce,
+                machine);
     }
 
     AdmittedAgent with(Standing other, Instant at) {
@@ -67,7 +78,19 @@ public record AdmittedAgent(
 
     private AdmittedAgent with(Standing other, Instant at, List<TaskKey> ended) {
         return new AdmittedAgent(
-                id, slot, hostname, other, at, converted, deactivatedAt, drain, identity, ended, resources, nonce);
+                id,
+                slot,
+                hostname,
+                other,
+                at,
+                converted,
+                deactivatedAt,
+                drain,
+                identity,
+                ended,
+                resources,
+                nonce,
+                machine);
     }
 
     AdmittedAgent takenDown(Instant at, List<TaskKey> ended) {
@@ -76,7 +99,19 @@ public record AdmittedAgent(
 
     AdmittedAgent with(Resources others) {
         return new AdmittedAgent(
-                id, slot, hostname, standing, since, others, deactivatedAt, drain, identity, told, resources, nonce);
+                id,
+                slot,
+                hostname,
+                standing,
+                since,
+                others,
+                deactivatedAt,
+                drain,
+                identity,
+                told,
+                resources,
+                nonce,
+                machine);
     }
 
     AdmittedAgent identified(String name) {
@@ -92,12 +127,25 @@ public record AdmittedAgent(
                 Optional.of(name),
                 told,
                 resources,
-                nonce);
+                nonce,
+                machine);
     }
 
     private AdmittedAgent with(Optional<Instant> deactivated, Optional<DrainInfo> drained) {
         return new AdmittedAgent(
-                id, slot, hostname, standing, since, converted, deactivated, drained, identity, told, resources, nonce);
+                id,
+                slot,
+                hostname,
+                standing,
+                since,
+                converted,
+                deactivated,
+                drained,
+                identity,
+                told,
+                resources,
+                nonce,
+                machine);
     }
 
     AdmittedAgent deactivated(Instant at) {
@@ -118,7 +166,7 @@ public record AdmittedAgent(
 
     /** What was made of it is forgotten with it; whose it was is not. */
     AdmittedAgent gone(Instant at) {
-        var gone = admitted(id, slot, hostname, at, Resources.NONE, Optional.empty())
+        var gone = admitted(id, slot, hostname, at, Resources.NONE, Optional.empty(), Optional.empty())
                 .with(Standing.GONE, at);
         return identity.map(gone::identified).orElse(gone);
     }

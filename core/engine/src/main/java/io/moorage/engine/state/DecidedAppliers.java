@@ -147,7 +147,8 @@ public final class DecidedAppliers {
                         change.hostname(),
                         change.at(),
                         change.resources(),
-                        change.nonce()))
+                        change.nonce(),
+                        change.machine()))
                 .withNumbers(change.slot() + 1, 0);
     }
 

@@ -1,6 +1,7 @@
 package io.moorage.engine.state;
 
 import io.moorage.api.AgentId;
+import io.moorage.api.DrainConfig;
 import io.moorage.api.Role;
 import io.moorage.api.TaskInfo;
 import io.moorage.api.TaskKey;
@@ -23,4 +24,9 @@ public record LiveTask(
         AgentId agentId,
         TaskState latest,
         Optional<TaskStatus> status,
-        boolean acceptedByAgent) {}
+        boolean acceptedByAgent) {
+    /** Returns whether the task only serves the agent's other tasks, as a log shipper does. */
+    public boolean auxiliary() {
+        return "true".equals(info.labels().get(DrainConfig.LAST_LABEL));
+    }
+}

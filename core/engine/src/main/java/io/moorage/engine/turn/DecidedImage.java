@@ -86,7 +86,13 @@ public final class DecidedImage implements CommittedImage {
         var changes = new ArrayList<DurableChange>();
         decided.agents().values().forEach(agent -> {
             changes.add(new DurableChange.AgentAdmitted(
-                    agent.id(), agent.slot(), agent.hostname(), agent.since(), agent.resources(), agent.nonce()));
+                    agent.id(),
+                    agent.slot(),
+                    agent.hostname(),
+                    agent.since(),
+                    agent.resources(),
+                    agent.nonce(),
+                    agent.machine()));
             if (agent.standing() == Standing.UNREACHABLE) {
                 changes.add(new DurableChange.AgentMarkedUnreachable(agent.id(), agent.since()));
             }

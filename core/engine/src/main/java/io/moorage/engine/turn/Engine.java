@@ -24,6 +24,7 @@ import io.moorage.engine.discovery.AddressFeed;
 import io.moorage.engine.effect.Effect;
 import io.moorage.engine.explain.Explainer;
 import io.moorage.engine.explain.RecentDecisions;
+import io.moorage.engine.machines.RentedAgents;
 import io.moorage.engine.offer.Allocators;
 import io.moorage.engine.offer.OfferCycle;
 import io.moorage.engine.offer.OutsidePlans;
@@ -57,6 +58,7 @@ final class Engine {
     private final AgentsToVacate vacate;
     private final AgentSetEvents agentSet = new AgentSetEvents();
     private final AddressFeed addresses;
+    private final RentedAgents rented = new RentedAgents();
     private ClusterState state;
     private long turns;
 
@@ -76,7 +78,8 @@ final class Engine {
                 new PreemptHandler(starved, sharing::reportsDemand),
                 new ExplainHandler(new Explainer(now -> planner(allocators, now), allocation, recent, starved::note)),
                 sharing,
-                addresses);
+                addresses,
+                rented);
         deadlines = new Deadlines(config, decided);
         vacate = new AgentsToVacate(decided);
         state = ClusterAppliers.begin(decided);
@@ -135,6 +138,7 @@ final class Engine {
                     if (!(command instanceof Command.Share) || change instanceof LiveChange.OfferEnded) {
                         sharing.follow(state, change, now);
                     }
+                    rented.follow(state, change, now);
                     apply(change);
                 }
                 changes.addAll(outcome.changes());
@@ -207,6 +211,7 @@ final class Engine {
         deadlines.shift(step);
         starved.shift(step);
         sharing.clockStepped(step, now);
+        rented.clockStepped(now);
         outside.shift(step);
         addresses.clockStepped(step);
         return handle(new Command.PassTime(List.of(new Deadline.ClockStep(step))), now);

@@ -66,6 +66,7 @@ import io.moorage.engine.change.DurableChange.TokenRevoked;
 import io.moorage.engine.change.IssuedToken;
 import io.moorage.engine.change.PolicyExemption;
 import io.moorage.engine.change.Preemption;
+import io.moorage.engine.change.RentedMachine;
 import io.moorage.engine.change.RotatedKey;
 import io.moorage.engine.change.RuleFile;
 import io.moorage.engine.change.SecretId;
@@ -101,7 +102,9 @@ final class RandomDecisions {
                         "host",
                         instant(),
                         Resources.NONE,
-                        Optional.of((long) decided.nextAgentNumber()));
+                        Optional.of((long) decided.nextAgentNumber()),
+                        Optional.of(new RentedMachine("m", "pool"))
+                                .filter(machine -> decided.nextAgentNumber() % 2 == 0));
             case 1 -> new AgentMarkedUnreachable(agent(), instant());
             case 2 -> new AgentReadmitted(agent(), instant());
             case 3, 4 -> subscribed(decided);

@@ -13,6 +13,7 @@ import io.moorage.engine.effect.Effect.SendToAgent;
 import io.moorage.engine.state.AdmittedAgent;
 import io.moorage.engine.state.LiveAgent;
 import io.moorage.link.ToAgent;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 
@@ -23,12 +24,17 @@ import java.util.Optional;
 public final class DrainAgentHandler implements Handler<DrainAgent> {
     @Override
     public Result handle(View view, DrainAgent command, Instant now) {
-        return NamedAgent.handle(view, command.agentId(), "drain", agent -> drain(view, agent, command, now));
+        return NamedAgent.handle(
+                view,
+                command.agentId(),
+                "drain",
+                agent -> drain(view, agent, command.config(), command.timeToMove(), "An operator", now));
     }
 
-    private static Result drain(View view, AdmittedAgent agent, DrainAgent command, Instant now) {
-        var config = command.config();
-        var moveUntil = DrainMoves.deadline(view, agent, command.timeToMove(), now);
+    /** @param actor who ordered the drain, for the log */
+    public static Result.Outcome drain(
+            View view, AdmittedAgent agent, DrainConfig config, Duration timeToMove, String actor, Instant now) {
+        var moveUntil = DrainMoves.deadline(view, agent, timeToMove, now);
         if (agent.drain()
                 .filter(known ->
                         known.config().equals(config) && known.moveUntil().equals(moveUntil))
@@ -43,8 +49,8 @@ public final class DrainAgentHandler implements Handler<DrainAgent> {
                 tell(draft, live, Optional.of(config));
             }
         });
-        draft.effect(new Note("An operator started draining agent '%s'%s."
-                .formatted(agent.id().value(), config.markGone() ? ", which will then be marked gone" : "")));
+        draft.effect(new Note("%s started draining agent '%s'%s."
+                .formatted(actor, agent.id().value(), config.markGone() ? ", which will then be marked gone" : "")));
         return draft.build();
     }
 

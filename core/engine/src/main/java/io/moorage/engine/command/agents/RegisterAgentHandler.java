@@ -13,6 +13,7 @@ import io.moorage.engine.change.DurableChange.AgentIdentified;
 import io.moorage.engine.change.DurableChange.AgentReadmitted;
 import io.moorage.engine.change.LiveChange.AgentConnected;
 import io.moorage.engine.change.OfferEnd.Cause;
+import io.moorage.engine.change.RentedMachine;
 import io.moorage.engine.command.Command.RegisterAgent;
 import io.moorage.engine.command.Handler;
 import io.moorage.engine.command.Outbox;
@@ -135,7 +136,8 @@ public final class RegisterAgentHandler implements Handler<RegisterAgent> {
                 info.hostname(),
                 now,
                 info.resources().unreserved(),
-                command.register().nonce()));
+                command.register().nonce(),
+                RentedMachine.of(info)));
         identify(view, draft, command, id);
         return draft.effect(new SendToAgent(command.session(), new ToAgent.Named(id)))
                 .build();

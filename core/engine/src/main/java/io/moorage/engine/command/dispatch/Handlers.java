@@ -96,6 +96,7 @@ import io.moorage.engine.discovery.AddressFeed;
 import io.moorage.engine.effect.Effect.Confirm;
 import io.moorage.engine.effect.Effect.Refuse;
 import io.moorage.engine.effect.Ticket;
+import io.moorage.engine.machines.RentedAgents;
 import io.moorage.engine.sharing.Sharing;
 import java.time.Instant;
 import java.util.List;
@@ -149,9 +150,10 @@ public final class Handlers {
             Handler<Preempt> preempt,
             Handler<Explain> explain,
             Sharing sharing,
-            AddressFeed addresses) {
+            AddressFeed addresses,
+            RentedAgents rented) {
         this.sharing = sharing;
-        schedulerCall = new SchedulerCallHandler(sharing, addresses);
+        schedulerCall = new SchedulerCallHandler(sharing, addresses, rented);
         this.offerCycle = offerCycle;
         this.planMade = planMade;
         this.preempt = preempt;

@@ -36,6 +36,8 @@ import io.moorage.engine.command.tasks.OperationStatuses;
 import io.moorage.engine.command.tasks.ReconcileHandler;
 import io.moorage.engine.discovery.AddressFeed;
 import io.moorage.engine.effect.Effect;
+import io.moorage.engine.machines.MachineCalls;
+import io.moorage.engine.machines.RentedAgents;
 import io.moorage.engine.sharing.Sharing;
 import io.moorage.link.ToAgent;
 import java.time.Instant;
@@ -56,8 +58,10 @@ public final class SchedulerCallHandler {
     private final UpdateFrameworkHandler updateFramework = new UpdateFrameworkHandler();
     private final Sharing sharing;
     private final AddressFeed addresses;
+    private final MachineCalls machines;
 
-    public SchedulerCallHandler(Sharing sharing, AddressFeed addresses) {
+    public SchedulerCallHandler(Sharing sharing, AddressFeed addresses, RentedAgents rented) {
+        machines = new MachineCalls(sharing, rented);
         this.addresses = addresses;
         this.sharing = sharing;
     }
@@ -115,10 +119,10 @@ public final class SchedulerCallHandler {
                 sharing.report(frameworkId, c.workload(), now);
                 yield Result.Outcome.NOTHING;
             }
-            case SchedulerCall.SurveyCapacity c -> ofPlugin(caller, id -> draft());
-            case SchedulerCall.RetireAgent c -> ofPlugin(caller, id -> draft());
-            case SchedulerCall.ReportSupply c -> ofPlugin(caller, id -> draft());
-            case SchedulerCall.KeepAgents c -> ofPlugin(caller, id -> draft());
+            case SchedulerCall.SurveyCapacity c -> ofPlugin(caller, id -> machines.survey(view, frameworkId, c, now));
+            case SchedulerCall.RetireAgent c -> ofPlugin(caller, id -> machines.retire(view, id, c, now));
+            case SchedulerCall.ReportSupply c -> ofPlugin(caller, id -> machines.supply(frameworkId, c));
+            case SchedulerCall.KeepAgents c -> ofPlugin(caller, id -> machines.keep(frameworkId, c));
             case SchedulerCall.PublishAddresses c ->
                 ofPlugin(caller, id -> draft().add(addresses.publish(view, frameworkId, c)));
             case Put c -> Result.Outcome.NOTHING; // PluginPuts has all of a batch

@@ -7,6 +7,7 @@ import io.moorage.api.FrameworkInfo;
 import io.moorage.api.Resources;
 import io.moorage.api.Role;
 import io.moorage.engine.change.DurableChange;
+import io.moorage.engine.change.RentedMachine;
 import io.moorage.engine.command.Result;
 import io.moorage.engine.command.View;
 import io.moorage.engine.effect.Effect;
@@ -60,7 +61,8 @@ public final class SurvivorAdoption {
                     info.hostname(),
                     now,
                     info.resources().unreserved(),
-                    Optional.empty()));
+                    Optional.empty(),
+                    RentedMachine.of(info)));
             report("joined after the backup");
         }
     }

@@ -2,6 +2,7 @@ package io.moorage.engine.sharing.status;
 
 import io.moorage.api.FrameworkId;
 import io.moorage.api.demand.Demand;
+import io.moorage.api.machine.SupplyNote;
 import java.util.List;
 import java.util.Map;
 import org.pcollections.HashTreePMap;
@@ -12,14 +13,16 @@ import org.pcollections.PMap;
  *
  * @param demands by framework and ID; a framework that reports demand has an entry even if nothing waits
  * @param remedies the planner's latest decision for each demand that it has considered
+ * @param supply what node pools are doing for each demand that needs a new machine
  */
 public record SharingStatus(
         PMap<FrameworkId, PMap<String, Demand>> demands,
         Map<DemandKey, Remedy> remedies,
         List<Hold> holds,
-        Counts counts) {
+        Counts counts,
+        Map<DemandKey, SupplyNote> supply) {
     public static final SharingStatus EMPTY =
-            new SharingStatus(HashTreePMap.empty(), Map.of(), List.of(), new Counts(0, 0, 0, 0));
+            new SharingStatus(HashTreePMap.empty(), Map.of(), List.of(), new Counts(0, 0, 0, 0), Map.of());
 
     /** Totals since this master became the leader. */
     public record Counts(long heldOffers, long backfillOffers, long tasksAskedToRelease, long tasksPreempted) {}
