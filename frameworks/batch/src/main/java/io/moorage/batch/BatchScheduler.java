@@ -15,6 +15,7 @@ import io.moorage.framework.BundledScheduler;
 import io.moorage.workload.Turn;
 import io.moorage.workload.kind.KindRoutes;
 import io.moorage.workload.offer.WaitingWork;
+import io.moorage.workload.spec.HomeRegion;
 import io.moorage.workload.spec.TaskSpec;
 import java.time.Instant;
 import java.util.Comparator;
@@ -31,7 +32,8 @@ final class BatchScheduler extends BundledScheduler {
 
     BatchScheduler(Start start, FrameworkInfo framework) {
         super("batch");
-        engine = new BatchEngine(StateLoader.load(correctedState(start, StateLoader.TIMES)), framework);
+        engine = new BatchEngine(
+                StateLoader.load(correctedState(start, StateLoader.TIMES)), framework, HomeRegion.of(start));
         api = new BatchKind(engine, new Api(engine));
         engine.state().runIn(start.incarnation().epoch().clusterId());
         logUnreadable(

@@ -3,6 +3,7 @@ package io.moorage.batch;
 import io.moorage.api.Devices;
 import io.moorage.api.FrameworkCapability;
 import io.moorage.api.demand.SharingLabels;
+import io.moorage.api.machine.MachineLabels;
 import io.moorage.api.scheduler.Scheduler;
 import io.moorage.api.scheduler.SchedulerDescription;
 import io.moorage.api.scheduler.SchedulerFactory;
@@ -18,10 +19,15 @@ import org.pf4j.Extension;
 public final class BatchSchedulerFactory implements SchedulerFactory {
     @Override
     public SchedulerDescription describe() {
-        return TurnScheduler.describe("batch", List.of(Api.PATH), Set.of(FrameworkCapability.GPU_RESOURCES))
+        return TurnScheduler.describe(
+                        "batch",
+                        List.of(Api.PATH),
+                        Set.of(FrameworkCapability.GPU_RESOURCES, FrameworkCapability.REGION_AWARE))
                 .withKinds("batch")
                 .withLabel(SharingLabels.FINITE, "true")
                 .withLabel(Devices.LABEL, "true")
+                .withLabel(MachineLabels.INTERRUPTIBLE, "true")
+                .withLabel(MachineLabels.KEEPS_AGENTS, "true")
                 .withTenancy();
     }
 

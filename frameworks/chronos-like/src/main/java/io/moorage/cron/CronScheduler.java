@@ -18,6 +18,7 @@ import io.moorage.cron.model.JobName;
 import io.moorage.framework.BundledScheduler;
 import io.moorage.workload.Turn;
 import io.moorage.workload.kind.KindRoutes;
+import io.moorage.workload.spec.HomeRegion;
 import io.moorage.workload.spec.TaskSpec;
 import java.time.Duration;
 import java.time.Instant;
@@ -41,7 +42,8 @@ final class CronScheduler extends BundledScheduler {
         engine = new CronEngine(
                 StateLoader.load(correctedState(start, StateLoader.times(retryAfter)), start.now()),
                 retryAfter,
-                framework);
+                framework,
+                HomeRegion.of(start));
         routes = new Api(engine, start.config());
         api = new CronKind(engine, routes);
         ClusterLineage.restoredAt(start.incarnation().epoch().clusterId())

@@ -3,6 +3,7 @@ package io.moorage.cron;
 import io.moorage.api.Devices;
 import io.moorage.api.FrameworkCapability;
 import io.moorage.api.demand.SharingLabels;
+import io.moorage.api.machine.MachineLabels;
 import io.moorage.api.scheduler.Scheduler;
 import io.moorage.api.scheduler.SchedulerDescription;
 import io.moorage.api.scheduler.SchedulerFactory;
@@ -41,10 +42,14 @@ public final class CronSchedulerFactory implements SchedulerFactory, Configurabl
 
     @Override
     public SchedulerDescription describe() {
-        return TurnScheduler.describe("chronos", Api.PATH_PREFIXES, Set.of(FrameworkCapability.GPU_RESOURCES))
+        return TurnScheduler.describe(
+                        "chronos",
+                        Api.PATH_PREFIXES,
+                        Set.of(FrameworkCapability.GPU_RESOURCES, FrameworkCapability.REGION_AWARE))
                 .withKinds("cron")
                 .withLabel(Devices.LABEL, "true")
                 .withLabel(SharingLabels.FINITE, "true")
+                .withLabel(MachineLabels.INTERRUPTIBLE, "true")
                 .withTenancy();
     }
 

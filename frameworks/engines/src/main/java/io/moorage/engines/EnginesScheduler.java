@@ -13,6 +13,7 @@ import io.moorage.framework.BundledScheduler;
 import io.moorage.workload.Turn;
 import io.moorage.workload.http.Answer;
 import io.moorage.workload.kind.KindRoutes;
+import io.moorage.workload.spec.HomeRegion;
 import io.moorage.workload.spec.TaskSpec;
 import io.moorage.workload.volume.VolumeRoutes;
 import java.time.Instant;
@@ -29,7 +30,7 @@ final class EnginesScheduler extends BundledScheduler {
     EnginesScheduler(Start start, FrameworkInfo framework) {
         super("engines");
         clusters = new Clusters(start.state());
-        controller = new Controller(clusters, framework);
+        controller = new Controller(clusters, framework, HomeRegion.of(start));
     }
 
     @Override

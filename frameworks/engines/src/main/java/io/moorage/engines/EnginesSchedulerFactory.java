@@ -2,6 +2,7 @@ package io.moorage.engines;
 
 import io.moorage.api.Devices;
 import io.moorage.api.FrameworkCapability;
+import io.moorage.api.machine.MachineLabels;
 import io.moorage.api.scheduler.Scheduler;
 import io.moorage.api.scheduler.SchedulerDescription;
 import io.moorage.api.scheduler.SchedulerFactory;
@@ -18,9 +19,13 @@ public final class EnginesSchedulerFactory implements SchedulerFactory {
 
     @Override
     public SchedulerDescription describe() {
-        return TurnScheduler.describe("engines", List.of(PATH), Set.of(FrameworkCapability.GPU_RESOURCES))
+        return TurnScheduler.describe(
+                        "engines",
+                        List.of(PATH),
+                        Set.of(FrameworkCapability.GPU_RESOURCES, FrameworkCapability.REGION_AWARE))
                 .withKinds("engine")
                 .withLabel(Devices.LABEL, "true")
+                .withLabel(MachineLabels.INTERRUPTIBLE, "true")
                 .withTenancy();
     }
 

@@ -6,6 +6,7 @@ import io.moorage.api.FrameworkCapability;
 import io.moorage.api.FrameworkId;
 import io.moorage.api.demand.SharingLabels;
 import io.moorage.api.discovery.ServiceAddresses;
+import io.moorage.api.machine.MachineLabels;
 import io.moorage.api.scheduler.ClusterAgent;
 import io.moorage.api.scheduler.Delivery;
 import io.moorage.api.scheduler.Request;
@@ -63,6 +64,7 @@ public final class ServiceSchedulerFactory implements SchedulerFactory, Configur
                 .withLabel(ClusterAgent.LABEL, "true")
                 .withLabel(ServiceAddresses.LABEL, "true")
                 .withLabel(SharingLabels.HOLD_SECONDS, Long.toString(ServiceEngine.HOLD.toSeconds()))
+                .withLabel(MachineLabels.INTERRUPTIBLE, "true")
                 .withTenancy();
     }
 

@@ -33,6 +33,7 @@ final class ApplicationConfig {
             "ui.passwordFile",
             "executor.home",
             "executor.revocable",
+            "executor.interruptible",
             "docker.image",
             "docker.volumes",
             "docker.parameters");
@@ -73,6 +74,9 @@ final class ApplicationConfig {
             label(framework, "moorage.offers.revocable", "idle-only");
         } else {
             label(framework, "moorage.demand", "true");
+        }
+        if (flag("executor.interruptible", false)) {
+            label(framework, "moorage.machines.interruptible", "true");
         }
         if (elastic()) {
             label(framework, ELASTIC_LABEL, "true");

@@ -9,6 +9,7 @@ import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -139,13 +140,28 @@ final class ExecutorScheduler implements InverseOfferScheduler {
         var placements = offers.stream()
                 .map(offer -> new Placement(offer, new OfferedResources(offer), new ArrayList<>()))
                 .toList();
+        var owned = placements.stream()
+                .filter(placement -> !isRented(placement.offer()))
+                .toList();
+        // Rented agents come last and are filled one by one, so that the others become idle.
+        var rented = placements.stream()
+                .filter(placement -> isRented(placement.offer()))
+                .sorted(Comparator.comparingInt(placement ->
+                        OfferedResources.executorsIn(placement.offer().getResourcesList(), executorResources)))
+                .toList();
         for (boolean revocable : List.of(false, true)) {
             // Taking turns spreads the executors over the agents.
-            var turns = new ArrayDeque<>(placements);
+            var turns = new ArrayDeque<>(owned);
             while (!turns.isEmpty() && pool.wants(revocable)) {
                 var placement = turns.remove();
                 if (place(placement, revocable)) {
                     turns.add(placement);
+                }
+            }
+            for (var placement : rented) {
+                boolean fits = true;
+                while (fits && pool.wants(revocable)) {
+                    fits = place(placement, revocable);
                 }
             }
         }
@@ -233,6 +249,11 @@ final class ExecutorScheduler implements InverseOfferScheduler {
 
     @Override
     public void frameworkMessage(SchedulerDriver driver, ExecutorID executor, SlaveID agent, byte[] data) {}
+
+    private static boolean isRented(Offer offer) {
+        return offer.getAttributesList().stream()
+                .anyMatch(attribute -> attribute.getName().equals("moorage.machine"));
+    }
 
     private boolean place(Placement placement, boolean revocable) {
         var offer = placement.offer();

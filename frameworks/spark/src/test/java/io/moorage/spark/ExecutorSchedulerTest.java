@@ -3,11 +3,13 @@ package io.moorage.spark;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
+import org.apache.mesos.Protos.Attribute;
 import org.apache.mesos.Protos.MasterInfo;
 import org.apache.mesos.Protos.Resource;
 import org.apache.mesos.Protos.TaskInfo;
 import org.apache.mesos.Protos.TaskState;
 import org.apache.mesos.Protos.TaskStatus;
+import org.apache.mesos.Protos.Value;
 import org.junit.jupiter.api.Test;
 
 class ExecutorSchedulerTest extends SchedulerFixture {
@@ -25,6 +27,23 @@ class ExecutorSchedulerTest extends SchedulerFixture {
 
         assertThat(launched).extracting(task -> task.getSlaveId().getValue()).containsExactly("a", "a", "b");
         expect("suppressOffers", "declineOffer", "declineOffer", "launchTasks", "launchTasks");
+    }
+
+    @Test
+    void shouldFillOwnedAgentsAndThenTheFullestRentedOne() {
+        var mark = Attribute.newBuilder().setName("moorage.machine").setType(Value.Type.TEXT);
+        scheduler.resize(driver, 4);
+
+        scheduler.resourceOffers(
+                driver,
+                List.of(
+                        offer("idle", cpus(8)).toBuilder().addAttributes(mark).buildPartial(),
+                        offer("used", cpus(3)).toBuilder().addAttributes(mark).buildPartial(),
+                        offer("owned", cpus(2))));
+
+        assertThat(launched)
+                .extracting(task -> task.getSlaveId().getValue())
+                .containsExactly("used", "used", "owned", "owned");
     }
 
     @Test

@@ -107,6 +107,7 @@ public final class SchedulerHost {
     private long number;
     private boolean applying;
     private Filters lastFilters = Filters.NONE;
+    private final Map<String, String> config = new TreeMap<>(Map.of("hostname", "localhost"));
 
     public SchedulerHost(SchedulerFactory factory, long seed) {
         this.factory = factory;
@@ -145,6 +146,17 @@ public final class SchedulerHost {
 
     public AgentId addAgent(String name, double cpus) {
         return addAgent(name, cpus, 10_000, Map.of());
+    }
+
+    /**
+     * Puts the masters in a region, and restarts the scheduler.
+     *
+     * @since 0.3
+     */
+    public SchedulerHost inRegion(String region) {
+        config.put("master_region", region);
+        restart();
+        return this;
     }
 
     /** Adds an agent in a fault domain. It is offered whatever its region. */
@@ -575,8 +587,7 @@ public final class SchedulerHost {
         addresses.subscribed();
         roles.subscribed(factory.describe().framework());
         var incarnation = new Incarnation(new Epoch(new ClusterId("test"), 1), ++number);
-        var start = new Start(
-                incarnation, store.entries(), clock.now(), random.nextLong(), Map.of("hostname", "localhost"));
+        var start = new Start(incarnation, store.entries(), clock.now(), random.nextLong(), config);
         return new SerializedScheduler(factory, start);
     }
 

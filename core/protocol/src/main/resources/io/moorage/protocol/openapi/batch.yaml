@@ -348,6 +348,8 @@ components:
         retry: {type: object, properties: {attempts: {type: integer}, exitCodes: {type: array, items: {type: integer}}}}
         unreachableTimeoutSeconds: {type: number}
         retryUnreachable: {type: boolean}
+        remoteRegions: {type: boolean}
+        interruptible: {type: boolean}
         cpus: {type: number}
         mem: {type: number}
         disk: {type: number}

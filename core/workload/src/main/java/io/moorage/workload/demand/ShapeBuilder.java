@@ -8,9 +8,11 @@ import io.moorage.api.Role;
 import io.moorage.api.RuntimeStatus;
 import io.moorage.api.demand.AgentChoice;
 import io.moorage.api.demand.Shape;
+import io.moorage.api.machine.MachineAttributes;
 import io.moorage.workload.offer.AgentOffer;
 import io.moorage.workload.offer.RoleClaim;
 import io.moorage.workload.spec.AgentConditions;
+import io.moorage.workload.spec.HomeRegion;
 import io.moorage.workload.spec.TaskSpec;
 import io.moorage.workload.volume.PersistentVolumes;
 import io.moorage.workload.volume.VolumeBinding;
@@ -32,6 +34,9 @@ import java.util.stream.Stream;
  */
 @Experimental(since = "0.3")
 public final class ShapeBuilder {
+    private static final OfferConstraints.Constraint NOT_INTERRUPTIBLE = new OfferConstraints.Constraint(
+            new OfferConstraints.Attribute(MachineAttributes.INTERRUPTIBLE), new OfferConstraints.NotExists());
+
     private final TaskSpec spec;
     private final SeenAgents agents;
     private final List<Predicate<AgentOffer>> tests = new ArrayList<>();
@@ -92,6 +97,21 @@ public final class ShapeBuilder {
                         region.map(OfferConstraints.TextEquals::new).stream())
                 .map(predicate -> List.of(new OfferConstraints.Constraint(new OfferConstraints.Region(), predicate)))
                 .toList();
+        return this;
+    }
+
+    /** Rules out remote agents, unless the specification has opted in to them. */
+    public ShapeBuilder from(HomeRegion home) {
+        return spec.machines().remoteRegions() || home.name().isEmpty() ? this : inRegion(home.name());
+    }
+
+    /** Rules out the agents of all other regions. */
+    public ShapeBuilder from(HomeRegion home, String region) {
+        if (home.name().equals(Optional.of(region))) {
+            return inRegion(home.name());
+        }
+        alternatives = List.of(List.of(new OfferConstraints.Constraint(
+                new OfferConstraints.Region(), new OfferConstraints.TextEquals(region))));
         return this;
     }
 
@@ -190,9 +210,12 @@ public final class ShapeBuilder {
         if (allowed.filter(excluded::containsAll).isPresent() || excluded.size() > AgentChoice.AGENTS_MAX / 2) {
             return Optional.empty();
         }
+        var required = new ArrayList<>(conditions.translated());
+        if (!spec.machines().interruptible()) {
+            required.add(NOT_INTERRUPTIBLE);
+        }
         var groups = alternatives.stream()
-                .map(extra -> Stream.concat(conditions.translated().stream(), extra.stream())
-                        .toList())
+                .map(extra -> Stream.concat(required.stream(), extra.stream()).toList())
                 .filter(all -> !all.isEmpty())
                 .map(OfferConstraints.Group::new)
                 .toList();

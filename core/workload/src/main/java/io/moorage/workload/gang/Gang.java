@@ -15,9 +15,15 @@ import java.util.Optional;
  * @param priority higher values are placed first; ties go to the gang that was submitted first
  * @param members the members in rank order
  * @param running the {@link Assignment#location} of each active task by component, which constraints count too
+ * @param region the region to which the gang is bound, because its workload already runs there; since 0.3
  */
 @Experimental(since = "0.2")
-public record Gang(String id, int priority, List<Member> members, Map<String, List<Map<String, String>>> running) {
+public record Gang(
+        String id,
+        int priority,
+        List<Member> members,
+        Map<String, List<Map<String, String>>> running,
+        Optional<String> region) {
     /** The size limit, which keeps a launch with every peer's address in every environment within one batch. */
     public static final int MEMBERS_MAX = 256;
 
@@ -33,6 +39,10 @@ public record Gang(String id, int priority, List<Member> members, Map<String, Li
             throw new IllegalArgumentException(
                     "Gang '%s' must have 1 to %d members, all in one role.".formatted(id, MEMBERS_MAX));
         }
+    }
+
+    public Gang(String id, int priority, List<Member> members, Map<String, List<Map<String, String>>> running) {
+        this(id, priority, members, running, Optional.empty());
     }
 
     public Gang(String id, List<Member> members) {
@@ -66,6 +76,12 @@ public record Gang(String id, int priority, List<Member> members, Map<String, Li
         return members.stream()
                 .map(member -> member.spec().sizes().toResources())
                 .reduce(Resources.of(0, 0, (double) volumesMib), Resources::plus);
+    }
+
+    /** Returns whether the gang may start in any one region. */
+    boolean choosesRegion() {
+        return region.isEmpty()
+                && members.stream().allMatch(member -> member.spec().machines().remoteRegions());
     }
 
     /** Returns whether any member is revocable. */

@@ -11,6 +11,7 @@ import io.moorage.workload.demand.DemandReporter;
 import io.moorage.workload.launch.OfferDemand;
 import io.moorage.workload.launch.RoleUse;
 import io.moorage.workload.offer.WaitingWork;
+import io.moorage.workload.spec.HomeRegion;
 import io.moorage.workload.state.StateStore;
 import io.moorage.workload.volume.PersistentVolumes;
 import java.time.Duration;
@@ -48,6 +49,7 @@ public final class GangPlacer {
     private final SortedMap<Role, GangQueue> queues = new TreeMap<>(Role.BY_TREE);
     private Optional<FrameworkId> frameworkId = Optional.empty();
     private Optional<DemandReporter> reporter = Optional.empty();
+    private HomeRegion home = HomeRegion.NONE;
 
     /** Creates a placer for members without volumes. */
     public GangPlacer(GangLauncher launcher) {
@@ -78,6 +80,19 @@ public final class GangPlacer {
         reporter = Optional.of(demands);
     }
 
+    /**
+     * Keeps each gang in one region, which is the masters' unless all members set {@code remoteRegions}. A region-aware
+     * framework calls it before the first submission.
+     *
+     * @since 0.3
+     */
+    public void keepInOneRegion(HomeRegion masters) {
+        if (!queues.isEmpty()) {
+            throw new IllegalStateException("Call keepInOneRegion before the first gang is submitted.");
+        }
+        home = masters;
+    }
+
     /** Queues a gang until it is launched or cancelled. It replaces a waiting gang with the same ID, and takes its position. */
     public void submit(Turn turn, Gang gang) {
         submit(turn, gang, UnaryOperator.identity());
@@ -96,7 +111,7 @@ public final class GangPlacer {
                     "Gang '%s' has volumes. Create the placer with PersistentVolumes.".formatted(gang.id()));
         }
         gang.members().forEach(member -> member.volumes().ifPresent(volumes.detached()::adopt));
-        var queue = queues.computeIfAbsent(gang.role(), role -> new GangQueue(volumes, launcher, reporter));
+        var queue = queues.computeIfAbsent(gang.role(), role -> new GangQueue(volumes, launcher, reporter, home));
         if (!queue.contains(gang.id())) {
             cancel(turn, gang.id()); // It may be waiting in another role.
         }

@@ -4,11 +4,14 @@ import io.moorage.api.Value.Ranges;
 import io.moorage.workload.Entropy;
 import io.moorage.workload.offer.AgentOffer;
 import io.moorage.workload.offer.OfferMatcher;
+import io.moorage.workload.offer.RentedAgents;
 import io.moorage.workload.offer.Verdict;
+import io.moorage.workload.spec.HomeRegion;
 import io.moorage.workload.spec.TaskCandidate;
 import io.moorage.workload.volume.PersistentVolumes;
 import io.moorage.workload.volume.VolumeRequest;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -18,6 +21,7 @@ import java.util.stream.IntStream;
 /**
  * Trial placement, which changes neither offers nor volumes. The most restricted members go first. They are spread over
  * the agents if possible, and otherwise packed (first fit decreasing), so an exact fit of mixed sizes can be missed.
+ * All members go to one region, the masters' if possible. Rented agents are packed, and used only if the owned ones do not suffice.
  */
 final class GangPlanner {
     /** Less than the whole requirement, so that an exclusion is reported before other agents' failed constraints. */
@@ -27,13 +31,17 @@ final class GangPlanner {
             Comparator.comparing(Verdict.No::reason).thenComparingDouble(no -> -no.missing());
 
     private final PersistentVolumes volumes;
+    private final HomeRegion home;
     private final OfferMatcher<Work> matcher;
 
-    private record Work(Member member, TaskCandidate candidate) {}
+    private record Work(Member member, TaskCandidate candidate, Optional<String> region) {}
 
-    GangPlanner(PersistentVolumes volumes) {
+    GangPlanner(PersistentVolumes volumes, HomeRegion home) {
+        this.home = home;
         this.volumes = volumes;
         var deciders = new ArrayList<>(TaskCandidate.deciders("constraints", Work::candidate));
+        deciders.addFirst(this::checkRegion);
+        deciders.addFirst(home.decider(work -> work.member().spec()));
         deciders.addFirst(GangPlanner::checkExcluded);
         deciders.add(GangPlanner::checkPorts);
         matcher = new OfferMatcher<>(
@@ -44,6 +52,7 @@ final class GangPlanner {
     static List<?> shape(Gang gang) {
         return List.of(
                 gang.running(),
+                gang.region(),
                 gang.members().stream()
                         .map(member -> List.of(
                                 member.name(),
@@ -53,25 +62,64 @@ final class GangPlanner {
                                 member.spec().sizes(),
                                 member.spec().claim(),
                                 member.spec().constraints(),
+                                member.spec().machines(),
                                 member.spec().image().isPresent()))
                         .toList());
     }
 
     GangPlan plan(Gang gang, List<AgentOffer> offers, Entropy entropy) {
-        var spread = attempt(gang, new ArrayList<>(offers), entropy, true);
-        return spread.complete() || spread.placed().isEmpty()
-                ? spread
-                : attempt(gang, new ArrayList<>(offers), entropy, false);
+        if (home.name().isEmpty() || offers.isEmpty() || !gang.choosesRegion()) {
+            return planIn(gang.region(), gang, offers, entropy);
+        }
+        var regions = preferred(offers).stream()
+                .map(home::regionOf)
+                .distinct()
+                .sorted(Comparator.comparing(region -> !region.equals(home.name())))
+                .toList();
+        var failed = new ArrayList<GangPlan>();
+        for (var region : regions) {
+            var plan = planIn(region, gang, offers, entropy);
+            if (plan.complete()) {
+                return plan;
+            }
+            failed.add(plan);
+        }
+        return Collections.max(
+                failed, Comparator.comparingInt(plan -> plan.placed().size()));
     }
 
-    private GangPlan attempt(Gang gang, List<AgentOffer> offers, Entropy entropy, boolean spread) {
+    private GangPlan planIn(Optional<String> region, Gang gang, List<AgentOffer> offers, Entropy entropy) {
+        var owned = RentedAgents.owned(offers);
+        var spread = attempt(region, gang, new ArrayList<>(owned), entropy, true);
+        boolean anyRented = owned.size() < offers.size();
+        if (spread.complete() || (spread.placed().isEmpty() && !anyRented)) {
+            return spread;
+        }
+        var packed = attempt(region, gang, preferred(offers), entropy, false);
+        if (packed.complete() || !anyRented) {
+            return packed;
+        }
+        var spreadOverAll = attempt(region, gang, preferred(offers), entropy, true);
+        return spreadOverAll.complete() ? spreadOverAll : packed;
+    }
+
+    private static List<AgentOffer> preferred(List<AgentOffer> offers) {
+        var ordered = new ArrayList<>(RentedAgents.owned(offers));
+        ordered.addAll(RentedAgents.fullestFirst(offers));
+        return ordered;
+    }
+
+    private GangPlan attempt(
+            Optional<String> region, Gang gang, List<AgentOffer> offers, Entropy entropy, boolean spread) {
         var candidates = new HashMap<String, TaskCandidate>();
         var placed = new ArrayList<Assignment>();
         int start = 0;
         for (int rank : order(gang)) {
             var member = gang.members().get(rank);
             var work = new Work(
-                    member, candidates.computeIfAbsent(member.component(), name -> candidate(gang, member, offers)));
+                    member,
+                    candidates.computeIfAbsent(member.component(), name -> candidate(region, gang, member, offers)),
+                    region);
             var rejections = new ArrayList<Verdict.No>();
             while (rejections.size() < offers.size()
                     && matcher.match(work, offers.get((start + rejections.size()) % offers.size()))
@@ -128,12 +176,28 @@ final class GangPlanner {
                 .toList();
     }
 
-    private static TaskCandidate candidate(Gang gang, Member member, List<AgentOffer> offers) {
+    private TaskCandidate candidate(Optional<String> region, Gang gang, Member member, List<AgentOffer> offers) {
         var running = gang.running().getOrDefault(member.component(), List.of());
         int count = (int) gang.members().stream()
                 .filter(other -> other.component().equals(member.component()))
                 .count();
-        return new TaskCandidate(member.spec(), running.size() + count, offers, running.stream());
+        var compared = home.compared(member.spec(), offers).stream()
+                .filter(offer -> isIn(region, offer))
+                .toList();
+        return new TaskCandidate(member.spec(), running.size() + count, compared, running.stream());
+    }
+
+    private boolean isIn(Optional<String> region, AgentOffer offer) {
+        return region.isEmpty() || home.name().isEmpty() || home.regionOf(offer).equals(region);
+    }
+
+    private Verdict checkRegion(Work work, AgentOffer offer) {
+        return isIn(work.region(), offer)
+                ? Verdict.YES
+                : new Verdict.No(
+                        Verdict.Reason.CONSTRAINT,
+                        "agent %s is not in region '%s', and all tasks must run in one region"
+                                .formatted(offer.label(), work.region().orElseThrow()));
     }
 
     private static Verdict checkExcluded(Work work, AgentOffer offer) {

@@ -15,6 +15,7 @@ import io.moorage.workload.Turn;
 import io.moorage.workload.demand.DemandReporter;
 import io.moorage.workload.offer.AgentOffer;
 import io.moorage.workload.offer.WaitingWork;
+import io.moorage.workload.spec.HomeRegion;
 import io.moorage.workload.volume.PersistentVolumes;
 import java.time.Duration;
 import java.time.Instant;
@@ -42,6 +43,7 @@ final class GangQueue {
     private static final Duration REVIVE_EVERY = Duration.ofSeconds(5);
 
     private final GangPlanner planner;
+    private final HomeRegion home;
     private final PersistentVolumes volumes;
     private final GangLauncher launcher;
     private final KnownAgents agents;
@@ -78,11 +80,12 @@ final class GangQueue {
         }
     }
 
-    GangQueue(PersistentVolumes volumes, GangLauncher launcher, Optional<DemandReporter> reporter) {
+    GangQueue(PersistentVolumes volumes, GangLauncher launcher, Optional<DemandReporter> reporter, HomeRegion home) {
+        this.home = home;
         this.volumes = volumes;
         this.launcher = launcher;
         this.reporter = reporter;
-        planner = new GangPlanner(volumes);
+        planner = new GangPlanner(volumes, home);
         agents = new KnownAgents(planner);
     }
 
@@ -122,7 +125,7 @@ final class GangQueue {
 
     private void report(Turn turn, Waiting entry) {
         var gang = entry.gang;
-        var shapes = reporter.map(demands -> new GangShapes(gang, volumes, demands.agents()));
+        var shapes = reporter.map(demands -> new GangShapes(gang, volumes, demands.agents(), home));
         if (!entry.rejectedHeldOffers && shapes.filter(GangShapes::exact).isPresent()) {
             collecting.remove(entry);
         } else {

@@ -8,6 +8,7 @@ import io.moorage.workload.demand.SeenAgents;
 import io.moorage.workload.demand.ShapeBuilder;
 import io.moorage.workload.offer.RoleClaim;
 import io.moorage.workload.spec.AgentConditions;
+import io.moorage.workload.spec.HomeRegion;
 import io.moorage.workload.volume.PersistentVolumes;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -24,9 +25,11 @@ final class GangShapes {
     private final Gang gang;
     private final PersistentVolumes volumes;
     private final SeenAgents agents;
+    private final HomeRegion home;
     private final Collection<List<Member>> alike;
 
-    GangShapes(Gang gang, PersistentVolumes volumes, SeenAgents agents) {
+    GangShapes(Gang gang, PersistentVolumes volumes, SeenAgents agents, HomeRegion home) {
+        this.home = home;
         this.gang = gang;
         this.volumes = volumes;
         this.agents = agents;
@@ -108,6 +111,7 @@ final class GangShapes {
                 .except(member.excludedAgents().keySet().stream()
                         .sorted(Comparator.comparing(AgentId::value))
                         .toList());
+        gang.region().ifPresentOrElse(region -> builder.from(home, region), () -> builder.from(home));
         member.volumes().ifPresent(request -> builder.volumes(request, volumes));
         return builder;
     }

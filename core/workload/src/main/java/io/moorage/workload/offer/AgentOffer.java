@@ -12,6 +12,7 @@ import io.moorage.api.Role;
 import io.moorage.api.TaskInfo;
 import io.moorage.api.Unavailability;
 import io.moorage.api.Value;
+import io.moorage.api.machine.MachineAttributes;
 import io.moorage.api.scheduler.ClusterAgent;
 import io.moorage.api.scheduler.SchedulerCall;
 import io.moorage.api.scheduler.SchedulerCall.Convert;
@@ -27,6 +28,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /** The combined offers of one agent in one role. It tracks the remaining resources as a round places tasks. */
 @Experimental(since = "0.1")
@@ -261,6 +263,35 @@ public final class AgentOffer {
     /** Returns whether the agent can use a runtime. True if the agent does not advertise its runtimes. */
     public boolean hasRuntime(String name) {
         return !first.missingRuntimes().contains(name);
+    }
+
+    /**
+     * Returns whether the agent runs on a machine of a node pool.
+     *
+     * @since 0.3
+     */
+    public boolean rented() {
+        return first.attributes().containsKey(MachineAttributes.MACHINE);
+    }
+
+    /**
+     * Returns whether the provider may take the agent's machine back.
+     *
+     * @since 0.3
+     */
+    public boolean interruptible() {
+        return MachineAttributes.interruptible(first.attributes());
+    }
+
+    /** Returns the share of the agent's CPUs or memory that remains, whichever is smaller. It is 1 if the agent's size is unknown. */
+    double freeShare() {
+        var total = first.agentResources().orElse(left).nonRevocable().flattened();
+        var remaining = left.nonRevocable().flattened();
+        return Stream.of(Resources.CPUS, Resources.MEM)
+                .filter(name -> total.thousandths(name) > 0)
+                .mapToDouble(name -> remaining.units(name) / total.units(name))
+                .min()
+                .orElse(1);
     }
 
     public Optional<FaultDomain> domain() {

@@ -20,6 +20,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.BiPredicate;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * A placement pass over all offers of one event. Both workloads and agents are visited round-robin, so that neither a
@@ -27,6 +28,8 @@ import java.util.function.Predicate;
  *
  * <p>Revocable workloads are placed after regular ones, on the agent with the most revocable resources left, where an
  * eviction is least likely. An offer that the master held for a workload is used only for that workload.
+ *
+ * <p>Rented agents are used only if no owned one fits, and are filled one by one; see {@link RentedAgents}.
  */
 @Experimental(since = "0.1")
 public final class OfferRound<K, G, W> {
@@ -53,7 +56,8 @@ public final class OfferRound<K, G, W> {
     private final Set<Pair<G>> refused = new HashSet<>();
     private final Set<G> hopeless = new HashSet<>();
     private final Set<Role> waiting = new HashSet<>();
-    private final int staying;
+    private final List<AgentOffer> owned;
+    private final List<AgentOffer> fallback;
     private int nextOffer;
     private int launched;
     private long chars;
@@ -76,8 +80,12 @@ public final class OfferRound<K, G, W> {
         all.forEach(offer -> offer.heldFor()
                 .ifPresent(id ->
                         held.computeIfAbsent(id, absent -> new ArrayList<>()).add(offer)));
-        staying =
-                (int) offers.stream().filter(offer -> offer.leaving().isEmpty()).count();
+        var staying = offers.stream().filter(offer -> offer.leaving().isEmpty()).toList();
+        owned = RentedAgents.owned(staying);
+        fallback = Stream.concat(
+                        RentedAgents.fullestFirst(staying).stream(),
+                        offers.stream().skip(staying.size()))
+                .toList();
     }
 
     /** Returns all offers of this round, including those that are used up. */
@@ -105,7 +113,7 @@ public final class OfferRound<K, G, W> {
             return placeOne(next.key(), work, this::nextInTurn);
         });
         if (!revocable.isEmpty()) {
-            var ranking = new RevocableRanking(offers.subList(0, staying));
+            var ranking = new RevocableRanking(owned);
             placeInTurn(revocable, (next, work) -> placeOne(next.key(), work, ranking::launchOnFirst));
         }
     }
@@ -157,17 +165,16 @@ public final class OfferRound<K, G, W> {
                 || !placement.hasRoom();
     }
 
-    /** An order in which the agents that are not leaving are tried. */
+    /** An order in which the owned agents that are not leaving are tried. */
     private interface AgentOrder {
         /** Passes offers to {@code launch} until it succeeds, and returns whether it did. */
         boolean launchOnFirst(Predicate<AgentOffer> launch);
     }
 
-    /** Launches on the first agent that fits, and on a leaving agent only if no other fits. */
+    /** Launches on the first agent that fits, and on a rented or leaving agent only if no other fits. */
     private boolean placeOne(K key, W work, AgentOrder order) {
         Predicate<AgentOffer> launch = offer -> tryLaunch(key, work, offer);
-        if (order.launchOnFirst(launch)
-                || offers.subList(staying, offers.size()).stream().anyMatch(launch)) {
+        if (order.launchOnFirst(launch) || fallback.stream().anyMatch(launch)) {
             return true;
         }
         hopeless.add(placement.kind(key));
@@ -176,9 +183,9 @@ public final class OfferRound<K, G, W> {
     }
 
     private boolean nextInTurn(Predicate<AgentOffer> launch) {
-        for (int tried = 0; tried < staying; tried++) {
-            int at = (nextOffer + tried) % staying;
-            if (launch.test(offers.get(at))) {
+        for (int tried = 0; tried < owned.size(); tried++) {
+            int at = (nextOffer + tried) % owned.size();
+            if (launch.test(owned.get(at))) {
                 nextOffer = at + 1;
                 return true;
             }

@@ -21,8 +21,8 @@ import java.util.regex.Pattern;
 /** The constraints on the agent of a workload's next task, translated into conditions that the master can check. */
 @Experimental(since = "0.3")
 public final class AgentConditions {
-    /** Leaves room for two alternatives, each with a further condition. */
-    private static final int CONDITIONS_MAX = OfferConstraints.CONSTRAINTS_MAX / 2 - 1;
+    /** Leaves room for two alternatives, each with two further conditions. */
+    private static final int CONDITIONS_MAX = OfferConstraints.CONSTRAINTS_MAX / 2 - 2;
 
     private static final Pattern DECIMAL = Pattern.compile("\\d{1,12}(\\.\\d{1,12})?");
 

@@ -41,17 +41,18 @@ public abstract class SpecReader {
         boolean hasImage = container.filter(given -> !given.image().isEmpty()).isPresent();
         var executor = executor(workload);
         var spec = new TaskSpec(
-                command(workload),
-                env(workload),
-                fetch(workload),
-                user(workload),
-                executor,
-                container,
-                network(workload),
-                new Sizes(sizes.cpus(), sizes.mem(), sizes.disk(), otherResources(workload)),
-                claim(workload),
-                ConstraintReader.read(workload),
-                new SecretReader(workload).read(hasImage, executor.isPresent(), replacesStaleTasks()));
+                        command(workload),
+                        env(workload),
+                        fetch(workload),
+                        user(workload),
+                        executor,
+                        container,
+                        network(workload),
+                        new Sizes(sizes.cpus(), sizes.mem(), sizes.disk(), otherResources(workload)),
+                        claim(workload),
+                        ConstraintReader.read(workload),
+                        new SecretReader(workload).read(hasImage, executor.isPresent(), replacesStaleTasks()))
+                .withMachines(machines(workload));
 
         var field = workload.has("networks") ? "networks" : "container";
         if (spec.network().mode() == NetworkSpec.Mode.BRIDGE && spec.image().isEmpty()) {
@@ -85,6 +86,15 @@ public abstract class SpecReader {
      */
     protected boolean replacesStaleTasks() {
         return false;
+    }
+
+    /**
+     * Reads the opt-ins that the framework supports, usually with {@link MachineChoice#read}. By default there are none.
+     *
+     * @since 0.3
+     */
+    protected MachineChoice machines(Cursor workload) {
+        return MachineChoice.DEFAULT;
     }
 
     /** Reads CPUs, memory and disk. */

@@ -1,6 +1,7 @@
 package io.moorage.workload.spec;
 
 import io.moorage.api.Experimental;
+import io.moorage.api.machine.MachineAttributes;
 import io.moorage.workload.offer.AgentOffer;
 import io.moorage.workload.offer.Decider;
 import io.moorage.workload.offer.RuntimeDecider;
@@ -60,6 +61,8 @@ public final class TaskCandidate {
         return List.of(
                 new RuntimeDecider<>(work -> spec.apply(work).image().isPresent()),
                 new ConstraintDecider<>(constraintsName, candidate),
+                Decider.named(
+                        MachineChoice.INTERRUPTIBLE, (work, offer) -> checkInterruptible(spec.apply(work), offer)),
                 new StayingDecider<>(),
                 new ScalarDecider<>(spec.andThen(TaskSpec::sizes), spec.andThen(TaskSpec::claim)));
     }
@@ -68,10 +71,19 @@ public final class TaskCandidate {
         return spec;
     }
 
-    /** Counts a new task, and returns the location to store with it: only the attributes that later rounds compare. */
+    /**
+     * Counts a new task, and returns the location to store with it: the attributes that later rounds compare, the region
+     * if the workload may choose it, and the mark of an interruptible machine.
+     */
     public Map<String, String> place(AgentOffer offer) {
         var location = new HashMap<String, String>();
         peers.keySet().forEach(name -> offer.attribute(name).ifPresent(value -> location.put(name, value)));
+        if (spec.machines().remoteRegions()) {
+            offer.domain().ifPresent(domain -> location.putIfAbsent(AgentOffer.REGION, domain.region()));
+        }
+        if (offer.interruptible()) {
+            location.putIfAbsent(MachineAttributes.INTERRUPTIBLE, "true");
+        }
         count(location);
         return Map.copyOf(location);
     }
@@ -89,11 +101,21 @@ public final class TaskCandidate {
     /** Excludes unsuitable agents, each of which would form an empty group that blocks GROUP_BY. */
     private boolean eligible(AgentOffer offer) {
         return RUNTIME.decide(spec, offer) instanceof Verdict.Yes
+                && checkInterruptible(spec, offer) instanceof Verdict.Yes
                 && spec.sizes().others().keySet().stream()
                         .allMatch(name -> offer.free(spec.claim()).thousandths(name) > 0)
                 && spec.constraints().stream()
                         .allMatch(constraint -> constraint.dependsOnPeers()
                                 || constraint.holds(offer.attribute(constraint.attribute()), noPeers));
+    }
+
+    private static Verdict checkInterruptible(TaskSpec spec, AgentOffer offer) {
+        return spec.machines().interruptible() || !offer.interruptible()
+                ? Verdict.YES
+                : new Verdict.No(
+                        Verdict.Reason.CONSTRAINT,
+                        "agent %s is an interruptible machine, which needs \"%s\": true"
+                                .formatted(offer.label(), MachineChoice.INTERRUPTIBLE));
     }
 
     private Verdict checkConstraints(AgentOffer offer) {

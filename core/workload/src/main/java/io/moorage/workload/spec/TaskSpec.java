@@ -23,6 +23,7 @@ import java.util.stream.Stream;
  *
  * @param user empty for the user of the agent or image
  * @param files the configuration files by path; since 0.3
+ * @param machines the opt-ins to remote and interruptible machines; since 0.3
  */
 @Experimental(since = "0.2")
 public record TaskSpec(
@@ -37,7 +38,8 @@ public record TaskSpec(
         RoleClaim claim,
         List<Constraint> constraints,
         SecretSpec secrets,
-        SortedMap<String, ConfigFile> files) {
+        SortedMap<String, ConfigFile> files,
+        MachineChoice machines) {
     public TaskSpec {
         env = Map.copyOf(env);
         fetch = List.copyOf(fetch);
@@ -47,7 +49,7 @@ public record TaskSpec(
                 : Collections.unmodifiableSortedMap(new TreeMap<>(files));
     }
 
-    /** Creates a specification without configuration files. */
+    /** Creates a specification without configuration files or opt-ins. */
     public TaskSpec(
             TaskCommand command,
             Map<String, String> env,
@@ -72,7 +74,8 @@ public record TaskSpec(
                 claim,
                 constraints,
                 secrets,
-                Collections.emptySortedMap());
+                Collections.emptySortedMap(),
+                MachineChoice.DEFAULT);
     }
 
     /** Describes a shell command that runs as a process on the host's network. */
@@ -93,7 +96,43 @@ public record TaskSpec(
 
     TaskSpec withFiles(SortedMap<String, ConfigFile> others) {
         return new TaskSpec(
-                command, env, fetch, user, executor, container, network, sizes, claim, constraints, secrets, others);
+                command,
+                env,
+                fetch,
+                user,
+                executor,
+                container,
+                network,
+                sizes,
+                claim,
+                constraints,
+                secrets,
+                others,
+                machines);
+    }
+
+    /**
+     * Returns a copy with the given opt-ins.
+     *
+     * @since 0.3
+     */
+    public TaskSpec withMachines(MachineChoice other) {
+        return other.equals(machines)
+                ? this
+                : new TaskSpec(
+                        command,
+                        env,
+                        fetch,
+                        user,
+                        executor,
+                        container,
+                        network,
+                        sizes,
+                        claim,
+                        constraints,
+                        secrets,
+                        files,
+                        other);
     }
 
     /** Returns the Docker image, or empty for a process. */
@@ -136,7 +175,8 @@ public record TaskSpec(
                 new RoleClaim(role, claim.reserved(), claim.revocable()),
                 constraints,
                 secrets,
-                files);
+                files,
+                machines);
     }
 
     /**
@@ -159,7 +199,8 @@ public record TaskSpec(
                         claim.withRevocable(revocable),
                         constraints,
                         secrets,
-                        files);
+                        files,
+                        machines);
     }
 
     /** Returns a copy whose container, if it has one, also has the given Docker parameters. */
@@ -173,7 +214,19 @@ public record TaskSpec(
                 old.volumes(),
                 old.driverVolumes()));
         return new TaskSpec(
-                command, env, fetch, user, executor, extended, network, sizes, claim, constraints, secrets, files);
+                command,
+                env,
+                fetch,
+                user,
+                executor,
+                extended,
+                network,
+                sizes,
+                claim,
+                constraints,
+                secrets,
+                files,
+                machines);
     }
 
     /**
@@ -194,7 +247,19 @@ public record TaskSpec(
                         .toList(),
                 old.driverVolumes()));
         return new TaskSpec(
-                command, env, fetch, user, executor, reduced, network, sizes, claim, constraints, secrets, files);
+                command,
+                env,
+                fetch,
+                user,
+                executor,
+                reduced,
+                network,
+                sizes,
+                claim,
+                constraints,
+                secrets,
+                files,
+                machines);
     }
 
     /**

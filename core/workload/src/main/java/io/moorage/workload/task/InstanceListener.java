@@ -21,6 +21,13 @@ public interface InstanceListener<I extends LaunchedTask> {
      */
     default void preempting(Turn turn, I instance) {}
 
+    /**
+     * Called when a drain of the agent has begun to kill the task. A terminal update follows.
+     *
+     * @since 0.3
+     */
+    default void draining(Turn turn, I instance) {}
+
     /** Called when the task's agent is unreachable. The task may still be running. */
     void unreachable(Turn turn, I instance);
 

@@ -80,6 +80,8 @@ public final class StatusUpdates<I extends LaunchedTask> {
             case TASK_KILLING -> {
                 if (status.reason().equals(Optional.of(StatusReason.CONTAINER_PREEMPTED))) {
                     listener.preempting(turn, instance);
+                } else if (status.reason().equals(Optional.of(StatusReason.AGENT_DRAINING))) {
+                    listener.draining(turn, instance);
                 }
             }
             case TASK_UNREACHABLE -> listener.unreachable(turn, instance);

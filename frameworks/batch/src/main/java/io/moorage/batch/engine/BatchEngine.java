@@ -5,6 +5,7 @@ import io.moorage.api.FrameworkInfo;
 import io.moorage.api.scheduler.SchedulerEvent;
 import io.moorage.workload.Turn;
 import io.moorage.workload.offer.WaitingWork;
+import io.moorage.workload.spec.HomeRegion;
 import io.moorage.workload.task.EventDispatcher;
 import io.moorage.workload.task.Reconciliation;
 import io.moorage.workload.task.StatusUpdates;
@@ -24,11 +25,11 @@ public final class BatchEngine {
     private final Commands commands;
 
     /** @param framework as it subscribes */
-    public BatchEngine(BatchState state, FrameworkInfo framework) {
+    public BatchEngine(BatchState state, FrameworkInfo framework, HomeRegion home) {
         this.state = state;
         var facts = new TaskFacts(state);
         reconciliation = new Reconciliation<>(state.tracker(), facts);
-        queue = new JobQueue(state, framework);
+        queue = new JobQueue(state, framework, home);
         steering = new Steering(state, reconciliation, queue);
         var updates = new StatusUpdates<>(state.tracker(), reconciliation, facts, state::unreadable);
         dispatcher = new EventDispatcher<>(reconciliation, updates, steering);

@@ -13,6 +13,7 @@ import io.moorage.workload.gang.GangLauncher;
 import io.moorage.workload.gang.GangPlacer;
 import io.moorage.workload.gang.Member;
 import io.moorage.workload.offer.TaskSize;
+import io.moorage.workload.spec.HomeRegion;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -28,9 +29,10 @@ final class GangLaunches implements GangLauncher {
     private final Set<Job> ready = new LinkedHashSet<>();
     private long launchedChars;
 
-    GangLaunches(BatchState state, DemandReporter demands) {
+    GangLaunches(BatchState state, DemandReporter demands, HomeRegion home) {
         this.state = state;
         placer.reportTo(demands);
+        placer.keepInOneRegion(home);
     }
 
     /** Estimates the size of the task descriptions of all members. */

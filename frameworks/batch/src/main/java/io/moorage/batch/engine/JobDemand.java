@@ -4,6 +4,7 @@ import io.moorage.api.demand.Demand;
 import io.moorage.workload.demand.SeenAgents;
 import io.moorage.workload.demand.ShapeBuilder;
 import io.moorage.workload.launch.Backoff;
+import io.moorage.workload.spec.HomeRegion;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
@@ -13,10 +14,11 @@ final class JobDemand {
     private JobDemand() {}
 
     /** Describes the regular tasks that may launch, or else the revocable ones. */
-    static Optional<Demand> ofArray(Job job, SeenAgents agents, Instant since) {
+    static Optional<Demand> ofArray(Job job, SeenAgents agents, HomeRegion home, Instant since) {
         var tasks = new TaskClass(job, job.waiting(false) == 0);
         var definition = job.definition();
         return new ShapeBuilder(tasks.spec(), agents)
+                .from(home)
                 .peers(
                         Math.min(job.tasks(), definition.concurrency()),
                         job.live().stream().map(task -> new ShapeBuilder.Peer(task.agentId(), task.location())))

@@ -17,8 +17,11 @@ import io.moorage.workload.offer.AgentOffer;
 import io.moorage.workload.offer.Launchable;
 import io.moorage.workload.offer.OfferLedger;
 import io.moorage.workload.offer.OfferLedgers;
+import io.moorage.workload.offer.OfferMatcher;
 import io.moorage.workload.offer.PlacementNeeds;
 import io.moorage.workload.offer.WaitingWork;
+import io.moorage.workload.spec.HomeRegion;
+import io.moorage.workload.spec.TaskCandidate;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
@@ -32,6 +35,8 @@ final class JobQueue {
     private static final Filters ONLY_GANGS_WAIT = new Filters(Duration.ofMinutes(10));
 
     private final BatchState state;
+    private final HomeRegion home;
+    private final OfferMatcher<TaskCandidate> matcher;
     private final LaunchQueue<TaskClass> queue =
             new LaunchQueue<>(TaskClass.ORDER, tasks -> tasks.job().definition().role());
     private final OfferLedgers<TaskClass> ledgers = new OfferLedgers<>();
@@ -43,10 +48,12 @@ final class JobQueue {
     /** Whether the framework was below its limit of live tasks at the end of the last turn. */
     private boolean room = true;
 
-    JobQueue(BatchState state, FrameworkInfo framework) {
+    JobQueue(BatchState state, FrameworkInfo framework, HomeRegion home) {
+        this.home = home;
+        matcher = TaskPlacement.matcher(home);
         this.state = state;
         demand = new OfferDemand(framework, state.roles(), this::regularWaits);
-        gangs = new GangLaunches(state, demands);
+        gangs = new GangLaunches(state, demands, home);
     }
 
     private boolean regularWaits(Role role) {
@@ -85,7 +92,7 @@ final class JobQueue {
             pausedGangs.set(job, Optional.of(notBefore).filter(at -> waits && paused));
             gangs.set(turn, job, waits && !paused && room);
         } else if (waits) {
-            demands.set(turn, job.id(), since -> JobDemand.ofArray(job, demands.agents(), since));
+            demands.set(turn, job.id(), since -> JobDemand.ofArray(job, demands.agents(), home, since));
         } else {
             demands.remove(job.id());
         }
@@ -109,7 +116,7 @@ final class JobQueue {
         if (ready.isEmpty()
                 || ready.stream().anyMatch(entry -> !entry.key().gang())
                 || rest.stream().anyMatch(offer -> offer.heldFor().isPresent())) {
-            new TaskPlacement(state, ledgers, demands, turn, rest).run(ready);
+            new TaskPlacement(state, ledgers, demands, home, turn, rest).run(ready);
         } else if (!rest.isEmpty()) {
             turn.call(new Decline(rest.stream().map(Offer::id).toList(), ONLY_GANGS_WAIT));
         }
@@ -123,8 +130,8 @@ final class JobQueue {
         for (var entry : ready) {
             var definition = entry.key().job().definition();
             if (!definition.gang() && !first.containsKey(definition.role())) {
-                var candidate = TaskPlacement.candidate(entry.key(), combined);
-                if (combined.stream().anyMatch(offer -> TaskPlacement.fits(candidate, offer))) {
+                var candidate = TaskPlacement.candidate(entry.key(), home, combined);
+                if (combined.stream().anyMatch(offer -> TaskPlacement.fits(matcher, candidate, offer))) {
                     first.put(definition.role(), entry.key());
                 }
             }

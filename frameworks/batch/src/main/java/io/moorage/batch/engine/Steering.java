@@ -16,6 +16,7 @@ final class Steering implements EventDispatcher.Planner {
     private final BatchState state;
     private final Reconciliation<LiveTask> reconciliation;
     private final JobQueue queue;
+    private final KeptOutputs outputs;
     private final WakeTimer timer = new WakeTimer();
     /** When jobs that are over are forgotten by themselves. */
     private final Alarms<String> forgetting = new Alarms<>();
@@ -24,11 +25,13 @@ final class Steering implements EventDispatcher.Planner {
         this.state = state;
         this.reconciliation = reconciliation;
         this.queue = queue;
+        outputs = new KeptOutputs(state);
     }
 
     @Override
     public void subscribed() {
         queue.subscribed();
+        outputs.subscribed();
     }
 
     @Override
@@ -53,6 +56,7 @@ final class Steering implements EventDispatcher.Planner {
         }
         if (reconciliation.subscribed()) {
 
+            outputs.settle(turn);
             var wakeAt = earlier(reconciliation.wakeAt(turn.now()), Optional.of(queue.settle(turn)));
             timer.wakeAt(turn, earlier(earlier(wakeAt, state.nextDeadline()), forgetting.first()));
         }
@@ -85,6 +89,7 @@ final class Steering implements EventDispatcher.Planner {
             alignGang(job);
         }
         queue.update(turn, job);
+        outputs.update(job);
         var workflow = state.workflowOf(job);
         if (job.removing() && job.live().isEmpty()) {
             state.erase(job);

@@ -8,6 +8,7 @@ import io.moorage.workload.Turn;
 import io.moorage.workload.launch.Backoff;
 import io.moorage.workload.launch.BackoffPolicy;
 import io.moorage.workload.offer.AgentLabel;
+import io.moorage.workload.spec.MachineChoice;
 import io.moorage.workload.task.InstanceListener;
 import java.time.Duration;
 import java.time.Instant;
@@ -46,6 +47,13 @@ final class TaskFacts implements InstanceListener<LiveTask> {
     }
 
     @Override
+    public void draining(Turn turn, LiveTask task) {
+        if (MachineChoice.onInterruptible(task.location())) {
+            preempting(turn, task);
+        }
+    }
+
+    @Override
     public void unreachable(Turn turn, LiveTask task) {
         state.reached(task, LiveTask.Condition.UNREACHABLE, turn.now());
     }
@@ -68,7 +76,7 @@ final class TaskFacts implements InstanceListener<LiveTask> {
                     Outcome.of(Outcome.Kind.NOT_STARTED),
                     "the outputs of task '%s' are lost, so that task runs again.".formatted(lostInput.get()));
             requeue(turn, job, task);
-        } else if (neverRan(task, status) || (status.disrupted() && !late(task, turn.now()))) {
+        } else if (neverRan(task, status) || (disrupted(task, status) && !late(task, turn.now()))) {
             dropped(turn, task, status);
         } else {
             ended(turn, task, outcome(task, status, turn.now()), status.message());
@@ -102,6 +110,10 @@ final class TaskFacts implements InstanceListener<LiveTask> {
                     outcome,
                     definition.unreachable().retry() && (job.brokenGang() ? job.failed() == 0 : attemptsLeft));
         }
+    }
+
+    private static boolean disrupted(LiveTask task, TaskStatus status) {
+        return status.disrupted() || MachineChoice.interrupted(task.location(), status);
     }
 
     private static boolean neverRan(LiveTask task, TaskStatus status) {
@@ -230,7 +242,7 @@ final class TaskFacts implements InstanceListener<LiveTask> {
         if (status.preempted()) {
             state.evicted(turn, task);
         }
-        if (!status.disrupted() && !status.reason().equals(Optional.of(StatusReason.INVALID_OFFERS))) {
+        if (!disrupted(task, status) && !status.reason().equals(Optional.of(StatusReason.INVALID_OFFERS))) {
             pause(turn, job);
         }
         requeue(turn, job, task);

@@ -12,18 +12,17 @@ import io.moorage.workload.offer.OfferRound;
 import io.moorage.workload.offer.Placement;
 import io.moorage.workload.offer.RoleClaim;
 import io.moorage.workload.offer.Verdict;
+import io.moorage.workload.spec.HomeRegion;
 import io.moorage.workload.spec.TaskBuilder;
 import io.moorage.workload.spec.TaskCandidate;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Function;
 
 /** Launches the tasks of arrays on the offers of one event. */
 final class TaskPlacement implements Placement<TaskClass, TaskClass, TaskCandidate> {
-    private static final OfferMatcher<TaskCandidate> MATCHER =
-            new OfferMatcher<>(TaskCandidate.<TaskCandidate>deciders("attributes", Function.identity()));
+    private final HomeRegion home;
 
     private final Turn turn;
     private final Launches launches;
@@ -32,25 +31,35 @@ final class TaskPlacement implements Placement<TaskClass, TaskClass, TaskCandida
     private final Map<TaskClass, TaskCandidate> candidates = new HashMap<>();
 
     TaskPlacement(
-            BatchState state, OfferLedgers<TaskClass> ledgers, DemandReporter demands, Turn turn, List<Offer> offers) {
+            BatchState state,
+            OfferLedgers<TaskClass> ledgers,
+            DemandReporter demands,
+            HomeRegion home,
+            Turn turn,
+            List<Offer> offers) {
+        this.home = home;
         this.demands = demands;
         this.turn = turn;
         launches = new Launches(state, turn);
-        round = new OfferRound<>(MATCHER, ledgers, this, turn, offers);
+        round = new OfferRound<>(matcher(home), ledgers, this, turn, offers);
     }
 
-    static TaskCandidate candidate(TaskClass tasks, List<AgentOffer> offers) {
+    static OfferMatcher<TaskCandidate> matcher(HomeRegion home) {
+        return home.matcher("attributes");
+    }
+
+    static TaskCandidate candidate(TaskClass tasks, HomeRegion home, List<AgentOffer> offers) {
         var job = tasks.job();
         return new TaskCandidate(
                 tasks.spec(),
                 Math.min(job.tasks(), job.definition().concurrency()),
-                offers,
+                home.compared(tasks.spec(), offers),
                 job.live().stream().map(LiveTask::location));
     }
 
-    static boolean fits(TaskCandidate candidate, AgentOffer offer) {
+    static boolean fits(OfferMatcher<TaskCandidate> matcher, TaskCandidate candidate, AgentOffer offer) {
         return offer.role().equals(candidate.spec().claim().role())
-                && MATCHER.match(candidate, offer).verdict() instanceof Verdict.Yes;
+                && matcher.match(candidate, offer).verdict() instanceof Verdict.Yes;
     }
 
     /** Places tasks that are sorted by {@link TaskClass#RANK}, and responds to every offer. It skips gangs. */
@@ -81,7 +90,7 @@ final class TaskPlacement implements Placement<TaskClass, TaskClass, TaskCandida
 
     @Override
     public TaskCandidate work(TaskClass tasks) {
-        return candidates.computeIfAbsent(tasks, same -> candidate(tasks, round.offers()));
+        return candidates.computeIfAbsent(tasks, same -> candidate(tasks, home, round.offers()));
     }
 
     @Override

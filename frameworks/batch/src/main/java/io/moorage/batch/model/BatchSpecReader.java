@@ -3,6 +3,7 @@ package io.moorage.batch.model;
 import io.moorage.workload.json.Cursor;
 import io.moorage.workload.offer.RoleClaim;
 import io.moorage.workload.spec.ContainerSpec;
+import io.moorage.workload.spec.MachineChoice;
 import io.moorage.workload.spec.SpecReader;
 import io.moorage.workload.spec.TaskCommand;
 import java.util.Optional;
@@ -22,6 +23,11 @@ final class BatchSpecReader extends SpecReader {
     @Override
     protected TaskCommand command(Cursor job) {
         return TaskCommand.ofShell("");
+    }
+
+    @Override
+    protected MachineChoice machines(Cursor job) {
+        return MachineChoice.read(job);
     }
 
     @Override

@@ -65,6 +65,7 @@ public final class JobWriter {
             json.put("gang", true);
         }
         SpecWriter.revocable(json, spec);
+        spec.machines().write(json);
         job.unreachable().write(json);
         return json;
     }

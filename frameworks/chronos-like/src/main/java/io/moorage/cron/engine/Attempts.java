@@ -9,6 +9,7 @@ import io.moorage.cron.engine.HistoryEntry.Outcome;
 import io.moorage.cron.engine.Instance.Stop;
 import io.moorage.workload.Turn;
 import io.moorage.workload.launch.Evictions;
+import io.moorage.workload.spec.MachineChoice;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
@@ -56,6 +57,11 @@ final class Attempts {
         if (instance.stopping().isEmpty() && neverWas(instance, status)) {
             // Nobody's failure: an offer had just been rescinded, the agent had less than it had offered, or it is
             // being drained.
+            state.put(instance.run().anew(turn.entropy().hex()));
+            return;
+        }
+        if (instance.stopping().isEmpty() && MachineChoice.interrupted(instance.location(), status)) {
+            // The job has accepted this risk for a lower price, so the attempt does not count.
             state.put(instance.run().anew(turn.entropy().hex()));
             return;
         }

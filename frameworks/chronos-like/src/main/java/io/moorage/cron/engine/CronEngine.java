@@ -6,6 +6,7 @@ import io.moorage.api.scheduler.IoEvent;
 import io.moorage.api.scheduler.SchedulerEvent;
 import io.moorage.workload.Turn;
 import io.moorage.workload.offer.WaitingWork;
+import io.moorage.workload.spec.HomeRegion;
 import io.moorage.workload.task.EventDispatcher;
 import io.moorage.workload.task.Reconciliation;
 import io.moorage.workload.task.StatusUpdates;
@@ -30,7 +31,7 @@ public final class CronEngine {
      * @param retryAfter how long a run that failed waits before it is tried again
      * @param framework as it subscribes
      */
-    public CronEngine(CronState state, Duration retryAfter, FrameworkInfo framework) {
+    public CronEngine(CronState state, Duration retryAfter, FrameworkInfo framework, HomeRegion home) {
         this.state = state;
         var runs = new Runs(state);
         var attempts = new Attempts(state, runs, retryAfter);
@@ -40,7 +41,7 @@ public final class CronEngine {
         var slots = new Slots(state, runs, backfills);
         var updates = new StatusUpdates<>(state.tracker(), reconciliation, facts, state::unreadable);
         deferred = new DeferredUpdates(updates);
-        steering = new Steering(state, slots, runs, attempts, reconciliation, deferred, framework);
+        steering = new Steering(state, slots, runs, attempts, reconciliation, deferred, framework, home);
         dispatcher = new EventDispatcher<>(reconciliation, updates, steering);
         commands = new Commands(state, runs, slots, backfills);
     }

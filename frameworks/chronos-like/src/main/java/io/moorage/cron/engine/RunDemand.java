@@ -7,6 +7,7 @@ import io.moorage.cron.model.JobName;
 import io.moorage.workload.Turn;
 import io.moorage.workload.demand.DemandReporter;
 import io.moorage.workload.demand.ShapeBuilder;
+import io.moorage.workload.spec.HomeRegion;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -25,13 +26,19 @@ final class RunDemand {
     private static final Duration BURST_PAUSE = Duration.ofSeconds(1);
 
     private final CronState state;
+    private final HomeRegion home;
     private final Set<JobName> burst = new LinkedHashSet<>();
     private final DemandReporter reporter = new DemandReporter();
     private Instant now = Instant.MIN;
     private Instant reportBurstAt = Instant.MIN;
 
-    RunDemand(CronState state) {
+    RunDemand(CronState state, HomeRegion home) {
         this.state = state;
+        this.home = home;
+    }
+
+    HomeRegion home() {
+        return home;
     }
 
     void on(Turn turn, SchedulerEvent event) {
@@ -110,6 +117,7 @@ final class RunDemand {
         long ready = runs.stream().filter(run -> !run.notBefore().isAfter(now)).count();
         var active = state.instances(job.name());
         return new ShapeBuilder(definition.spec().withRevocable(regular.isEmpty()), reporter.agents())
+                .from(home)
                 .peers(
                         active.size() + queued.size(),
                         active.stream().map(instance -> new ShapeBuilder.Peer(instance.agentId(), instance.location())))

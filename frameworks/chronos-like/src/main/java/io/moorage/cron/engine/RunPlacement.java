@@ -9,7 +9,6 @@ import io.moorage.cron.model.UrlCommand;
 import io.moorage.workload.Turn;
 import io.moorage.workload.offer.AgentOffer;
 import io.moorage.workload.offer.Launchable;
-import io.moorage.workload.offer.OfferMatcher;
 import io.moorage.workload.offer.OfferRound;
 import io.moorage.workload.offer.Placement;
 import io.moorage.workload.offer.RoleClaim;
@@ -22,12 +21,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.function.Function;
 
 /** Launches runs on the offers of one event. */
 final class RunPlacement implements Placement<Run, Demand, TaskCandidate> {
-    private static final OfferMatcher<TaskCandidate> MATCHER =
-            new OfferMatcher<>(TaskCandidate.<TaskCandidate>deciders("attributes", Function.identity()));
 
     private final CronState state;
     private final RunDemand reports;
@@ -44,7 +40,7 @@ final class RunPlacement implements Placement<Run, Demand, TaskCandidate> {
         this.reports = reports;
         this.state = state;
         this.turn = turn;
-        round = new OfferRound<>(MATCHER, state.ledgers(), this, turn, offers);
+        round = new OfferRound<>(reports.home().matcher("attributes"), state.ledgers(), this, turn, offers);
     }
 
     /** Launches the runs that fit, and returns whether the round reached its limit. */
@@ -65,7 +61,7 @@ final class RunPlacement implements Placement<Run, Demand, TaskCandidate> {
             return new TaskCandidate(
                     job(run).spec().withRevocable(demand.claim().revocable()),
                     active.size() + state.runs(run.job()).size(),
-                    round.offers(),
+                    reports.home().compared(job(run).spec(), round.offers()),
                     active.stream().map(Instance::location));
         });
     }

@@ -33,7 +33,8 @@ final class SharedParts {
                 one(spec.claim()),
                 one(spec.constraints()),
                 one(spec.secrets()),
-                spec.files());
+                spec.files(),
+                one(spec.machines()));
     }
 
     private Trigger share(Trigger trigger) {

@@ -9,6 +9,7 @@ import io.moorage.workload.WakeTimer;
 import io.moorage.workload.launch.OfferDemand;
 import io.moorage.workload.offer.Launchable;
 import io.moorage.workload.offer.OfferRound;
+import io.moorage.workload.spec.HomeRegion;
 import io.moorage.workload.task.EventDispatcher;
 import io.moorage.workload.task.Reconciliation;
 import java.util.ArrayList;
@@ -39,7 +40,8 @@ final class Steering implements EventDispatcher.Planner {
             Attempts attempts,
             Reconciliation<Instance> reconciliation,
             DeferredUpdates deferred,
-            FrameworkInfo framework) {
+            FrameworkInfo framework,
+            HomeRegion home) {
         this.deferred = deferred;
         this.state = state;
         this.slots = slots;
@@ -48,7 +50,7 @@ final class Steering implements EventDispatcher.Planner {
         deadlines = new Deadlines(state, runs, attempts, reconciliation);
         backfills = new Backfills(state);
         notifications = new Notifications(state);
-        reports = new RunDemand(state);
+        reports = new RunDemand(state, home);
         demand = new OfferDemand(framework, state.roles(), state::regularWaits);
     }
 

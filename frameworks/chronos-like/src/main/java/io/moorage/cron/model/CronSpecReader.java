@@ -12,6 +12,7 @@ import io.moorage.workload.offer.Sizes;
 import io.moorage.workload.spec.ContainerReader;
 import io.moorage.workload.spec.ContainerSpec;
 import io.moorage.workload.spec.ExecutorSpec;
+import io.moorage.workload.spec.MachineChoice;
 import io.moorage.workload.spec.NetworkSpec;
 import io.moorage.workload.spec.SpecLimits;
 import io.moorage.workload.spec.SpecReader;
@@ -52,6 +53,11 @@ final class CronSpecReader extends SpecReader {
     private static double size(Cursor job, String name, double absent, double max) {
         double value = job.number(name, absent, 0, max);
         return value == 0 ? absent : value;
+    }
+
+    @Override
+    protected MachineChoice machines(Cursor job) {
+        return MachineChoice.read(job);
     }
 
     @Override

@@ -6,6 +6,7 @@ import io.moorage.workload.launch.Evictions;
 import io.moorage.workload.offer.RoleClaim;
 import io.moorage.workload.offer.Sizes;
 import io.moorage.workload.spec.Constraint;
+import io.moorage.workload.spec.MachineChoice;
 import io.moorage.workload.spec.TaskSpec;
 import io.moorage.workload.spec.UnreachablePolicy;
 import java.time.Duration;
@@ -52,7 +53,12 @@ public record JobDefinition(JobName name, Trigger trigger, TaskSpec spec, Policy
 
     /** What an agent must have for a run: of jobs that are alike in this, what does not fit for one fits for none. */
     public record Demand(
-            Sizes sizes, RoleClaim claim, List<Constraint> constraints, boolean image, Optional<JobName> peersOf) {}
+            Sizes sizes,
+            RoleClaim claim,
+            List<Constraint> constraints,
+            boolean image,
+            MachineChoice machines,
+            Optional<JobName> peersOf) {}
 
     /** Returns the demand of a run that has been evicted this often. */
     public Demand demand(int evictions) {
@@ -61,6 +67,7 @@ public record JobDefinition(JobName name, Trigger trigger, TaskSpec spec, Policy
                 claim(evictions),
                 spec.constraints(),
                 spec.image().isPresent(),
+                spec.machines(),
                 spec.dependsOnPeers() ? Optional.of(name) : Optional.empty());
     }
 

@@ -64,6 +64,7 @@ public final class JobWriter {
         SpecWriter.constraints(json, job.spec());
         SpecWriter.otherResources(json, job.spec());
         SpecWriter.revocable(json, job.spec());
+        job.spec().machines().write(json);
         switch (job.trigger()) {
             case Trigger.Scheduled scheduled -> {
                 json.put("epsilon", scheduled.epsilon().toString());

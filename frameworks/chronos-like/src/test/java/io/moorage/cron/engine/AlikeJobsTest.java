@@ -15,6 +15,7 @@ import io.moorage.cron.model.JobReader;
 import io.moorage.framework.model.Result;
 import io.moorage.workload.Turn;
 import io.moorage.workload.json.JsonText;
+import io.moorage.workload.spec.HomeRegion;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -31,7 +32,7 @@ class AlikeJobsTest {
     @Test
     void shouldHoldAlikeJobsAgainstAnOfferOnce() {
         // given
-        var placement = new RunPlacement(state, new RunDemand(state), turn, List.of());
+        var placement = new RunPlacement(state, new RunDemand(state, HomeRegion.NONE), turn, List.of());
 
         // when
         var first = placement.kind(run("a", 0.5));
@@ -93,7 +94,8 @@ class AlikeJobsTest {
         var commands = new CronEngine(
                         state,
                         Duration.ZERO,
-                        new CronSchedulerFactory().describe().framework())
+                        new CronSchedulerFactory().describe().framework(),
+                        HomeRegion.NONE)
                 .commands();
 
         // when, then

@@ -35,6 +35,7 @@ public final class Clusters implements VolumeOwner {
     private final StateTable<ComponentHistory> histories;
     private final StateTable<Instance> tasks;
     private final StateTable<HandOverHistory> handOvers;
+    private final StateTable<ClusterRegions.Region> regions;
     private final PersistentVolumes volumes;
     private final WorkerEvictions evictions;
     private final RoleUse roles = new RoleUse();
@@ -49,6 +50,7 @@ public final class Clusters implements VolumeOwner {
         histories = store.table("component", ComponentHistory.class);
         tasks = store.table("task", Instance.class);
         handOvers = store.table("handovers", HandOverHistory.class);
+        regions = store.table("region", ClusterRegions.Region.class);
         for (var table : List.of(clusters, histories, tasks)) {
             if (!table.unreadable().isEmpty()) {
                 // Continuing could start a second NameNode, or give one tenant's volumes to another.
@@ -100,6 +102,7 @@ public final class Clusters implements VolumeOwner {
 
     void delete(Cluster cluster) {
         clusters.remove(cluster.id());
+        regions.remove(cluster.id());
         roles.remove(claim(cluster));
         evictions.resetExcept(cluster, Set.of());
         specs.remove(cluster.id());
@@ -210,6 +213,10 @@ public final class Clusters implements VolumeOwner {
 
     public PersistentVolumes volumes() {
         return volumes;
+    }
+
+    StateTable<ClusterRegions.Region> regions() {
+        return regions;
     }
 
     public WorkerEvictions evictions() {

@@ -17,6 +17,7 @@ import io.moorage.workload.launch.OfferDemand;
 import io.moorage.workload.offer.OfferRound;
 import io.moorage.workload.offer.TaskSize;
 import io.moorage.workload.offer.WaitingWork;
+import io.moorage.workload.spec.HomeRegion;
 import io.moorage.workload.task.EventDispatcher;
 import io.moorage.workload.task.Reconciliation;
 import io.moorage.workload.task.StatusUpdates;
@@ -39,14 +40,16 @@ public final class Controller implements EventDispatcher.Planner, GangLauncher {
     private final GangPlacer placer;
     private final OfferDemand demand;
     private final HandOvers handOvers;
+    private final ClusterRegions regions;
     private final DemandReporter reporter = new DemandReporter();
     private final WakeTimer timer = new WakeTimer();
     private final Map<String, List<String>> waiting = new HashMap<>();
     private long launchChars;
 
-    public Controller(Clusters clusters, FrameworkInfo framework) {
+    public Controller(Clusters clusters, FrameworkInfo framework, HomeRegion home) {
         this.clusters = clusters;
         handOvers = new HandOvers(clusters);
+        regions = new ClusterRegions(clusters, home);
         var updates = new TaskUpdates(clusters);
         reconciliation = new Reconciliation<>(clusters.tracker(), updates);
         dispatcher = new EventDispatcher<>(
@@ -55,6 +58,7 @@ public final class Controller implements EventDispatcher.Planner, GangLauncher {
                 this);
         placer = new GangPlacer(this, clusters.volumes());
         placer.reportTo(reporter);
+        placer.keepInOneRegion(home);
         demand = new OfferDemand(framework, clusters.roles(), placer::regularWaits);
     }
 
@@ -102,6 +106,7 @@ public final class Controller implements EventDispatcher.Planner, GangLauncher {
                         cluster,
                         clusters.spec(cluster).component(place.member().component()))
                 .launch(turn, place);
+        regions.launched(cluster, place);
         launchChars += TaskSize.of(task);
         return List.of(task);
     }
@@ -131,7 +136,7 @@ public final class Controller implements EventDispatcher.Planner, GangLauncher {
                     .filter(turn.now()::isBefore)
                     .ifPresent(retry -> timer.wakeAt(turn, retry));
         }
-        var launches = new Planner(clusters, cluster, turn).plan();
+        var launches = regions.confine(cluster, new Planner(clusters, cluster, turn).plan());
         handOvers.report(turn, cluster);
         var ids = launches.stream().map(Gang::id).toList();
         waiting.getOrDefault(cluster.id(), List.of()).stream()

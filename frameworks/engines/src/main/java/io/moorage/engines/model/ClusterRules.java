@@ -1,6 +1,7 @@
 package io.moorage.engines.model;
 
 import io.moorage.workload.json.Cursor;
+import io.moorage.workload.spec.MachineChoice;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.HashMap;
@@ -26,6 +27,15 @@ record ClusterRules(ClusterSpec spec, Cursor root) {
                 && components.stream()
                         .noneMatch(component -> component.scaling().scalable() && component.volumeMib() == 0)) {
             root.invalidAt(ClusterReader.REVOCABLE, "Needs a scalable component without a persistent volume.");
+        }
+        if (components.stream()
+                        .map(component -> component.task().machines().remoteRegions())
+                        .distinct()
+                        .count()
+                > 1) {
+            root.invalidAt(
+                    MachineChoice.REMOTE_REGIONS,
+                    "Must be the same for all components, because they run in one region. Set it once for the cluster.");
         }
         var variables = new HashMap<>(Map.of(Variables.CLUSTER_ID, ""));
         for (var component : components) {

@@ -26,6 +26,11 @@ public record ClusterSpec(
         return components.values().stream().anyMatch(Component::revocable);
     }
 
+    public boolean remoteRegions() {
+        return components.values().stream()
+                .anyMatch(component -> component.task().machines().remoteRegions());
+    }
+
     public boolean hasVolumes() {
         return components.values().stream().anyMatch(component -> component.volumeMib() > 0);
     }

@@ -8,6 +8,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.moorage.workload.json.Cursor;
 import io.moorage.workload.offer.RoleClaim;
 import io.moorage.workload.spec.ExecutorSpec;
+import io.moorage.workload.spec.MachineChoice;
 import io.moorage.workload.spec.NetworkSpec;
 import io.moorage.workload.spec.SpecReader;
 import io.moorage.workload.spec.TaskCommand;
@@ -55,6 +56,11 @@ final class ComponentReader extends SpecReader {
     @Override
     protected TaskCommand command(Cursor json) {
         return TaskCommand.ofShell("");
+    }
+
+    @Override
+    protected MachineChoice machines(Cursor json) {
+        return MachineChoice.read(json);
     }
 
     @Override

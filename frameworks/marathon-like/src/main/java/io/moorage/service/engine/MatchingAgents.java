@@ -2,6 +2,7 @@ package io.moorage.service.engine;
 
 import io.moorage.api.AgentId;
 import io.moorage.api.RuntimeStatus;
+import io.moorage.api.machine.MachineAttributes;
 import io.moorage.api.scheduler.ClusterAgent;
 import io.moorage.api.scheduler.SchedulerEvent.AgentsChanged;
 import io.moorage.service.engine.launch.RegionDecider;
@@ -64,6 +65,9 @@ final class MatchingAgents {
     }
 
     private boolean matches(Known known, TaskSpec spec) {
+        if (!spec.machines().interruptible() && MachineAttributes.interruptible(known.agent.attributes())) {
+            return false;
+        }
         if (known.verdicts.size() > VERDICTS_MAX) {
             known.verdicts.clear();
         }

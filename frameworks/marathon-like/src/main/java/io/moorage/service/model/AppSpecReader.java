@@ -4,6 +4,7 @@ import io.moorage.api.NamedNetwork;
 import io.moorage.workload.json.Cursor;
 import io.moorage.workload.offer.RoleClaim;
 import io.moorage.workload.spec.ContainerSpec;
+import io.moorage.workload.spec.MachineChoice;
 import io.moorage.workload.spec.NetworkSpec;
 import io.moorage.workload.spec.SpecReader;
 import io.moorage.workload.spec.TaskCommand;
@@ -31,6 +32,12 @@ final class AppSpecReader extends SpecReader {
             app.invalid("AppDefinition must have either cmd or args, not both. Remove one of them.");
         }
         return TaskCommand.ofShell(app.requiredText("cmd", AppLimits.COMMAND_LENGTH_MAX));
+    }
+
+    /** An app reaches remote regions through its constraints, as in Marathon. */
+    @Override
+    protected MachineChoice machines(Cursor app) {
+        return new MachineChoice(false, app.bool(MachineChoice.INTERRUPTIBLE, false));
     }
 
     @Override

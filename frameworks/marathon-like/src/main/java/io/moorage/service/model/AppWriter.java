@@ -50,6 +50,7 @@ public final class AppWriter {
         json.put("executor", "");
         SpecWriter.userAndExecutor(json, spec);
         SpecWriter.fetch(json, spec);
+        spec.machines().write(json);
         var checks = json.putArray("healthChecks");
         app.healthChecks().forEach(check -> writeHealthCheck(checks.addObject(), check));
         if (app.everyAgent()) {

@@ -9,6 +9,7 @@ import io.moorage.workload.json.Cursor;
 import io.moorage.workload.json.Dialect;
 import io.moorage.workload.json.Problems;
 import io.moorage.workload.offer.Sizes;
+import io.moorage.workload.spec.MachineChoice;
 import io.moorage.workload.spec.NetworkSpec;
 import io.moorage.workload.spec.SpecLimits;
 import io.moorage.workload.spec.TaskSpec;
@@ -95,7 +96,17 @@ public final class PodReader {
                 .flatMap(spec -> spec.image().stream())
                 .findFirst()
                 .ifPresent(image -> app.json().withObject("/container/docker").put("image", image));
-        app.copy(pod, "", "id", "role", "user", "labels", "networks", EveryAgent.FIELD, VisibleTo.FIELD);
+        app.copy(
+                pod,
+                "",
+                "id",
+                "role",
+                "user",
+                "labels",
+                "networks",
+                EveryAgent.FIELD,
+                VisibleTo.FIELD,
+                MachineChoice.INTERRUPTIBLE);
         app.copy(pod.object("scaling").orElseThrow(), "", "instances");
         translateScheduling(pod.object("scheduling").orElseThrow(), app);
         volumes.values().stream().filter(volume -> volume.has("persistent")).forEach(volume -> {

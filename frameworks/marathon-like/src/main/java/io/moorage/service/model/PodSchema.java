@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.moorage.workload.json.Cursor;
 import io.moorage.workload.json.JsonText;
 import io.moorage.workload.json.Parsed;
+import io.moorage.workload.spec.MachineChoice;
 import java.util.Optional;
 
 /** The normalizer of pods, which removes unknown fields and fills in Marathon's defaults. */
@@ -43,7 +44,8 @@ final class PodSchema {
                              "acceptedResourceRoles": null},
                "upgrade": null, "killSelection": "YOUNGEST_FIRST", "unreachableStrategy": null},
              "executorResources!": {"cpus": 0.1, "mem": 32, "disk": 10},
-             "linuxInfo": null, "legacySharedCgroups": null, "everyAgent": null, "visibleTo": null}
+             "linuxInfo": null, "legacySharedCgroups": null, "everyAgent": null, "visibleTo": null,
+             "interruptible": null}
             """.formatted(CHECK))).node();
 
     private PodSchema() {}
@@ -54,6 +56,9 @@ final class PodSchema {
             json.remove(EveryAgent.FIELD);
         } else if (!pod.get("scaling").hasNonNull("instances")) {
             json.withObjectProperty("scaling").remove("instances");
+        }
+        if (!pod.bool(MachineChoice.INTERRUPTIBLE, false)) {
+            json.remove(MachineChoice.INTERRUPTIBLE);
         }
         if (!json.has("networks")) {
             json.putArray("networks").addObject().put("mode", "host");

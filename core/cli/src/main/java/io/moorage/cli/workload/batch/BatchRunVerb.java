@@ -52,6 +52,14 @@ public final class BatchRunVerb extends AskingVerb {
     @Option(names = "--revocable", description = "run on idle resources; an evicted command starts again")
     private boolean revocable;
 
+    @Option(names = "--remote-regions", description = "also run outside the masters' region")
+    private boolean remoteRegions;
+
+    @Option(
+            names = "--interruptible",
+            description = "also run on interruptible machines; an interrupted command starts again")
+    private boolean interruptible;
+
     @Option(
             names = {"-e", "--env"},
             paramLabel = "NAME=VALUE",
@@ -123,6 +131,12 @@ public final class BatchRunVerb extends AskingVerb {
         image.ifPresent(name -> json.putObject("container").putObject("docker").put("image", name));
         role.ifPresent(name -> json.put("role", name));
         priority.ifPresent(value -> json.put("priority", value));
+        if (remoteRegions) {
+            json.put("remoteRegions", true);
+        }
+        if (interruptible) {
+            json.put("interruptible", true);
+        }
         if (revocable) {
             json.put("revocable", true);
         }

@@ -1,0 +1,48 @@
+package io.moorage.workload.spec;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.moorage.api.Experimental;
+import io.moorage.api.TaskState;
+import io.moorage.api.TaskStatus;
+import io.moorage.api.machine.MachineAttributes;
+import io.moorage.workload.json.Cursor;
+import java.util.Map;
+
+/**
+ * The machines that a workload may use besides the dependable ones in the masters' region.
+ *
+ * @param remoteRegions whether it may run in other regions; see {@link HomeRegion}
+ * @param interruptible whether it may run on machines that their provider can take back
+ */
+@Experimental(since = "0.3")
+public record MachineChoice(boolean remoteRegions, boolean interruptible) {
+    public static final MachineChoice DEFAULT = new MachineChoice(false, false);
+
+    public static final String REMOTE_REGIONS = "remoteRegions";
+    public static final String INTERRUPTIBLE = "interruptible";
+
+    /** Reads the fields {@code remoteRegions} and {@code interruptible} of a workload. */
+    public static MachineChoice read(Cursor workload) {
+        return new MachineChoice(workload.bool(REMOTE_REGIONS, false), workload.bool(INTERRUPTIBLE, false));
+    }
+
+    /** Writes the fields that are set. */
+    public void write(ObjectNode workload) {
+        if (remoteRegions) {
+            workload.put(REMOTE_REGIONS, true);
+        }
+        if (interruptible) {
+            workload.put(INTERRUPTIBLE, true);
+        }
+    }
+
+    /** Returns whether a location from {@link TaskCandidate#place} is on an interruptible machine. */
+    public static boolean onInterruptible(Map<String, String> location) {
+        return location.containsKey(MachineAttributes.INTERRUPTIBLE);
+    }
+
+    /** Returns whether the task at this location was lost because its interruptible machine was drained or is gone. */
+    public static boolean interrupted(Map<String, String> location, TaskStatus status) {
+        return onInterruptible(location) && (status.drained() || status.state() == TaskState.TASK_GONE_BY_OPERATOR);
+    }
+}

@@ -1,0 +1,70 @@
+package io.moorage.batch.engine;
+
+import io.moorage.api.AgentId;
+import io.moorage.api.machine.KeptAgent;
+import io.moorage.api.scheduler.SchedulerCall;
+import io.moorage.workload.Turn;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
+/** Reports the agents with outputs that an unfinished step needs, so that a node pool does not return their machines. */
+final class KeptOutputs {
+    private final BatchState state;
+    private final Map<String, Set<AgentId>> byWorkflow = new TreeMap<>();
+    private final Set<String> changed = new HashSet<>();
+    private boolean reported;
+
+    KeptOutputs(BatchState state) {
+        this.state = state;
+    }
+
+    void subscribed() {
+        reported = false;
+    }
+
+    /** Takes note of a change of a job. */
+    void update(Job job) {
+        job.definition().step().ifPresent(step -> changed.add(step.workflow()));
+    }
+
+    /** Sends the list if it has changed. Call it only while subscribed. */
+    void settle(Turn turn) {
+        for (var id : changed) {
+            var agents = state.workflow(id).map(KeptOutputs::agents).orElse(Set.of());
+            if (!agents.equals(byWorkflow.getOrDefault(id, Set.of()))) {
+                byWorkflow.compute(id, (same, old) -> agents.isEmpty() ? null : agents);
+                reported = false;
+            }
+        }
+        changed.clear();
+        if (!reported) {
+            var kept = new HashMap<AgentId, KeptAgent>();
+            byWorkflow.forEach((id, agents) -> agents.forEach(agent -> kept.computeIfAbsent(
+                    agent, same -> new KeptAgent(agent, "outputs of workflow '%s'".formatted(id)))));
+            turn.call(new SchedulerCall.KeepAgents(kept.values().stream()
+                    .sorted(Comparator.comparing(one -> one.agentId().value()))
+                    .toList()));
+            reported = true;
+        }
+    }
+
+    /** Includes running producers, because the master sees an agent become idle before this framework does. */
+    private static Set<AgentId> agents(Workflow workflow) {
+        return workflow.steps().stream()
+                .filter(step -> !step.over() && !step.removing())
+                .flatMap(step -> workflow.producers(step).stream())
+                .distinct()
+                .flatMap(producer -> IntStream.range(0, producer.tasks())
+                        .filter(ordinal -> producer.kind(ordinal) != Outcome.Kind.NONE
+                                || producer.live(ordinal).isPresent())
+                        .boxed()
+                        .flatMap(ordinal -> producer.lastAgentId(ordinal).stream()))
+                .collect(Collectors.toSet());
+    }
+}
