@@ -28,6 +28,7 @@ import io.moorage.engine.scene.FakeFramework;
 import io.moorage.engine.scene.Pool;
 import io.moorage.engine.scene.PreemptionPlay;
 import io.moorage.engine.scene.RandomDemand;
+import io.moorage.engine.scene.RandomMachines;
 import io.moorage.engine.scene.RandomPlay;
 import io.moorage.engine.scene.Scene;
 import io.moorage.engine.scene.StateRules;
@@ -157,10 +158,12 @@ class RandomTurnsTest {
         void demand() {
             var play = new RandomPlay(scene, seed).withPriorities().withKinds();
             var demand = new RandomDemand(scene, play.frameworks(), seed);
+            var machines = seed % 2 == 0 ? Optional.<RandomMachines>empty() : Optional.of(new RandomMachines(scene, play, seed));
             try {
                 for (; steps < STEPS; steps++) {
                     play.step();
                     demand.step();
+                    machines.ifPresent(RandomMachines::step);
                 }
             } catch (RuntimeException | AssertionError e) {
                 throw new AssertionError("Seed %d, step %d.".formatted(seed, steps), e);

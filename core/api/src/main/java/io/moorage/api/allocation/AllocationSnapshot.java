@@ -13,7 +13,7 @@ import java.util.TreeMap;
  * An immutable view of the cluster at one moment, and the input of an allocator. Its size grows with the cluster.
  *
  * @param number the unique number of this snapshot
- * @param agents the agents with free resources
+ * @param agents the agents with free resources: owned ones, then rented ones in use, the fullest first, then idle rented ones
  * @param claimants all claimants ordered by number, including those that want no offers
  * @param roles the roles that operators have configured, each before its descendants
  * @param total the total resources of all agents, by name

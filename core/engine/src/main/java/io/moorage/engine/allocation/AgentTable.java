@@ -25,6 +25,7 @@ final class AgentTable {
     private final Dimensions dimensions;
     private final Minimums minimums;
     private final Divisions divisions;
+    private final AgentOrder order = new AgentOrder();
     private final Map<AgentId, Integer> slots = new HashMap<>();
     private final Map<Integer, Resources> forHolds = new HashMap<>();
     private @Nullable AgentId[] ids = new AgentId[16];
@@ -132,6 +133,7 @@ final class AgentTable {
 
     void remove(AgentId id, int slot) {
         slots.remove(id);
+        order.remove(slot);
         forHolds.remove(slot);
         ids[slot] = null;
         recounted.set(slot);
@@ -285,7 +287,9 @@ final class AgentTable {
 
     private void settle(int slot, ClusterState state) {
         if (tasksChanged.get(slot)) {
-            var counted = state.agent(agentAt(slot)).orElseThrow().unused();
+            var agent = state.agent(agentAt(slot)).orElseThrow();
+            order.update(agent);
+            var counted = agent.unused();
             if (!counted.equals(unused[slot])) {
                 unused(slot, counted);
             }
@@ -409,13 +413,13 @@ final class AgentTable {
         }
     }
 
-    /** Those to look at, by slot. */
+    /** Those to look at, in the order of offers. */
     void forEachDue(IntConsumer consumer) {
-        for (int slot = worthwhile.nextSetBit(0); slot >= 0; slot = worthwhile.nextSetBit(slot + 1)) {
+        order.forEach(worthwhile, slot -> {
             if (allDue || due.get(slot)) {
                 consumer.accept(slot);
             }
-        }
+        });
     }
 
     /** Those with offers that are out, by slot: all, or the ones where somebody stopped refusing some or could be offered more. */
@@ -429,11 +433,9 @@ final class AgentTable {
         }
     }
 
-    /** Those of which something is free, by slot. */
+    /** Those of which something is free, in the order of offers. */
     void forEachFree(IntConsumer consumer) {
-        for (int slot = some.nextSetBit(0); slot >= 0; slot = some.nextSetBit(slot + 1)) {
-            consumer.accept(slot);
-        }
+        order.forEach(some, consumer);
     }
 
     boolean anyToLookAt() {

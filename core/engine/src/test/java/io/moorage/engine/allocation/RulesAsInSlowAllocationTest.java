@@ -15,6 +15,7 @@ import io.moorage.engine.rule.OfferRule.AgentTest;
 import io.moorage.engine.rule.OfferRules;
 import io.moorage.engine.scene.FakeAgent;
 import io.moorage.engine.scene.FakeFramework;
+import io.moorage.engine.scene.RandomMachines;
 import io.moorage.engine.scene.RandomPlay;
 import io.moorage.engine.scene.Scene;
 import java.util.List;
@@ -43,6 +44,25 @@ class RulesAsInSlowAllocationTest {
         }
 
         // then
+        assertThat(offers).isGreaterThan(SEEDS * 10L);
+    }
+
+    @Test
+    void shouldOfferRentedAgentsAsTheSlowAllocationDoes() {
+        long offers = 0;
+        for (long seed = 0; seed < SEEDS; seed++) {
+            var scene = new Scene(new DrfAllocator(), CONFIG);
+            var watch = new SlowWatch(scene, "seed %d".formatted(seed));
+            var play = seed % 2 == 0 ? new RandomPlay(scene, seed) : new RandomPlay(scene, seed).withQuotas();
+            var machines = new RandomMachines(scene, play, seed);
+            for (int step = 0; step < STEPS; step++) {
+                play.step();
+                machines.step();
+                watch.nothingIsLeftOut();
+            }
+            offers += watch.offers();
+        }
+
         assertThat(offers).isGreaterThan(SEEDS * 10L);
     }
 

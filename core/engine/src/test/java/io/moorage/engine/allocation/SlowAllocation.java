@@ -187,13 +187,28 @@ final class SlowAllocation {
                 .filter(LiveAgent::connected)
                 .filter(agent ->
                         state.decided().agents().get(agent.id()).deactivatedAt().isEmpty())
-                .sorted(Comparator.comparingInt(LiveAgent::slot))
+                .sorted(Comparator.comparingDouble(SlowAllocation::rank).thenComparingInt(LiveAgent::slot))
                 .toList();
         left = new HashMap<>();
         agents.forEach(agent -> left.put(agent.id(), free(state, agent)));
         agents.forEach(agent -> divide(agent.id(), true));
         agents.forEach(agent -> divide(agent.id(), false));
         return List.copyOf(plan.values());
+    }
+
+    /** Owned agents have 0, rented ones in use 1 to 2, and idle ones 3 to 4. */
+    private static double rank(LiveAgent agent) {
+        if (!agent.info().attributes().containsKey("moorage.machine")) {
+            return 0;
+        }
+        var all = agent.info().resources().scalars();
+        double fullest = 0;
+        for (var name : all.byName().keySet()) {
+            fullest = Math.max(fullest, (double) agent.used().scalars().thousandths(name) / all.thousandths(name));
+        }
+        boolean inUse = agent.tasks().values().stream()
+                .anyMatch(task -> !task.latest().terminal() && !task.info().labels().containsKey("moorage.drain.last"));
+        return (inUse ? 2 : 4) - fullest;
     }
 
     private void divide(AgentId agent, boolean owedOnly) {

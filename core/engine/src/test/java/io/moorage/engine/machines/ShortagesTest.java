@@ -15,6 +15,7 @@ import io.moorage.api.Value.Scalar;
 import io.moorage.api.demand.AgentChoice;
 import io.moorage.api.demand.Demand;
 import io.moorage.api.demand.Shape;
+import io.moorage.api.machine.CapacitySurvey;
 import io.moorage.api.machine.MachineAttributes;
 import io.moorage.api.machine.MachineLabels;
 import io.moorage.api.machine.MachineTemplate;
@@ -33,6 +34,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 class ShortagesTest {
@@ -215,6 +217,34 @@ class ShortagesTest {
 
         assertThat(job.starts()).hasSize(4);
         assertThat(surveyor.shortages(SMALL)).containsExactlyInAnyOrder("job: 2 on [small]", "workers: 4 on [small]");
+    }
+
+    @Test
+    void shouldNotReportWorkThatWillPreemptOnceItsDelayHasPassed() {
+        var shared = new Pool(1, EngineConfig.DEFAULT.sharingFairlyAfter(Duration.ofSeconds(60)));
+        var surveyor = new Surveyor(shared.scene());
+        shared.team("spark").submit("workers", 1, 4);
+        shared.run(1);
+        shared.team("web").submit("job", 1, 1);
+        shared.run(1);
+        assertThat(surveyor.shortages(SMALL)).containsExactly("job: 1 on [small]");
+
+        shared.priority("spark", 0, true);
+
+        assertThat(surveyor.shortages(SMALL)).isEmpty();
+    }
+
+    @Test
+    void shouldReportNoMoreThanTheLimit() {
+        report(IntStream.range(0, CapacitySurvey.SHORTAGES_MAX)
+                .mapToObj(i -> demand("d" + i, tasks(1, 1)))
+                .toArray(Demand[]::new));
+        new FakeFramework(scene, "other")
+                .in("batch")
+                .subscribe()
+                .call(new SchedulerCall.ReportDemand(List.of(demand("more", tasks(1, 1))), List.of(), true));
+
+        assertThat(pools.survey(SMALL).shortages()).hasSize(CapacitySurvey.SHORTAGES_MAX);
     }
 
     @Test

@@ -5,6 +5,7 @@ import io.moorage.api.FrameworkId;
 import io.moorage.api.Resources;
 import io.moorage.api.Role;
 import io.moorage.api.demand.Demand;
+import io.moorage.api.machine.SupplyNote;
 import io.moorage.engine.EngineConfig;
 import io.moorage.engine.explain.Amounts;
 import io.moorage.engine.preemption.RolePriorities;
@@ -119,7 +120,7 @@ public final class Remedies {
 
     public WaitingDemand describe(Reported work) {
         var demand = work.demand();
-        var cause = explain(work);
+        var cause = explainWithSupply(work);
         return new WaitingDemand(
                 work.frameworkId().value(),
                 obstacles.frameworkName(work.frameworkId()),
@@ -148,6 +149,21 @@ public final class Remedies {
                 })
                 .orElseGet(() -> !inTheWay(work).isEmpty());
         return otherWork ? Optional.of(explain(work)) : Optional.empty();
+    }
+
+    /** Returns whether a machine is starting for the work, or why none will, if a node pool has reported that. */
+    Optional<SupplyNote> supply(Reported work) {
+        return Optional.ofNullable(status.supply().get(work.key()));
+    }
+
+    private Cause explainWithSupply(Reported work) {
+        var note = supply(work);
+        // With a note, only some of the tasks fit. A starting machine makes the advice to add capacity obsolete.
+        if (note.isPresent() && (note.get().starting() || remedy(work).filter(remedy -> remedy.kind() == Remedy.Kind.FITS).isPresent())) {
+            return cause(note.get().message(), "");
+        }
+        var own = explain(work);
+        return note.map(known -> cause(own.message() + " " + known.message(), own.fix())).orElse(own);
     }
 
     private Optional<Remedy> remedy(Reported work) {

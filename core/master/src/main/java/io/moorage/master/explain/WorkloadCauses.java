@@ -2,10 +2,12 @@ package io.moorage.master.explain;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.moorage.api.Role;
+import io.moorage.api.machine.SupplyNote;
 import io.moorage.engine.state.ClusterState;
 import io.moorage.engine.state.RestoreHold;
 import io.moorage.engine.state.Sight;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -52,7 +54,12 @@ public final class WorkloadCauses {
         var waiting = report.row().optional("waiting").map(json -> new WaitingTasks(report.role(), json));
         var placement = waiting.map(known -> placement(known, report)).orElse(List.of());
         var tasks = tasks(report);
-        var sharing = placement.isEmpty()
+        var supply = report.demands().stream()
+                .flatMap(work -> remedies.supply(work).stream())
+                .min(Comparator.comparing(note -> !note.starting()));
+        boolean starting = supply.filter(SupplyNote::starting).isPresent();
+        var machines = supply.map(note -> new Cause(Cause.Type.SHARING, note.message(), ""));
+        var sharing = placement.isEmpty() && !starting
                 ? report.demands().stream()
                         .flatMap(work -> remedies.cause(work).stream())
                         .findFirst()
@@ -62,9 +69,11 @@ public final class WorkloadCauses {
         // A crash loop matters more than a task that is missing besides.
         boolean failing = report.status().equals("crashing");
         own.filter(cause -> failing).ifPresent(causes::add);
+        machines.filter(cause -> starting).ifPresent(causes::add);
         causes.addAll(placement);
         causes.addAll(tasks);
         sharing.ifPresent(causes::add);
+        machines.filter(cause -> !starting).ifPresent(causes::add);
         own.filter(cause -> !failing).ifPresent(causes::add);
         return causes;
     }

@@ -2,8 +2,11 @@ package io.moorage.master.explain;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.ObjectMapper;
 import io.moorage.api.Resources;
 import io.moorage.api.Role;
+import io.moorage.api.machine.SupplyNote;
+import io.moorage.api.scheduler.SchedulerCall;
 import io.moorage.engine.EngineConfig;
 import io.moorage.engine.explain.Question;
 import io.moorage.engine.scene.Pool;
@@ -13,6 +16,7 @@ import io.moorage.master.TenantSight;
 import io.moorage.protocol.api.SharingApi.WaitingDemand;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
@@ -152,6 +156,34 @@ class RemediesTest {
 
         assertThat(describe("huge", Sight.ALL).remedy()).isEqualTo("too-large");
         assertThat(remedies(Sight.ALL).cause(work("huge"))).isEmpty();
+    }
+
+    @Test
+    void shouldSayThatAMachineIsStartingOrWhyNoneWill() {
+        blockBehindAnotherRole();
+
+        supply(false, "Pool 'burst' is at its maximum.");
+        assertThat(describe("new", Sight.ALL).message())
+                .contains("Nothing that would make room")
+                .endsWith("Pool 'burst' is at its maximum.");
+        assertThat(causes("new")).hasSize(2).endsWith("Pool 'burst' is at its maximum.");
+
+        supply(true, "A machine is starting.");
+        assertThat(describe("new", TENANT).message()).isEqualTo("A machine is starting.");
+        assertThat(describe("new", TENANT).fix()).isEmpty();
+        assertThat(causes("new")).containsExactly("A machine is starting.");
+    }
+
+    private void supply(boolean starting, String message) {
+        var note = new SupplyNote(work("new").frameworkId(), "new", starting, message);
+        pool.team("pools").framework().call(new SchedulerCall.ReportSupply(List.of(note)));
+    }
+
+    private List<String> causes(String id) {
+        var report = new WorkloadCauses.Report(
+                work(id).demand().role(), "waiting", "", new ObjectMapper().createObjectNode(), Map.of(), List.of(work(id)));
+        return new WorkloadCauses(pool.scene().state(), Sight.ALL, remedies(Sight.ALL))
+                .of(report).stream().map(Cause::text).toList();
     }
 
     private void blockBehindAnotherRole() {
