@@ -84,6 +84,7 @@ public final class SchedulerHost {
     private final CommittedState store = new CommittedState();
     private final FakeAddresses addresses = new FakeAddresses();
     private final FakeSharing sharing = new FakeSharing(this);
+    private final FakeCapacity capacity = new FakeCapacity();
     private final FakeIo io = new FakeIo();
     private final Deque<IoEvent> ioEvents = new ArrayDeque<>();
     private final Map<AgentId, SimAgent> agents = new LinkedHashMap<>();
@@ -584,6 +585,7 @@ public final class SchedulerHost {
 
     private SerializedScheduler create() {
         sharing.subscribed();
+        capacity.subscribed();
         addresses.subscribed();
         roles.subscribed(factory.describe().framework());
         var incarnation = new Incarnation(new Epoch(new ClusterId("test"), 1), ++number);
@@ -647,10 +649,10 @@ public final class SchedulerHost {
             case SchedulerCall.CancelTimer timer -> clock.cancelTimer(timer.name());
             case SchedulerCall.Respond respond -> responses.put(respond.requestId(), respond.response());
             case SchedulerCall.DeclareStored stored -> {}
-            case SchedulerCall.SurveyCapacity survey -> {}
-            case SchedulerCall.RetireAgent retire -> {}
-            case SchedulerCall.ReportSupply supply -> {}
-            case SchedulerCall.KeepAgents keep -> {}
+            case SchedulerCall.SurveyCapacity survey -> mailbox.add(capacity.survey(survey));
+            case SchedulerCall.RetireAgent retire -> capacity.apply(retire);
+            case SchedulerCall.ReportSupply supply -> capacity.apply(supply);
+            case SchedulerCall.KeepAgents keep -> capacity.apply(keep);
             case SchedulerCall.PublishAddresses published -> addresses.apply(roles.info(), published);
             case SchedulerCall.ReportDemand demand -> sharing.apply(demand);
             case SchedulerCall.ReportElastic elastic -> sharing.apply(elastic.workload());
@@ -782,6 +784,15 @@ public final class SchedulerHost {
      */
     public FakeSharing sharing() {
         return sharing;
+    }
+
+    /**
+     * Returns the scheduler's calls about rented agents.
+     *
+     * @since 0.3
+     */
+    public FakeCapacity capacity() {
+        return capacity;
     }
 
     /**

@@ -26,6 +26,7 @@ public final class FakeIo {
     private final Map<RequestId, FakeStream> streams = new LinkedHashMap<>();
     private final List<Exchange> exchanges = new ArrayList<>();
     private final Map<TaskId, TaskUsage> usage = new HashMap<>();
+    private final FakeProviders providers = new FakeProviders();
     private Optional<FakeStream> last = Optional.empty();
     private List<Metric> metrics = List.of();
 
@@ -60,6 +61,15 @@ public final class FakeIo {
         usage.put(measured.task().taskId(), measured);
     }
 
+    /**
+     * Returns the scheduler's calls to node providers.
+     *
+     * @since 0.3
+     */
+    public FakeProviders providers() {
+        return providers;
+    }
+
     public List<Metric> metrics() {
         return metrics;
     }
@@ -79,7 +89,7 @@ public final class FakeIo {
             when exchanges.size() >= IoCall.SendHttp.IN_FLIGHT_MAX ->
                 results.accept(failure(send.id(), IoEvent.FailureCause.TOO_MANY));
             case IoCall.SendHttp send -> exchanges.add(new Exchange(send, now.plus(send.timeout()), results));
-            case IoCall.CallProvider provider -> {}
+            case IoCall.CallProvider provider -> providers.perform(provider, results);
             case IoCall.ReadUsage read ->
                 results.accept(new IoEvent.UsageRead(read.tasks().stream()
                         .map(usage::get)
@@ -110,6 +120,7 @@ public final class FakeIo {
         streams.values().forEach(FakeStream::end);
         streams.clear();
         exchanges.clear();
+        providers.reset();
         metrics = List.of();
     }
 
