@@ -7,7 +7,8 @@ import java.util.List;
  * The work that the current agents cannot serve, and the use of rented agents, at one instant. An agent that is listed as active is
  * counted as supply in the shortages.
  *
- * @param complete false while a new leader waits for agents to reregister. Both lists may then be wrong, so do not act on them
+ * @param complete false while a new leader waits for agents to reregister, and until a restore is confirmed. Both lists may then be
+ *     wrong, so do not act on them
  * @param shortages in the order in which the master would serve them
  * @param agents all rented agents that are not marked gone
  * @since 0.3

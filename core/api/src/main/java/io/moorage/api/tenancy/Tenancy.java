@@ -8,6 +8,14 @@ import java.util.TreeMap;
 /** The framework label with which a scheduler plugin declares that it separates tenants. */
 @Experimental(since = "0.2")
 public final class Tenancy {
+    /**
+     * The framework label, with the value {@code true}, of a plugin whose routes give control over the master's host. Confined tokens
+     * cannot use the plugin, and a change needs the right to install plugins.
+     *
+     * @since 0.3
+     */
+    public static final String PRIVILEGED_LABEL = "moorage.privileged";
+
     private static final String LABEL = "moorage.tenancy";
     private static final String VALUE = "role";
 
@@ -18,6 +26,15 @@ public final class Tenancy {
         var labels = new TreeMap<>(framework.profile().labels());
         labels.put(LABEL, VALUE);
         return framework.with(new FrameworkProfile(framework.profile().checkpoint(), labels));
+    }
+
+    /**
+     * Returns whether the framework has the {@link #PRIVILEGED_LABEL}.
+     *
+     * @since 0.3
+     */
+    public static boolean privileged(FrameworkInfo framework) {
+        return "true".equals(framework.profile().labels().get(PRIVILEGED_LABEL));
     }
 
     public static boolean declaredBy(FrameworkInfo framework) {

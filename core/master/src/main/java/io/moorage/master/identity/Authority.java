@@ -6,6 +6,7 @@ import io.moorage.api.PluginId;
 import io.moorage.api.Role;
 import io.moorage.api.TaskKey;
 import io.moorage.api.tenancy.Requester;
+import io.moorage.api.tenancy.Tenancy;
 import io.moorage.engine.command.Command;
 import io.moorage.engine.explain.Question.Subject;
 import io.moorage.engine.state.ClusterState;
@@ -235,6 +236,7 @@ public final class Authority {
                         .map(info -> sight.framework(info) && sight.tasks(info))
                         .orElse(sight == Sight.ALL);
         return sees
+                && its.map(framework -> hasPrivilege(caller, framework.info(), reads)).orElse(true)
                 && (reads
                         || (!caller.readOnly()
                                 && (caller.owner()
@@ -242,6 +244,11 @@ public final class Authority {
                                                         Action.USE_PLUGIN,
                                                         caller.principal(),
                                                         Optional.of(plugin.value())))));
+    }
+
+    /** Whether the caller meets the additional conditions of a plugin with {@link Tenancy#PRIVILEGED_LABEL}. */
+    public boolean hasPrivilege(Caller caller, FrameworkInfo plugin, boolean reads) {
+        return !Tenancy.privileged(plugin) || (reads ? !caller.confined() : manages(caller, Optional.empty()));
     }
 
     /** Whether this master has the state on which {@link #mayUse} depends. */

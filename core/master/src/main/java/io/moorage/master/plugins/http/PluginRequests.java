@@ -76,7 +76,11 @@ record PluginRequests(MasterContext master, PluginHost plugins, PendingResponses
     private boolean authorize(RoutingContext context, PluginId plugin) {
         var caller = Caller.of(context);
         boolean reads = Gate.reads(context);
-        if (master.authority().mayUse(caller, plugin, reads)) {
+        // The description counts too, because a new plugin accepts requests before its framework is stored.
+        if (master.authority().mayUse(caller, plugin, reads)
+                && plugins.listings().stream()
+                        .filter(listed -> listed.id().equals(plugin))
+                        .allMatch(listed -> master.authority().hasPrivilege(caller, listed.description().framework(), reads))) {
             return true;
         }
         if (master.authority().hasState()) {
