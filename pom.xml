@@ -43,6 +43,7 @@
     <module>frameworks/chronos-like</module>
     <module>frameworks/batch</module>
     <module>frameworks/engines</module>
+    <module>frameworks/pools</module>
     <module>frameworks/mesos-driver</module>
     <module>frameworks/spark</module>
     <module>agent/engine</module>

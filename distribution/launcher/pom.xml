@@ -62,6 +62,13 @@
     </dependency>
     <dependency>
       <groupId>io.moorage</groupId>
+      <artifactId>moorage-pools</artifactId>
+      <version>${project.version}</version>
+      <type>pom</type>
+      <scope>provided</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.moorage</groupId>
       <artifactId>moorage-bin-packing-allocator</artifactId>
       <version>${project.version}</version>
       <type>pom</type>
@@ -250,6 +257,12 @@
                 </resource>
                 <resource>
                   <directory>${project.basedir}/../../frameworks/engines/target</directory>
+                  <includes>
+                    <include>*-${project.version}.zip</include>
+                  </includes>
+                </resource>
+                <resource>
+                  <directory>${project.basedir}/../../frameworks/pools/target</directory>
                   <includes>
                     <include>*-${project.version}.zip</include>
                   </includes>

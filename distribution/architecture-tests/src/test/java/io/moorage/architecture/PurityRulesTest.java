@@ -25,6 +25,10 @@ class PurityRulesTest {
         "io.moorage.batch.engine..",
         "io.moorage.engines.cluster..",
         "io.moorage.engines.model..",
+        "io.moorage.pools.cost..",
+        "io.moorage.pools.fleet..",
+        "io.moorage.pools.growth..",
+        "io.moorage.pools.model..",
         "io.moorage.api.allocation..",
         "io.moorage.binpacking.."
     };

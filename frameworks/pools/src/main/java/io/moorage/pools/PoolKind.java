@@ -1,0 +1,107 @@
+package io.moorage.pools;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.moorage.pools.fleet.Controller;
+import io.moorage.pools.fleet.Fleet;
+import io.moorage.pools.fleet.Pool;
+import io.moorage.pools.model.PoolReader;
+import io.moorage.pools.model.PoolSpec;
+import io.moorage.workload.Turn;
+import io.moorage.workload.json.Cursor;
+import io.moorage.workload.kind.Change;
+import io.moorage.workload.kind.ListEntry;
+import io.moorage.workload.kind.RejectedException;
+import io.moorage.workload.kind.Workload;
+import io.moorage.workload.kind.WorkloadKind;
+import java.util.Collection;
+import java.util.Optional;
+
+/**
+ * The requests that create, change and remove pools.
+ *
+ * @param mastersHaveDomain whether the masters have a fault domain, without which no agent may have one
+ */
+record PoolKind(Fleet fleet, Controller controller, boolean mastersHaveDomain) implements WorkloadKind {
+    static final int POOLS_MAX = 32;
+    static final int DEFINITION_CHARS_MAX = 64 * 1024;
+
+    @Override
+    public Collection<String> ids() {
+        return fleet.pools().stream().filter(fleet::visible).map(Pool::id).toList();
+    }
+
+    @Override
+    public Optional<Workload> find(Turn turn, String id) {
+        return report(id).map(PoolReport::workload);
+    }
+
+    @Override
+    public Optional<ListEntry> listEntry(Turn turn, String id) {
+        return report(id).map(PoolReport::listEntry);
+    }
+
+    private Optional<PoolReport> report(String id) {
+        return fleet.pool(id).filter(fleet::visible).map(pool -> new PoolReport(fleet, pool, controller.paused()));
+    }
+
+    @Override
+    public Runnable prepare(Change change, Cursor definition) {
+        if (definition.node().toString().length() > DEFINITION_CHARS_MAX) {
+            throw new RejectedException(422, "The definition exceeds %d characters.".formatted(DEFINITION_CHARS_MAX));
+        }
+        var spec = PoolReader.read(change.id(), change.role(), definition);
+        if (spec.domain().isPresent() && !mastersHaveDomain) {
+            definition.invalidAt("domain", "An agent can have a fault domain only if the masters have one. Remove it, or start the masters with --domain.");
+        }
+        if (definition.problems().all().isEmpty()) {
+            conflict(spec, change.force()).ifPresent(message -> {
+                throw new RejectedException(409, message);
+            });
+        }
+        ObjectNode stored = definition.node().deepCopy();
+        stored.remove("kind");
+        return () -> {
+            fleet.define(spec, stored, change.turn().now());
+            controller.pollNow();
+        };
+    }
+
+    private Optional<String> conflict(PoolSpec spec, boolean force) {
+        var stored = fleet.pool(spec.id());
+        if (stored.isEmpty()) {
+            return fleet.pools().size() < POOLS_MAX
+                    ? Optional.empty()
+                    : Optional.of("Cannot create pool '%s': the limit of %d pools is reached. Remove one; it counts for ten more minutes if it had machines."
+                            .formatted(spec.id(), POOLS_MAX));
+        }
+        // A deleted machine that no list has shown may still appear.
+        if (fleet.rentals(stored.get()).stream().noneMatch(rental -> rental.live() || !rental.listed())) {
+            return Optional.empty();
+        }
+        var old = stored.get().spec().account();
+        if (!old.provider().equals(spec.account().provider())) {
+            return Optional.of("Cannot change the provider of pool '%s': it may have machines at '%s'. Create a pool with another ID."
+                    .formatted(spec.id(), old.provider()));
+        }
+        if (!force && !old.settings().equals(spec.account().settings())) {
+            return Optional.of(
+                    "Cannot change the settings of pool '%s': it may have machines that the provider would no longer find. Create a pool with another ID, or use --force if the account and region stay the same."
+                            .formatted(spec.id()));
+        }
+        return Optional.empty();
+    }
+
+    @Override
+    public void remove(Change change) {
+        var pool = fleet.pool(change.id()).orElseThrow();
+        boolean neverWorked = !pool.reached() && fleet.rentals(pool).isEmpty();
+        // Without this, a pool whose account was closed could never be removed.
+        boolean abandoned = change.force() && !pool.active() && fleet.watch(pool).health().listFailed();
+        if (neverWorked || abandoned) {
+            fleet.forget(pool);
+        } else if (change.purge() || pool.active()) {
+            fleet.remove(pool, change.purge() ? Pool.Phase.PURGED : Pool.Phase.REMOVED);
+            controller.pollNow();
+        }
+    }
+}

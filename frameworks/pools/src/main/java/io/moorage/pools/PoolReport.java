@@ -1,0 +1,104 @@
+package io.moorage.pools;
+
+import io.moorage.pools.fleet.Fleet;
+import io.moorage.pools.fleet.MachineState;
+import io.moorage.pools.fleet.Pool;
+import io.moorage.pools.fleet.PoolWatch;
+import io.moorage.pools.fleet.Rental;
+import io.moorage.workload.kind.ListEntry;
+import io.moorage.workload.kind.Workload;
+import java.util.List;
+import java.util.Locale;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+
+/** The report on a pool that the CLI and the web UI show. */
+final class PoolReport {
+    private final Fleet fleet;
+    private final Pool pool;
+    private final boolean paused;
+    private final List<Rental> machines;
+    private final PoolWatch watch;
+    private final int ready;
+    private final int desired;
+
+    PoolReport(Fleet fleet, Pool pool, boolean paused) {
+        this.fleet = fleet;
+        this.pool = pool;
+        this.paused = paused;
+        machines = fleet.machines(pool);
+        watch = fleet.watch(pool);
+        ready = (int) machines.stream().map(fleet::state).filter(MachineState::usable).count();
+        int staying = (int) machines.stream().map(fleet::state).filter(state -> !state.leaving()).count();
+        desired = pool.active() ? Math.max(pool.spec().min(), staying) : 0;
+    }
+
+    Workload workload() {
+        return new Workload(pool.id(), pool.spec().account().role())
+                .definition(pool.definition())
+                .component("machines", ready, desired)
+                .state(state())
+                .message(message());
+    }
+
+    ListEntry listEntry() {
+        boolean unhealthy = watch.health().problem().isPresent() && state() != Workload.State.FAILED;
+        return new ListEntry(pool.id(), pool.spec().account().role(), ready, desired)
+                .status(unhealthy ? ListEntry.Status.UNHEALTHY : ListEntry.Status.valueOf(state().name()), message())
+                .column("provider", pool.spec().account().provider())
+                .column("min", pool.spec().min())
+                .column("max", pool.spec().max())
+                .column("costPerHour", cost());
+    }
+
+    private Workload.State state() {
+        if (!pool.active()) {
+            return Workload.State.STOPPING;
+        }
+        if (watch.health().checkFailed() || (watch.health().listFailed() && watch.checked() && !pool.reached())) {
+            return Workload.State.FAILED;
+        }
+        return watch.ready() && ready >= pool.spec().min() ? Workload.State.READY : Workload.State.STARTING;
+    }
+
+    private String message() {
+        return watch.health().problem().orElseGet(() -> {
+            if (paused) {
+                return "No machine is rented or returned until the agents have reregistered and any restore is confirmed.";
+            }
+            if (!pool.active()) {
+                return removal();
+            }
+            return watch.ready() ? size() : "Checking the provider's settings.";
+        });
+    }
+
+    private String removal() {
+        return machines.stream()
+                .filter(rental -> pool.phase() == Pool.Phase.REMOVED)
+                .flatMap(rental -> fleet.agent(rental).stream())
+                .filter(agent -> !agent.keptBy().isEmpty())
+                .findFirst()
+                .map(agent -> "Machine '%s' is kept by %s. Terminate it and lose that data with 'moor rm %s --purge'."
+                        .formatted(agent.machineId(), agent.keptBy().getFirst(), pool.id()))
+                .orElse(machines.isEmpty() ? "Waiting until the provider lists no machine." : size());
+    }
+
+    private String size() {
+        if (machines.isEmpty()) {
+            return "No machines (maximum %d).".formatted(pool.spec().max());
+        }
+        var counts = machines.stream().collect(Collectors.groupingBy(fleet::state, TreeMap::new, Collectors.counting()));
+        return "Machines: %s (maximum %d), at %s per hour."
+                .formatted(
+                        counts.entrySet().stream()
+                                .map(count -> count.getValue() + " " + count.getKey().name().toLowerCase(Locale.ROOT))
+                                .collect(Collectors.joining(", ")),
+                        pool.spec().max(),
+                        cost());
+    }
+
+    private String cost() {
+        return String.format(Locale.ROOT, "%.2f", fleet.costPerHour(pool));
+    }
+}

@@ -1,0 +1,173 @@
+package io.moorage.pools.fleet;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.moorage.api.Blob;
+import io.moorage.api.machine.ProviderCall;
+import io.moorage.api.machine.RentedAgent;
+import io.moorage.pools.cost.CostLedger;
+import io.moorage.pools.model.PoolSpec;
+import io.moorage.workload.Turn;
+import io.moorage.workload.state.StateStore;
+import io.moorage.workload.state.StateTable;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** All pools and machines: the stored records, this leader's observations and the costs. */
+public final class Fleet {
+    /** After a longer gap between surveys, such as a failover, the use of a machine is unknown. */
+    private static final Duration SAMPLE_MAX = Duration.ofMinutes(2);
+
+    private final StateStore store;
+    private final StateTable<Pool> pools;
+    private final StateTable<Rental> rentals;
+    private final CostLedger costs;
+    private final Map<String, PoolWatch> poolWatches = new HashMap<>();
+    private final Map<String, MachineWatch> machineWatches = new HashMap<>();
+    private boolean rentalEnded;
+
+    public Fleet(Map<String, Blob> state) {
+        store = new StateStore(state);
+        pools = store.table("pool", Pool.class);
+        rentals = store.table("machine", Rental.class);
+        costs = new CostLedger(store);
+    }
+
+    public List<Pool> pools() {
+        return List.copyOf(pools.all().values());
+    }
+
+    public Optional<Pool> pool(String id) {
+        return pools.get(id);
+    }
+
+    /** Returns whether operators see the pool. */
+    public boolean visible(Pool pool) {
+        return pool.phase() != Pool.Phase.CLEARED || !machines(pool).isEmpty();
+    }
+
+    /** Returns the pool's machines, including deleted ones that could still appear. */
+    public List<Rental> rentals(Pool pool) {
+        return rentals.all().values().stream().filter(rental -> rental.pool().equals(pool.id())).toList();
+    }
+
+    /** Returns the pool's machines that may exist. */
+    public List<Rental> machines(Pool pool) {
+        return rentals(pool).stream().filter(Rental::live).toList();
+    }
+
+    public double costPerHour(Pool pool) {
+        return machines(pool).stream().mapToDouble(Rental::pricePerHour).sum();
+    }
+
+    public Optional<RentedAgent> agent(Rental rental) {
+        return watch(rental).agent;
+    }
+
+    public MachineState state(Rental rental) {
+        return MachineState.of(rental, agent(rental));
+    }
+
+    public PoolWatch watch(Pool pool) {
+        return poolWatches.computeIfAbsent(pool.id(), id -> new PoolWatch());
+    }
+
+    public CostLedger costs() {
+        return costs;
+    }
+
+    /** Creates or replaces a pool. Its settings are checked again, and its delays end. */
+    public void define(PoolSpec spec, JsonNode definition, Instant now) {
+        var old = pool(spec.id());
+        boolean reached = old.filter(pool -> pool.reached() && pool.spec().account().equals(spec.account())).isPresent();
+        put(new Pool(spec, definition, Pool.Phase.ACTIVE, reached, old.flatMap(Pool::boot)));
+        poolWatches.remove(spec.id());
+        // A repeated create call must equal the first one.
+        old.ifPresent(pool -> rentals(pool).stream()
+                .filter(rental -> rental.phase() == Rental.Phase.REQUESTED
+                        && !createCall(pool.spec(), rental).equals(createCall(spec, rental)))
+                .forEach(rental -> put(rental.in(Rental.Phase.TERMINATING, now))));
+    }
+
+    /** Starts the removal of a pool. Only a list from after this call can end it. */
+    public void remove(Pool pool, Pool.Phase phase) {
+        put(pool.in(phase));
+        watch(pool).listing = Listing.NONE;
+    }
+
+    /** Deletes the records of a pool and its machines, whatever exists at the provider. */
+    public void forget(Pool pool) {
+        rentals(pool).forEach(this::forget);
+        pools.remove(pool.id());
+        poolWatches.remove(pool.id());
+    }
+
+    static Optional<ProviderCall> createCall(PoolSpec spec, Rental rental) {
+        return rental.type().flatMap(spec::type).map(type -> new ProviderCall.CreateMachine(
+                rental.id(), type.machineType(), spec.agentAttributes(type, rental.id()), spec.domain(), rental.joinBy()));
+    }
+
+    void put(Pool pool) {
+        pools.put(pool.id(), pool);
+    }
+
+    Optional<Rental> rental(String id) {
+        return rentals.get(id);
+    }
+
+    long nextSequence() {
+        return rentals.all().values().stream().mapToLong(Rental::sequence).max().orElse(0) + 1;
+    }
+
+    Rental put(Rental rental) {
+        rentals.put(rental.id(), rental);
+        return rental;
+    }
+
+    void deleted(Rental rental, Instant now) {
+        charge(rental, now);
+        put(rental.in(Rental.Phase.DELETED, now));
+        rentalEnded = true;
+    }
+
+    void forget(Rental rental) {
+        rentals.remove(rental.id());
+        machineWatches.remove(rental.id());
+        rentalEnded = true;
+    }
+
+    MachineWatch watch(Rental rental) {
+        return machineWatches.computeIfAbsent(rental.id(), id -> new MachineWatch());
+    }
+
+    /** Charges all machines up to now, by their use in the last survey. */
+    void charge(Instant now) {
+        rentals.all().values().forEach(rental -> charge(rental, now));
+        costs.storeIfDue(now);
+    }
+
+    private void charge(Rental rental, Instant now) {
+        if (rental.live() && rental.providerId().isPresent()) {
+            var watch = watch(rental);
+            var from = watch.chargedUntil.orElseGet(() -> Collections.max(List.of(costs.loadedUntil(), rental.requestedAt())));
+            var allocated = watch.agent.filter(agent -> now.isBefore(from.plus(SAMPLE_MAX))).map(RentedAgent::allocated).orElse(List.of());
+            costs.charge(rental.pool(), rental.pricePerHour(), CostLedger.shares(rental.resources(), allocated), from, now);
+            watch.chargedUntil = Optional.of(now);
+        }
+    }
+
+    /** Adds all changes to the turn's batch, where they commit before its provider calls are made. */
+    public void flush(Turn turn) {
+        if (rentalEnded) {
+            // A new leader could not charge a machine that has ended.
+            rentalEnded = false;
+            charge(turn.now());
+            costs.store(turn.now());
+        }
+        store.flush(turn);
+    }
+}

@@ -1,0 +1,40 @@
+package io.moorage.pools.fleet;
+
+import io.moorage.api.machine.RentedAgent;
+import java.util.Optional;
+
+/** The state of a machine as operators see it. */
+public enum MachineState {
+    STARTING,
+    BUSY,
+    IDLE,
+    DISCONNECTED,
+    DEACTIVATED,
+    DRAINING,
+    TERMINATING;
+
+    static MachineState of(Rental rental, Optional<RentedAgent> agent) {
+        return switch (rental.phase()) {
+            case REQUESTED, STARTING, FOUND -> STARTING;
+            case TERMINATING, DELETED -> TERMINATING;
+            case JOINED -> agent.map(MachineState::of).orElse(DISCONNECTED);
+        };
+    }
+
+    private static MachineState of(RentedAgent agent) {
+        return switch (agent.state()) {
+            case ACTIVE -> agent.idleSince().isPresent() ? IDLE : BUSY;
+            case DISCONNECTED -> DISCONNECTED;
+            case DEACTIVATED -> DEACTIVATED;
+            case RETIRING -> DRAINING;
+        };
+    }
+
+    public boolean usable() {
+        return this == BUSY || this == IDLE;
+    }
+
+    public boolean leaving() {
+        return this == DRAINING || this == TERMINATING;
+    }
+}

@@ -1,0 +1,95 @@
+package io.moorage.pools.fleet;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/** The recent failures of one pool's provider. Each operation backs off on its own, so that a working list hides no failing create. */
+public final class ProviderHealth {
+    /** How long a failure remains a problem after its delay, if the operation is not tried again. */
+    private static final Duration MEMORY = Duration.ofMinutes(30);
+
+    private static final int MESSAGE_LENGTH_MAX = 2000;
+
+    private final Map<Key, Failure> failures = new TreeMap<>(Comparator.comparing(Key::step).thenComparing(Key::type));
+
+    /** What failed. The last two concern one machine type. */
+    enum Step {
+        CHECK("Cannot use the provider", 2, 30),
+        LIST("Cannot list machines", 2, 60),
+        DELETE("Cannot terminate a machine", 5, 120),
+        CREATE("Cannot create a machine", 10, 300),
+        CAPACITY("Cannot get a machine", 30, 300),
+        JOIN("Cannot start an agent on a machine", 30, 1800);
+
+        private final String action;
+        private final long firstSeconds;
+        private final long maxSeconds;
+
+        Step(String action, long firstSeconds, long maxSeconds) {
+            this.action = action;
+            this.firstSeconds = firstSeconds;
+            this.maxSeconds = maxSeconds;
+        }
+    }
+
+    private record Key(Step step, String type) {}
+
+    private record Failure(int count, Instant retryAt, String message) {}
+
+    ProviderHealth() {}
+
+    void failed(Step step, String message, Instant now) {
+        failed(step, "", message, now);
+    }
+
+    /** Notes a failure. Concurrent calls that fail during one delay count once. */
+    void failed(Step step, String type, String message, Instant now) {
+        if (!delays(step, type, now)) {
+            var key = new Key(step, type);
+            var old = failures.get(key);
+            int count = old == null ? 1 : old.count() + 1;
+            long seconds = Math.min(step.maxSeconds, step.firstSeconds << Math.min(count - 1, 16));
+            var text = "%s%s: %s".formatted(
+                    step.action,
+                    type.isEmpty() ? "" : " of type '%s'".formatted(type),
+                    message.substring(0, Math.min(message.length(), MESSAGE_LENGTH_MAX)));
+            failures.put(key, new Failure(count, now.plusSeconds(seconds), text));
+        }
+    }
+
+    void succeeded(Step step, String type) {
+        failures.remove(new Key(step, type));
+    }
+
+    boolean delays(Step step, String type, Instant now) {
+        var failure = failures.get(new Key(step, type));
+        return failure != null && now.isBefore(failure.retryAt());
+    }
+
+    int failures(Step step) {
+        var failure = failures.get(new Key(step, ""));
+        return failure == null ? 0 : failure.count();
+    }
+
+    void expire(Instant now) {
+        failures.values().removeIf(failure -> failure.retryAt().plus(MEMORY).isBefore(now));
+    }
+
+    /** Returns whether the provider has rejected the settings, or could not check them. */
+    public boolean checkFailed() {
+        return failures(Step.CHECK) > 0;
+    }
+
+    public boolean listFailed() {
+        return failures(Step.LIST) > 0;
+    }
+
+    /** Returns the most fundamental failure. It quotes the provider, so only operators may see it. */
+    public Optional<String> problem() {
+        return failures.values().stream().findFirst().map(Failure::message);
+    }
+}

@@ -1,0 +1,187 @@
+package io.moorage.pools.fleet;
+
+import io.moorage.api.machine.Machine;
+import io.moorage.api.machine.NodeProvider;
+import io.moorage.api.machine.RentedAgent;
+import io.moorage.api.machine.Retirement;
+import io.moorage.api.scheduler.SchedulerCall;
+import io.moorage.workload.Turn;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Optional;
+
+/** Advances the machines of one pool, given a complete survey and the provider's last list. */
+record Reconciler(Fleet fleet, ProviderCalls calls, Turn turn, Pool pool) {
+    /** How long a list may lack a new machine. */
+    static final Duration LIST_LAG_MAX = Duration.ofMinutes(5);
+
+    /** How long a list may lack a machine that it has included, or include one that was deleted. */
+    static final Duration LIST_FLICKER_MAX = Duration.ofSeconds(30);
+
+    /** A create call can take effect until its timeout, and the machine appears in lists some time after that. */
+    static final Duration TOMBSTONE = NodeProvider.TIMEOUT.multipliedBy(2).plus(LIST_LAG_MAX);
+
+    static final Duration DISCONNECTED_MAX = Duration.ofMinutes(15);
+    static final Duration DRAIN_MAX = Duration.ofHours(1);
+    private static final Duration INTERRUPTION_GRACE = Duration.ofSeconds(60);
+    private static final Duration REMOVAL_GRACE = Duration.ofMinutes(10);
+
+    void reconcile(List<RentedAgent> agents) {
+        var byMachine = new HashMap<String, RentedAgent>();
+        // A machine that registered twice is represented by its connected agent.
+        agents.forEach(agent -> byMachine.merge(
+                agent.machineId(), agent, (one, other) -> one.state() == RentedAgent.State.DISCONNECTED ? other : one));
+        for (var machine : listing().machines().values()) {
+            if (listing().showsAlive(machine.id()) && fleet.rental(machine.id()).isEmpty()) {
+                fleet.put(Rental.found(machine, pool.spec(), turn.now()));
+            }
+        }
+        for (var rental : fleet.rentals(pool)) {
+            fleet.watch(rental).observe(Optional.ofNullable(byMachine.get(rental.id())), turn.now());
+            advance(compareWithList(rental));
+        }
+        if (!pool.active()) {
+            finishRemoval();
+        }
+    }
+
+    private Rental compareWithList(Rental rental) {
+        var watch = fleet.watch(rental);
+        var machine = listing().machines().get(rental.id());
+        if (machine != null) {
+            watch.missingSince = Optional.empty();
+            return fleet.put(rental.reported(machine, true));
+        }
+        if (watch.missingSince.isEmpty() && listing().notBefore(rental.requestedAt())) {
+            watch.missingSince = Optional.of(listing().requestedAt());
+        }
+        return rental;
+    }
+
+    private void advance(Rental rental) {
+        switch (rental.phase()) {
+            case REQUESTED, STARTING, FOUND -> awaitAgent(rental);
+            case JOINED -> supervise(rental);
+            case TERMINATING -> terminate(rental);
+            case DELETED -> awaitAbsence(rental);
+        }
+    }
+
+    private void awaitAgent(Rental rental) {
+        var now = turn.now();
+        var health = fleet.watch(pool).health;
+        var type = rental.type().orElse("");
+        if (fleet.agent(rental).isPresent()) {
+            if (rental.starting()) {
+                health.succeeded(ProviderHealth.Step.JOIN, type);
+                fleet.pool(pool.id()).ifPresent(stored -> fleet.put(stored.withBoot(Duration.between(rental.requestedAt(), now))));
+            }
+            enter(rental, Rental.Phase.JOINED);
+        } else if (!pool.active()) {
+            enter(rental, Rental.Phase.TERMINATING);
+        } else if (listing().shows(rental.id(), Machine.State.INTERRUPTED)) {
+            health.failed(ProviderHealth.Step.CAPACITY, type, "'%s' was interrupted while it started.".formatted(rental.id()), now);
+            enter(rental, Rental.Phase.TERMINATING);
+        } else if (ended(rental) || !now.isBefore(rental.joinBy())) {
+            if (rental.phase() == Rental.Phase.STARTING) {
+                var cause = ended(rental) ? "ended before it joined" : "did not join within 'joinTimeoutSeconds'";
+                health.failed(
+                        ProviderHealth.Step.JOIN,
+                        type,
+                        "'%s' %s. Check that the machines run the agent and can reach the masters.".formatted(rental.id(), cause),
+                        now);
+            }
+            enter(rental, Rental.Phase.TERMINATING);
+        } else if (rental.phase() == Rental.Phase.REQUESTED) {
+            calls.create(turn, pool, rental);
+        }
+    }
+
+    private void supervise(Rental rental) {
+        var watch = fleet.watch(rental);
+        boolean expendable = !watch.kept() || pool.phase() == Pool.Phase.PURGED;
+        boolean stuck = watch.hasBeen(RentedAgent.State.DISCONNECTED, pool.active() ? DISCONNECTED_MAX : Duration.ZERO, turn.now())
+                || watch.hasBeen(RentedAgent.State.RETIRING, DRAIN_MAX, turn.now());
+        if (watch.agent.isEmpty() || (stuck && expendable)) {
+            enter(rental, Rental.Phase.TERMINATING);
+        } else if (ended(rental)) {
+            retire(rental, Retirement.GONE, Optional.empty());
+        } else if (listing().shows(rental.id(), Machine.State.INTERRUPTED)) {
+            drain(rental, INTERRUPTION_GRACE);
+        } else if (!pool.active() && expendable) {
+            drain(rental, REMOVAL_GRACE);
+        }
+    }
+
+    private void terminate(Rental rental) {
+        var watch = fleet.watch(rental);
+        if (watch.agent.isEmpty()
+                || ended(rental)
+                || watch.is(RentedAgent.State.DISCONNECTED)
+                || watch.hasBeen(RentedAgent.State.RETIRING, DRAIN_MAX, turn.now())) {
+            calls.delete(turn, pool, rental);
+        } else {
+            // The agent connected late. An earlier delete call may still take effect, so the machine cannot stay.
+            drain(rental, INTERRUPTION_GRACE);
+        }
+        if (ended(rental)) {
+            retire(rental, Retirement.GONE, Optional.empty());
+        }
+    }
+
+    private void awaitAbsence(Rental rental) {
+        if (listing().showsAlive(rental.id())) {
+            if (listing().notBefore(rental.phaseSince().plus(LIST_FLICKER_MAX))) {
+                fleet.watch(rental).chargedUntil = Optional.of(turn.now());
+                enter(rental, Rental.Phase.TERMINATING);
+            }
+        } else if (fleet.agent(rental).isPresent()) {
+            if (ended(rental)) {
+                retire(rental, Retirement.GONE, Optional.empty());
+            } else if (fleet.watch(rental).is(RentedAgent.State.ACTIVE)) {
+                enter(rental, Rental.Phase.TERMINATING);
+            }
+        } else if (listing().notBefore(rental.phaseSince().plus(TOMBSTONE))) {
+            fleet.forget(rental);
+        }
+    }
+
+    /** Returns whether the machine no longer exists. An active agent outweighs a list that lacks its machine. */
+    private boolean ended(Rental rental) {
+        var watch = fleet.watch(rental);
+        var patience = rental.listed() && !watch.kept() ? LIST_FLICKER_MAX : LIST_LAG_MAX;
+        return listing().shows(rental.id(), Machine.State.TERMINATED)
+                || (rental.phase() != Rental.Phase.REQUESTED
+                        && !watch.is(RentedAgent.State.ACTIVE)
+                        && watch.missingSince.filter(since -> listing().notBefore(since.plus(patience))).isPresent());
+    }
+
+    private void finishRemoval() {
+        var rentals = fleet.rentals(pool);
+        if (listing().received() && rentals.isEmpty()) {
+            fleet.forget(pool);
+        } else if (listing().received()
+                && rentals.stream().noneMatch(rental -> rental.live() || listing().showsAlive(rental.id()) || !listing().notBefore(rental.phaseSince()))) {
+            fleet.put(pool.in(Pool.Phase.CLEARED));
+        }
+    }
+
+    private void enter(Rental rental, Rental.Phase phase) {
+        advance(fleet.put(rental.in(phase, turn.now())));
+    }
+
+    private void drain(Rental rental, Duration grace) {
+        if (!fleet.watch(rental).is(RentedAgent.State.RETIRING)) {
+            retire(rental, Retirement.DRAIN, Optional.of(grace));
+        }
+    }
+
+    private void retire(Rental rental, Retirement how, Optional<Duration> grace) {
+        fleet.agent(rental).ifPresent(agent -> turn.call(new SchedulerCall.RetireAgent(agent.id(), how, grace)));
+    }
+
+    private Listing listing() {
+        return fleet.watch(pool).listing;
+    }
+}

@@ -1,0 +1,80 @@
+package io.moorage.pools.fleet;
+
+import io.moorage.api.machine.Machine;
+import io.moorage.pools.model.PoolSpec;
+import io.moorage.pools.model.PoolType;
+import java.time.Instant;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * A stored machine, from the intent to create it until it can no longer appear at the provider.
+ *
+ * @param type empty for a machine that was found at the provider and whose ID names no type
+ * @param sequence orders the requests of all pools
+ * @param listed whether a list of the provider has included the machine
+ */
+public record Rental(
+        String id,
+        String pool,
+        Optional<String> type,
+        Map<String, Double> resources,
+        double pricePerHour,
+        long sequence,
+        Instant requestedAt,
+        Instant joinBy,
+        Phase phase,
+        Instant phaseSince,
+        Optional<String> providerId,
+        boolean listed) {
+    /** The progress of a rental. */
+    public enum Phase {
+        /** The machine may or may not exist. */
+        REQUESTED,
+        STARTING,
+        /** The provider lists the machine, but no request for it is stored. Its agent may still connect. */
+        FOUND,
+        JOINED,
+        /** The machine must be deleted. */
+        TERMINATING,
+        /** The provider has accepted the deletion. A late create call may still bring the machine back. */
+        DELETED
+    }
+
+    static Rental requested(String id, PoolSpec pool, PoolType type, long sequence, Instant now) {
+        return new Rental(
+                id, pool.id(), Optional.of(type.name()), type.resources(), type.pricePerHour(), sequence, now,
+                now.plus(pool.joinTimeout()), Phase.REQUESTED, now, Optional.empty(), false);
+    }
+
+    /** A machine of an unknown type counts at the highest price, so that the budget holds. */
+    static Rental found(Machine machine, PoolSpec pool, Instant now) {
+        var type = pool.typeOf(machine.id());
+        var priced = type.orElseGet(() -> Collections.max(pool.types(), Comparator.comparingDouble(PoolType::pricePerHour)));
+        return new Rental(
+                machine.id(), pool.id(), type.map(PoolType::name), priced.resources(), priced.pricePerHour(), 0, now,
+                now.plus(pool.joinTimeout()), Phase.FOUND, now, Optional.of(machine.providerId()), true);
+    }
+
+    /** Returns whether the machine may exist, and so counts towards the maximum and the budget. */
+    public boolean live() {
+        return phase != Phase.DELETED;
+    }
+
+    boolean starting() {
+        return phase == Phase.REQUESTED || phase == Phase.STARTING;
+    }
+
+    Rental in(Phase next, Instant now) {
+        return new Rental(id, pool, type, resources, pricePerHour, sequence, requestedAt, joinBy, next, now, providerId, listed);
+    }
+
+    /** Returns a copy for a machine that the provider has reported. */
+    Rental reported(Machine machine, boolean inList) {
+        return new Rental(
+                id, pool, type, resources, pricePerHour, sequence, requestedAt, joinBy,
+                phase == Phase.REQUESTED ? Phase.STARTING : phase, phaseSince, Optional.of(machine.providerId()), listed || inList);
+    }
+}

@@ -1,0 +1,22 @@
+package io.moorage.pools.growth;
+
+
+/** A reason not to rent a machine. Tenants read the messages, so these name no pool and quote no provider. */
+enum Obstacle {
+    NO_TYPE("no machine type of any pool fits. Check the resources and constraints, and 'remoteRegions' and 'interruptible'"),
+    PROVIDER("the provider is failing or has no capacity. The pool will try again"),
+    MAXIMUM("a pool would exceed its maximum size"),
+    BUDGET("a pool would exceed its budget"),
+    SOON("resources are expected to be free sooner than a machine can start"),
+    UNUSED("the machines that were rented for this work were not used. The pool will try again later");
+
+    private final String cause;
+
+    Obstacle(String cause) {
+        this.cause = cause;
+    }
+
+    String cause() {
+        return cause;
+    }
+}

@@ -1,0 +1,169 @@
+package io.moorage.pools.model;
+
+import io.moorage.api.FaultDomain;
+import io.moorage.api.Resources;
+import io.moorage.api.Role;
+import io.moorage.api.SecretRules;
+import io.moorage.api.machine.ProviderAccount;
+import io.moorage.workload.json.Cursor;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
+
+/** Reads the definition of a pool. The result is valid only if the cursor has no problems afterwards. */
+public final class PoolReader {
+    public static final int TYPES_MAX = 50;
+    public static final int MACHINES_MAX = 1000;
+    private static final int ENTRIES_MAX = 64;
+    private static final int SECONDS_MAX = 7 * 24 * 3600;
+    private static final double AMOUNT_MAX = 1e12;
+    private static final double PRICE_MAX = 1e9;
+    private static final Pattern TYPE_NAME = Pattern.compile("[a-z][a-z0-9.-]{0,23}");
+    private static final Pattern NAME = Pattern.compile("[A-Za-z0-9_./-]+");
+    private static final Pattern ATTRIBUTE_VALUE = Pattern.compile("[A-Za-z0-9_./-]{1,256}");
+
+    private PoolReader() {}
+
+    /** Reads all fields but {@code kind}, {@code id} and {@code role}. */
+    public static PoolSpec read(String id, Role role, Cursor pool) {
+        if (!id.matches("[a-z].*")) {
+            pool.invalidAt("id", "Must start with a letter.");
+        }
+        var spec = new PoolSpec(
+                account(id, role, pool),
+                types(pool),
+                attributes(pool),
+                domain(pool),
+                runtimes(pool),
+                pool.integer("min", 0, 0, MACHINES_MAX),
+                pool.integer("max", MACHINES_MAX, 0, MACHINES_MAX),
+                Duration.ofSeconds(pool.integer("idleSeconds", 300, 0, SECONDS_MAX)),
+                Duration.ofSeconds(pool.integer("joinTimeoutSeconds", 600, 10, 24 * 3600)),
+                pool.has("budgetPerHour") ? Optional.of(pool.number("budgetPerHour", 0, 0, PRICE_MAX)) : Optional.empty());
+        if (!pool.has("max")) {
+            pool.invalidAt("max", "Is required. Set the largest number of machines that the pool may rent.");
+        } else if (spec.min() > spec.max()) {
+            pool.invalidAt("min", "Must not exceed 'max' (%d).", spec.max());
+        }
+        double least = spec.min() * spec.types().stream().mapToDouble(PoolType::pricePerHour).min().orElse(0);
+        if (spec.budgetPerHour().filter(budget -> budget < least - 1e-9).isPresent()) {
+            pool.invalidAt("budgetPerHour", "Does not pay for %d machines of the cheapest type. Raise it, or lower 'min'.", spec.min());
+        }
+        return spec;
+    }
+
+    private static ProviderAccount account(String id, Role role, Cursor pool) {
+        var provider = pool.requiredText("provider", Cursor.NAME_LENGTH_MAX);
+        if (!provider.isBlank() && !NAME.matcher(provider).matches()) {
+            pool.invalidAt("provider", "Must be the name of a node provider, such as 'local'.");
+        }
+        var settings = scalars(pool, "settings");
+        var secrets = pool.textByName("secrets", ENTRIES_MAX);
+        secrets.forEach((setting, name) -> {
+            SecretRules.nameProblem(name).ifPresent(problem -> pool.invalidAt("secrets", "%s", problem));
+            if (settings.containsKey(setting)) {
+                pool.invalidAt("secrets", "'%s' is also in 'settings'. Remove one of them.", Cursor.shorten(setting));
+            }
+        });
+        if (!secrets.isEmpty() && role.equals(Role.DEFAULT)) {
+            pool.invalidAt("role", "Must name the role that owns the secrets. Any task in role '*' could read the secrets of '*'.");
+        }
+        return new ProviderAccount(provider, id, settings, role, secrets);
+    }
+
+    private static List<PoolType> types(Cursor pool) {
+        if (!pool.has("types") || (pool.get("types").isArray() && pool.get("types").isEmpty())) {
+            pool.invalidAt("types", "Must list at least one machine type.");
+        }
+        var types = new ArrayList<PoolType>();
+        var names = new HashSet<String>();
+        for (var type : pool.objects("types", TYPES_MAX)) {
+            var name = type.requiredText("name", Cursor.NAME_LENGTH_MAX);
+            if (!name.isBlank() && !TYPE_NAME.matcher(name).matches()) {
+                type.invalidAt("name", "Must have up to 24 lower-case letters, digits, '.' and '-', and start with a letter.");
+            } else if (!names.add(name.replace('.', '-'))) {
+                type.invalidAt("name", "Another type has this name. '.' and '-' count as equal.");
+            }
+            if (!type.has("pricePerHour")) {
+                type.invalidAt("pricePerHour", "Is required. Use 0 for a machine that costs nothing.");
+            }
+            types.add(new PoolType(
+                    name,
+                    resources(type),
+                    type.number("pricePerHour", 0, 0, PRICE_MAX),
+                    type.bool("interruptible", false),
+                    scalars(type, "settings")));
+            type.rejectUnknown();
+        }
+        return types;
+    }
+
+    private static Map<String, Double> resources(Cursor type) {
+        var amounts = new TreeMap<String, Double>();
+        type.entries("resources", ENTRIES_MAX).forEach((name, value) -> {
+            if (!NAME.matcher(name).matches() || name.equals(Resources.PORTS)) {
+                value.invalid("Must be a scalar resource whose name has only letters, digits, '_', '.', '-' and '/'.");
+            }
+            value.asAmount(AMOUNT_MAX).filter(amount -> amount >= 0.001).ifPresent(amount -> amounts.put(name, amount));
+        });
+        if (!amounts.containsKey(Resources.CPUS) || !amounts.containsKey(Resources.MEM)) {
+            type.invalidAt("resources", "Must have positive 'cpus' and 'mem'.");
+        }
+        if (amounts.getOrDefault(Resources.GPUS, 0.0) % 1 != 0) {
+            type.invalidAt("resources", "'gpus' must be a whole number.");
+        }
+        return amounts;
+    }
+
+    private static Map<String, String> attributes(Cursor pool) {
+        var attributes = scalars(pool, "attributes");
+        attributes.forEach((name, value) -> {
+            if (!NAME.matcher(name).matches() || !ATTRIBUTE_VALUE.matcher(value).matches()) {
+                pool.invalidAt(
+                        "attributes",
+                        "The name and value of '%s' must have 1 to 256 letters, digits, '_', '.', '-' and '/'.",
+                        Cursor.shorten(name));
+            } else if (name.startsWith("moorage.")) {
+                pool.invalidAt("attributes", "Names that start with 'moorage.' are reserved. Rename '%s'.", Cursor.shorten(name));
+            } else if (PoolSpec.NUMBER.matcher(value).matches() && Math.abs(Double.parseDouble(value)) > AMOUNT_MAX) {
+                pool.invalidAt("attributes", "'%s' is too large for a number. Start the value with a letter.", Cursor.shorten(name));
+            }
+        });
+        return attributes;
+    }
+
+    private static Optional<FaultDomain> domain(Cursor pool) {
+        var text = pool.text("domain", Cursor.NAME_LENGTH_MAX);
+        if (text.isPresent() && !text.get().matches("[\\w.-]+/[\\w.-]+")) {
+            pool.invalidAt("domain", "Must be REGION/ZONE, such as eu/eu-1a.");
+            return Optional.empty();
+        }
+        return text.flatMap(FaultDomain::parse);
+    }
+
+    private static List<String> runtimes(Cursor pool) {
+        var names = pool.has("runtimes") ? pool.texts("runtimes", ENTRIES_MAX, Cursor.NAME_LENGTH_MAX) : PoolSpec.RUNTIMES;
+        if (names.isEmpty() || !PoolSpec.RUNTIMES.containsAll(names)) {
+            pool.invalidAt("runtimes", "Must list 'process', 'docker' or both.");
+        }
+        return names;
+    }
+
+    /** Reads an object of strings, numbers and booleans as text. */
+    private static Map<String, String> scalars(Cursor parent, String field) {
+        var texts = new TreeMap<String, String>();
+        parent.entries(field, ENTRIES_MAX).forEach((name, value) -> {
+            if (value.node().isNumber() || value.node().isBoolean()) {
+                texts.put(name, value.node().asText());
+            } else {
+                value.asText(Cursor.VALUE_LENGTH_MAX).ifPresent(text -> texts.put(name, text));
+            }
+        });
+        return texts;
+    }
+}

@@ -1,0 +1,102 @@
+package io.moorage.pools.model;
+
+import io.moorage.api.AgentInfo;
+import io.moorage.api.FaultDomain;
+import io.moorage.api.Resources;
+import io.moorage.api.RuntimeStatus;
+import io.moorage.api.Value;
+import io.moorage.api.machine.MachineAttributes;
+import io.moorage.api.machine.MachineTemplate;
+import io.moorage.api.machine.ProviderAccount;
+import io.moorage.workload.Entropy;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
+
+/** The validated definition of a pool. */
+public record PoolSpec(
+        ProviderAccount account,
+        List<PoolType> types,
+        Map<String, String> attributes,
+        Optional<FaultDomain> domain,
+        List<String> runtimes,
+        int min,
+        int max,
+        Duration idle,
+        Duration joinTimeout,
+        Optional<Double> budgetPerHour) {
+    static final List<String> RUNTIMES = List.of(RuntimeStatus.PROCESS, RuntimeStatus.DOCKER);
+
+    /** An agent reads such an attribute as a scalar. */
+    static final Pattern NUMBER = Pattern.compile("[+-]?(\\d+\\.?\\d*|\\.\\d+)([eE][+-]?\\d+)?");
+
+    private static final Value DEFAULT_PORTS = Value.Ranges.of(31_000, 32_000);
+    private static final int ID_PREFIX_LENGTH_MAX = 24;
+    private static final int ID_SUFFIX_LENGTH = 12;
+    private static final int RADIX = 36;
+
+    public String id() {
+        return account.pool();
+    }
+
+    /** Returns the region, or an empty string if the pool has no fault domain. */
+    public String region() {
+        return domain.map(FaultDomain::region).orElse("");
+    }
+
+    public Optional<PoolType> type(String name) {
+        return types.stream().filter(type -> type.name().equals(name)).findFirst();
+    }
+
+    public String templateId(String type) {
+        return id() + "/" + type;
+    }
+
+    /** Describes the agent that a machine of this type would run. */
+    public MachineTemplate template(PoolType type) {
+        var values = new TreeMap<String, Value>();
+        agentAttributes(type, "new")
+                .forEach((name, text) -> values.put(
+                        name, NUMBER.matcher(text).matches() ? Value.Scalar.of(Double.parseDouble(text)) : new Value.Text(text)));
+        var resources = type.machineType().resources().with(Resources.PORTS, DEFAULT_PORTS);
+        var agent = new AgentInfo(idPrefix(type) + "new", "0.0.0.0", 0, resources, values, "", domain)
+                .withRuntimes(RUNTIMES.stream()
+                        .map(name -> new RuntimeStatus(name, runtimes.contains(name), ""))
+                        .toList());
+        return new MachineTemplate(templateId(type.name()), agent);
+    }
+
+    public SortedMap<String, String> agentAttributes(PoolType type, String machineId) {
+        var all = new TreeMap<>(attributes);
+        all.put(MachineAttributes.MACHINE, machineId);
+        all.put(MachineAttributes.POOL, id());
+        all.put(MachineAttributes.TYPE, type.name());
+        if (type.interruptible()) {
+            all.put(MachineAttributes.INTERRUPTIBLE, "true");
+        }
+        return all;
+    }
+
+    /** Returns a new machine ID. It is random, because a restore would set a counter back. */
+    public String newMachineId(PoolType type, Entropy entropy) {
+        var id = new StringBuilder(idPrefix(type));
+        for (int i = 0; i < ID_SUFFIX_LENGTH; i++) {
+            id.append(Character.forDigit((int) entropy.below(RADIX), RADIX));
+        }
+        return id.toString();
+    }
+
+    /** Returns the type that an ID from {@link #newMachineId} names. */
+    public Optional<PoolType> typeOf(String machineId) {
+        var prefix = machineId.substring(0, Math.max(0, machineId.length() - ID_SUFFIX_LENGTH));
+        return types.stream().filter(type -> idPrefix(type).equals(prefix)).findFirst();
+    }
+
+    private String idPrefix(PoolType type) {
+        return id().substring(0, Math.min(id().length(), ID_PREFIX_LENGTH_MAX)) + "-" + type.name().replace('.', '-') + "-";
+    }
+}

@@ -1,0 +1,148 @@
+package io.moorage.pools;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.moorage.api.machine.Machine;
+import io.moorage.api.machine.ProviderCall;
+import io.moorage.api.machine.ProviderException;
+import io.moorage.api.machine.RentedAgent;
+import io.moorage.api.machine.Retirement;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+final class ReconciliationTest {
+    private final PoolHost pools = new PoolHost();
+
+    @Test
+    void shouldRepeatTheSameCallAfterAnUnknownOutcomeOrAFailover() {
+        pools.failCalls(ProviderCall.CreateMachine.class, ProviderException.Kind.UNKNOWN);
+        pools.waiting = 1;
+        pools.start("'max': 3");
+        pools.run(6);
+        pools.host.restart();
+        pools.fault = call -> Optional.empty();
+        pools.run(30);
+        assertThat(pools.creates).hasSize(3).containsOnly(pools.creates.getFirst());
+        assertThat(pools.cloud).hasSize(1);
+    }
+
+    @Test
+    void shouldDeleteAMachineThatAppearsAfterItsPoolWasRemoved() {
+        pools.failCalls(ProviderCall.CreateMachine.class, ProviderException.Kind.UNKNOWN);
+        pools.waiting = 1;
+        pools.start("'max': 3");
+        pools.host.request("DELETE", PoolHost.PATH + "/p", "");
+        pools.run(120);
+        assertThat(pools.host.get(PoolHost.PATH).path("workloads")).isEmpty();
+        pools.host.restart();
+        pools.cloud.put(pools.creates.getFirst().machineId(), Machine.State.RUNNING);
+        pools.run(40);
+        assertThat(pools.cloud).isEmpty();
+        pools.run(600);
+        assertThat(pools.host.committed().keySet()).noneMatch(key -> key.startsWith("pool/") || key.startsWith("machine/"));
+        assertThat(pools.host.io().metrics()).isEmpty();
+    }
+
+    @Test
+    void shouldTerminateAMachineThatNeverJoinsAndBackOff() {
+        pools.waiting = 1;
+        pools.start("'max': 3, 'joinTimeoutSeconds': 60");
+        pools.run(70);
+        assertThat(pools.cloud).isEmpty();
+        assertThat(pools.field("message")).contains("did not join");
+        pools.run(30);
+        assertThat(pools.creates).extracting(ProviderCall.CreateMachine::machineId).hasSize(2).doesNotHaveDuplicates();
+    }
+
+    @Test
+    void shouldAdoptUnknownMachinesThatJoinedAndTerminateOthersOnlyAfterACompleteSurvey() {
+        pools.complete = false;
+        pools.waiting = 1;
+        pools.cloud.put("p-small-aaaaaaaaaaaa", Machine.State.RUNNING);
+        pools.cloud.put("p-other", Machine.State.RUNNING);
+        pools.agent("p-small-aaaaaaaaaaaa", RentedAgent.State.ACTIVE, false);
+        pools.start("'max': 2, 'joinTimeoutSeconds': 60");
+        pools.run(200);
+        assertThat(pools.deletes).isEmpty();
+        pools.complete = true;
+        pools.run(50);
+        assertThat(pools.creates).isEmpty();
+        pools.waiting = 0;
+        pools.run(20);
+        assertThat(pools.deletes).containsExactly("p-other");
+        assertThat(pools.machines().findValuesAsText("type")).containsExactly("small");
+    }
+
+    @Test
+    void shouldDrainAnInterruptedMachineAndMarkItGoneWhenItEnds() {
+        var id = pools.startWithMachine();
+        pools.cloud.put(id, Machine.State.INTERRUPTED);
+        pools.run(36);
+        assertThat(pools.retirements()).containsExactly(Retirement.DRAIN);
+        pools.agent(id, RentedAgent.State.RETIRING, false);
+        pools.cloud.put(id, Machine.State.TERMINATED);
+        pools.run(12);
+        assertThat(pools.retirements()).containsExactly(Retirement.GONE);
+    }
+
+    @Test
+    void shouldTrustAListThatLacksAMachineOnlyIfItsAgentIsLost() {
+        var id = pools.startWithMachine();
+        pools.cloud.clear();
+        pools.run(400);
+        pools.cloud.put(id, Machine.State.RUNNING);
+        pools.run(36);
+        pools.agent(id, RentedAgent.State.DISCONNECTED, false);
+        pools.cloud.clear();
+        pools.run(20);
+        assertThat(pools.retirements()).isEmpty();
+        pools.run(30);
+        assertThat(pools.retirements()).containsExactly(Retirement.GONE);
+    }
+
+    @Test
+    void shouldTerminateALongDisconnectedMachineUnlessItHoldsData() {
+        var id = pools.startWithMachine();
+        pools.agent(id, RentedAgent.State.DISCONNECTED, false, "volume 'db'");
+        pools.run(1000);
+        assertThat(pools.deletes).isEmpty();
+        pools.agent(id, RentedAgent.State.DISCONNECTED, false);
+        pools.run(4);
+        assertThat(pools.deletes).containsExactly(id);
+        assertThat(pools.retirements()).isEmpty();
+        pools.run(70);
+        assertThat(pools.retirements()).containsExactly(Retirement.GONE);
+    }
+
+    @Test
+    void shouldStayStoppingUntilTheProviderListsNoMachine() {
+        var id = pools.startWithMachine();
+        pools.agent(id, RentedAgent.State.ACTIVE, false, "volume 'db'");
+        pools.host.request("DELETE", PoolHost.PATH + "/p", "");
+        pools.run(10);
+        assertThat(pools.retirements()).isEmpty();
+        assertThat(pools.field("message")).contains("volume 'db'", "--purge");
+        pools.host.request("DELETE", PoolHost.PATH + "/p?purge=true", "");
+        assertThat(pools.retirements()).containsExactly(Retirement.DRAIN);
+        pools.agents.clear();
+        pools.failCalls(ProviderCall.DeleteMachine.class, ProviderException.Kind.UNKNOWN);
+        pools.run(20);
+        assertThat(pools.field("state")).isEqualTo("STOPPING");
+        pools.fault = call -> Optional.empty();
+        pools.run(40);
+        assertThat(pools.cloud).isEmpty();
+        assertThat(pools.host.get(PoolHost.PATH).path("workloads")).isEmpty();
+    }
+
+    @Test
+    void shouldForgetAPoolByForceOnlyWhenItsProviderCannotList() {
+        pools.startWithMachine();
+        pools.host.request("DELETE", PoolHost.PATH + "/p", "");
+        pools.host.request("DELETE", PoolHost.PATH + "/p?force=true", "");
+        assertThat(pools.field("state")).isEqualTo("STOPPING");
+        pools.fault = call -> Optional.of(ProviderException.Kind.REJECTED);
+        pools.run(10);
+        pools.host.request("DELETE", PoolHost.PATH + "/p?force=true", "");
+        assertThat(pools.host.get(PoolHost.PATH).path("workloads")).isEmpty();
+    }
+}
