@@ -37,7 +37,7 @@ class OpenApiRoutesTest {
     private static final String ROOT = "/moorage/v1";
 
     /** Plugins serve these paths without the router. {@code OpenApiResponsesTest} checks them. */
-    private static final Pattern PLUGIN_PATH = Pattern.compile("/(batch|engines/|workloads/|explain/work/).*");
+    private static final Pattern PLUGIN_PATH = Pattern.compile("/(batch|engines/|pools/|workloads/|explain/work/).*");
 
     private static final Pattern PARAMETER = Pattern.compile("\\{(\\w+)}");
 

@@ -23,7 +23,7 @@ class OpenApiResponsesTest {
             + "'components':{'head':{'command':'exec sleep 600'},"
             + "'giant':{'scalable':true,'cpus':999,'command':'true'}}}}";
     private static final Pattern PARAMETER = Pattern.compile("\\{(\\w+)}");
-    private static final Pattern PLUGIN_PATH = Pattern.compile("/(batch|engines/|workloads/).*");
+    private static final Pattern PLUGIN_PATH = Pattern.compile("/(batch|engines/|pools/|workloads/).*");
 
     private static final String STORED = "{'id':'report','parameters':[{'name':'DAY','default':'1'}],'tasks':['true']}";
 
@@ -35,7 +35,7 @@ class OpenApiResponsesTest {
 
     @BeforeAll
     static void start() throws Exception {
-        up = new LocalCluster("marathon-like", "chronos-like", "batch", "engines")
+        up = new LocalCluster("marathon-like", "chronos-like", "batch", "engines", "pools")
                 .start("--prices", "cpus=0.5,currency=USD");
         api = new OpenApiClient(up);
         submitWork();

@@ -51,7 +51,9 @@ record PoolKind(Fleet fleet, Controller controller, boolean mastersHaveDomain) i
         }
         var spec = PoolReader.read(change.id(), change.role(), definition);
         if (spec.domain().isPresent() && !mastersHaveDomain) {
-            definition.invalidAt("domain", "An agent can have a fault domain only if the masters have one. Remove it, or start the masters with --domain.");
+            definition.invalidAt(
+                    "domain",
+                    "An agent can have a fault domain only if the masters have one. Remove it, or start the masters with --domain.");
         }
         if (definition.problems().all().isEmpty()) {
             conflict(spec, change.force()).ifPresent(message -> {
@@ -71,8 +73,9 @@ record PoolKind(Fleet fleet, Controller controller, boolean mastersHaveDomain) i
         if (stored.isEmpty()) {
             return fleet.pools().size() < POOLS_MAX
                     ? Optional.empty()
-                    : Optional.of("Cannot create pool '%s': the limit of %d pools is reached. Remove one; it counts for ten more minutes if it had machines."
-                            .formatted(spec.id(), POOLS_MAX));
+                    : Optional.of(
+                            "Cannot create pool '%s': the limit of %d pools is reached. Remove one; it counts for ten more minutes if it had machines."
+                                    .formatted(spec.id(), POOLS_MAX));
         }
         // A deleted machine that no list has shown may still appear.
         if (fleet.rentals(stored.get()).stream().noneMatch(rental -> rental.live() || !rental.listed())) {
@@ -80,8 +83,9 @@ record PoolKind(Fleet fleet, Controller controller, boolean mastersHaveDomain) i
         }
         var old = stored.get().spec().account();
         if (!old.provider().equals(spec.account().provider())) {
-            return Optional.of("Cannot change the provider of pool '%s': it may have machines at '%s'. Create a pool with another ID."
-                    .formatted(spec.id(), old.provider()));
+            return Optional.of(
+                    "Cannot change the provider of pool '%s': it may have machines at '%s'. Create a pool with another ID."
+                            .formatted(spec.id(), old.provider()));
         }
         if (!force && !old.settings().equals(spec.account().settings())) {
             return Optional.of(
@@ -96,7 +100,8 @@ record PoolKind(Fleet fleet, Controller controller, boolean mastersHaveDomain) i
         var pool = fleet.pool(change.id()).orElseThrow();
         boolean neverWorked = !pool.reached() && fleet.rentals(pool).isEmpty();
         // Without this, a pool whose account was closed could never be removed.
-        boolean abandoned = change.force() && !pool.active() && fleet.watch(pool).health().listFailed();
+        boolean abandoned =
+                change.force() && !pool.active() && fleet.watch(pool).health().listFailed();
         if (neverWorked || abandoned) {
             fleet.forget(pool);
         } else if (change.purge() || pool.active()) {

@@ -28,8 +28,12 @@ final class PoolReport {
         this.paused = paused;
         machines = fleet.machines(pool);
         watch = fleet.watch(pool);
-        ready = (int) machines.stream().map(fleet::state).filter(MachineState::usable).count();
-        int staying = (int) machines.stream().map(fleet::state).filter(state -> !state.leaving()).count();
+        ready = (int)
+                machines.stream().map(fleet::state).filter(MachineState::usable).count();
+        int staying = (int) machines.stream()
+                .map(fleet::state)
+                .filter(state -> !state.leaving())
+                .count();
         desired = pool.active() ? Math.max(pool.spec().min(), staying) : 0;
     }
 
@@ -88,11 +92,13 @@ final class PoolReport {
         if (machines.isEmpty()) {
             return "No machines (maximum %d).".formatted(pool.spec().max());
         }
-        var counts = machines.stream().collect(Collectors.groupingBy(fleet::state, TreeMap::new, Collectors.counting()));
+        var counts =
+                machines.stream().collect(Collectors.groupingBy(fleet::state, TreeMap::new, Collectors.counting()));
         return "Machines: %s (maximum %d), at %s per hour."
                 .formatted(
                         counts.entrySet().stream()
-                                .map(count -> count.getValue() + " " + count.getKey().name().toLowerCase(Locale.ROOT))
+                                .map(count -> count.getValue() + " "
+                                        + count.getKey().name().toLowerCase(Locale.ROOT))
                                 .collect(Collectors.joining(", ")),
                         pool.spec().max(),
                         cost());

@@ -40,8 +40,14 @@ record PoolRoutes(Fleet fleet) {
                             .put("pool", rental.pool())
                             .put("type", rental.type().orElse(null))
                             .put("state", fleet.state(rental).name())
-                            .put("providerId", rental.providerId().orElse(null))
-                            .put("agentId", agent.map(known -> known.id().value()).orElse(null))
+                            .put(
+                                    "providerId",
+                                    rental.providerId()
+                                            .filter(id -> !id.isEmpty())
+                                            .orElse(null))
+                            .put(
+                                    "agentId",
+                                    agent.map(known -> known.id().value()).orElse(null))
                             .put("pricePerHour", rental.pricePerHour())
                             .put("since", rental.requestedAt().toString())
                             .putArray("keptBy");
@@ -64,11 +70,13 @@ record PoolRoutes(Fleet fleet) {
         }
         var json = JsonText.object();
         var list = json.putArray("rows");
-        fleet.costs().rows(from, to).forEach(row -> list.addObject()
-                .put("pool", row.pool())
-                .put("role", row.role().orElse(null))
-                .put("machineHours", row.amount().machineHours())
-                .put("cost", row.amount().cost()));
+        fleet.costs()
+                .rows(from, to)
+                .forEach(row -> list.addObject()
+                        .put("pool", row.pool())
+                        .put("role", row.role().orElse(null))
+                        .put("machineHours", row.amount().machineHours())
+                        .put("cost", row.amount().cost()));
         return Answer.json(200, json);
     }
 }

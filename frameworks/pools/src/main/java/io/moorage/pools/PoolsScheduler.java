@@ -33,7 +33,10 @@ final class PoolsScheduler extends TurnScheduler {
     PoolsScheduler(Start start) {
         fleet = new Fleet(start.state());
         controller = new Controller(fleet);
-        kind = new PoolKind(fleet, controller, !start.config().getOrDefault("master_region", "").isEmpty());
+        kind = new PoolKind(
+                fleet,
+                controller,
+                !start.config().getOrDefault("master_region", "").isEmpty());
     }
 
     @Override
@@ -41,7 +44,8 @@ final class PoolsScheduler extends TurnScheduler {
         if (event instanceof SchedulerEvent.Subscribed) {
             turn.call(new SchedulerCall.Suppress(Set.of()));
         } else if (event instanceof SchedulerEvent.Offers offers) {
-            offers.offers().forEach(offer -> turn.call(new SchedulerCall.Decline(List.of(offer.id()), Filters.DEFAULT)));
+            offers.offers()
+                    .forEach(offer -> turn.call(new SchedulerCall.Decline(List.of(offer.id()), Filters.DEFAULT)));
         } else if (event instanceof SchedulerEvent.TimerFired) {
             controller.timerFired();
         } else if (event instanceof SchedulerEvent.CapacitySurveyed surveyed) {
@@ -60,7 +64,9 @@ final class PoolsScheduler extends TurnScheduler {
         if (turn.caller().confined()) {
             return Answer.message(403, "Cannot use pools with a token that is confined to roles. Ask an operator.");
         }
-        return KindRoutes.kindOf(request).isPresent() ? KindRoutes.answer(kind, turn, request) : new PoolRoutes(fleet).answer(request);
+        return KindRoutes.kindOf(request).isPresent()
+                ? KindRoutes.answer(kind, turn, request)
+                : new PoolRoutes(fleet).answer(request);
     }
 
     @Override
@@ -86,10 +92,14 @@ final class PoolsScheduler extends TurnScheduler {
                         .withLabel("pool", pool.id())
                         .withLabel("state", state.name().toLowerCase(Locale.ROOT)));
             }
-            current.add(Metric.gauge("cost_per_hour", "The sum of the prices of the rented machines.", fleet.costPerHour(pool))
+            current.add(Metric.gauge(
+                            "cost_per_hour", "The sum of the prices of the rented machines.", fleet.costPerHour(pool))
                     .withLabel("pool", pool.id()));
             for (var error : ProviderException.Kind.values()) {
-                current.add(Metric.counter("provider_errors_total", "Failed calls to the provider.", controller.errors(pool).getOrDefault(error, 0L).doubleValue())
+                current.add(Metric.counter(
+                                "provider_errors_total",
+                                "Failed calls to the provider.",
+                                controller.errors(pool).getOrDefault(error, 0L).doubleValue())
                         .withLabel("pool", pool.id())
                         .withLabel("kind", error.name().toLowerCase(Locale.ROOT)));
             }

@@ -17,7 +17,9 @@ public final class PoolsSchedulerFactory implements SchedulerFactory {
     @Override
     public SchedulerDescription describe() {
         // A pool's provider can run programs on the master's host.
-        return TurnScheduler.describe("pools", List.of(PATH)).withKinds("pool").withLabel(Tenancy.PRIVILEGED_LABEL, "true");
+        return TurnScheduler.describe("pools", List.of(PATH))
+                .withKinds("pool")
+                .withLabel(Tenancy.PRIVILEGED_LABEL, "true");
     }
 
     @Override

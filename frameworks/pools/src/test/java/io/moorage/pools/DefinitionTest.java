@@ -39,12 +39,19 @@ final class DefinitionTest {
 
     @Test
     void shouldEnforceItsLimits() {
-        var types = IntStream.rangeClosed(0, PoolReader.TYPES_MAX).mapToObj(i -> PoolHost.SMALL.replace("small", "t" + i));
-        assertThat(pools.submit("p", types.collect(Collectors.joining(",")), "'max': 1").body().toUtf8()).contains("limit 50");
-        assertThat(pools.submit("p", PoolHost.SMALL, "'x': '%s'".formatted("x".repeat(PoolKind.DEFINITION_CHARS_MAX))).body().toUtf8())
+        var types =
+                IntStream.rangeClosed(0, PoolReader.TYPES_MAX).mapToObj(i -> PoolHost.SMALL.replace("small", "t" + i));
+        assertThat(pools.submit("p", types.collect(Collectors.joining(",")), "'max': 1")
+                        .body()
+                        .toUtf8())
+                .contains("limit 50");
+        assertThat(pools.submit("p", PoolHost.SMALL, "'x': '%s'".formatted("x".repeat(PoolKind.DEFINITION_CHARS_MAX)))
+                        .body()
+                        .toUtf8())
                 .contains("exceeds 65536");
         for (int i = 0; i <= PoolKind.POOLS_MAX; i++) {
-            assertThat(pools.submit("p" + i, PoolHost.SMALL, "'max': 1").status()).isEqualTo(i < PoolKind.POOLS_MAX ? 201 : 409);
+            assertThat(pools.submit("p" + i, PoolHost.SMALL, "'max': 1").status())
+                    .isEqualTo(i < PoolKind.POOLS_MAX ? 201 : 409);
         }
     }
 
@@ -65,18 +72,41 @@ final class DefinitionTest {
         pools.startWithMachine();
         var moved = "{'id': 'p', 'provider': '%s', 'settings': {'region': 'b'}, 'max': 1, 'types': [%s]}";
         var forced = PoolHost.PATH + "?force=true";
-        assertThat(pools.host.request("POST", forced, moved.formatted("other", PoolHost.SMALL)).status()).isEqualTo(409);
-        assertThat(pools.host.request("POST", PoolHost.PATH, moved.formatted("fake", PoolHost.SMALL)).status()).isEqualTo(409);
-        assertThat(pools.host.request("POST", forced, moved.formatted("fake", PoolHost.SMALL)).status()).isEqualTo(200);
+        assertThat(pools.host
+                        .request("POST", forced, moved.formatted("other", PoolHost.SMALL))
+                        .status())
+                .isEqualTo(409);
+        assertThat(pools.host
+                        .request("POST", PoolHost.PATH, moved.formatted("fake", PoolHost.SMALL))
+                        .status())
+                .isEqualTo(409);
+        assertThat(pools.host
+                        .request("POST", forced, moved.formatted("fake", PoolHost.SMALL))
+                        .status())
+                .isEqualTo(200);
     }
 
     @Test
     void shouldRejectOrFullySupportRandomDefinitions() {
-        var values = List.of("null", "0", "1", "-1", "0.0001", "1e300", "true", "''", "'a'", "'1e999'", "'a/b'", "'a.'", "'\\u0000'", "[]", "{}", "[{}]", "['docker']");
+        var values = List.of(
+                "null",
+                "0",
+                "1",
+                "-1",
+                "0.0001",
+                "1e300",
+                "true",
+                "''",
+                "'a'",
+                "'1e999'",
+                "'a/b'",
+                "'a.'",
+                "'\\u0000'",
+                "[]",
+                "{}",
+                "[{}]",
+                "['docker']");
         var valid = List.of("'p'", "'fake'", "'t'", "1", "512", "2", "0.5", "'x'", "'y'", "1", "3", "['process']", "9");
-        var text = """
-                {'id': %s, 'provider': %s, 'types': [{'name': %s, 'resources': {'cpus': %s, 'mem': %s, 'gpus': %s}, 'pricePerHour': %s}],
-                 'attributes': {'a': %s}, 'settings': {'s': %s}, 'min': %s, 'max': %s, 'runtimes': %s, 'budgetPerHour': %s}""";
         var random = new Random(40);
         var statuses = new HashSet<Integer>();
         for (int i = 0; i < 150; i++) {
@@ -84,7 +114,9 @@ final class DefinitionTest {
             for (int changes = 1 + random.nextInt(2); changes > 0; changes--) {
                 chosen.set(random.nextInt(chosen.size()), values.get(random.nextInt(values.size())));
             }
-            var body = text.formatted(chosen.toArray());
+            var body = """
+                {'id': %s, 'provider': %s, 'types': [{'name': %s, 'resources': {'cpus': %s, 'mem': %s, 'gpus': %s}, 'pricePerHour': %s}],
+                 'attributes': {'a': %s}, 'settings': {'s': %s}, 'min': %s, 'max': %s, 'runtimes': %s, 'budgetPerHour': %s}""".formatted(chosen.toArray());
             var fresh = new PoolHost();
             int status = fresh.host.request("POST", PoolHost.PATH, body).status();
             assertThat(status).as(body).isIn(201, 422);

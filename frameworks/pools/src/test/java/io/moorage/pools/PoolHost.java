@@ -47,19 +47,27 @@ final class PoolHost {
     int waiting;
 
     PoolHost() {
-        host.capacity().respondWith(templates -> new CapacitySurvey(complete, shortages(templates), List.copyOf(agents.values())));
+        host.capacity()
+                .respondWith(
+                        templates -> new CapacitySurvey(complete, shortages(templates), List.copyOf(agents.values())));
     }
 
     private List<Shortage> shortages(List<MachineTemplate> templates) {
-        var tasks = new Shortage.Tasks(Resources.of(1, 128, 0), waiting, 1000, templates.stream().map(MachineTemplate::id).toList());
+        var tasks = new Shortage.Tasks(
+                Resources.of(1, 128, 0),
+                waiting,
+                1000,
+                templates.stream().map(MachineTemplate::id).toList());
         var options = List.of(new Shortage.Option(List.of(tasks)));
         return waiting == 0
                 ? List.of()
-                : List.of(new Shortage(new FrameworkId("f"), "job", Role.DEFAULT, host.now(), Optional.empty(), gang, options));
+                : List.of(new Shortage(
+                        new FrameworkId("f"), "job", Role.DEFAULT, host.now(), Optional.empty(), gang, options));
     }
 
     Response submit(String id, String types, String fields) {
-        return host.request("POST", PATH, "{'id': '%s', 'provider': 'fake', 'types': [%s], %s}".formatted(id, types, fields));
+        return host.request(
+                "POST", PATH, "{'id': '%s', 'provider': 'fake', 'types': [%s], %s}".formatted(id, types, fields));
     }
 
     /** Starts pool {@code p} with the small type. */
@@ -82,9 +90,16 @@ final class PoolHost {
 
     void agent(String id, RentedAgent.State state, boolean idle, String... keptBy) {
         var allocated = new RentedAgent.RoleAllocation(new Role("shop"), Resources.of(0.5, 128, 0));
-        agents.put(id, new RentedAgent(
-                new AgentId(id), id, id.substring(0, 1), state, idle ? Optional.of(host.now()) : Optional.empty(),
-                List.of(keptBy), idle ? List.of() : List.of(allocated)));
+        agents.put(
+                id,
+                new RentedAgent(
+                        new AgentId(id),
+                        id,
+                        id.substring(0, 1),
+                        state,
+                        idle ? Optional.of(host.now()) : Optional.empty(),
+                        List.of(keptBy),
+                        idle ? List.of() : List.of(allocated)));
     }
 
     void failCalls(Class<? extends ProviderCall> type, ProviderException.Kind kind) {
@@ -122,7 +137,10 @@ final class PoolHost {
                 yield List.of(machine(create.machineId()));
             }
             case ProviderCall.ListMachines list ->
-                cloud.keySet().stream().filter(id -> id.startsWith(call.account().pool())).map(this::machine).toList();
+                cloud.keySet().stream()
+                        .filter(id -> id.startsWith(call.account().pool()))
+                        .map(this::machine)
+                        .toList();
             case ProviderCall.DeleteMachine delete -> {
                 deletes.add(delete.machineId());
                 cloud.remove(delete.machineId());
@@ -136,7 +154,10 @@ final class PoolHost {
     }
 
     List<Retirement> retirements() {
-        return host.capacity().takeRetirements().stream().map(SchedulerCall.RetireAgent::retirement).distinct().toList();
+        return host.capacity().takeRetirements().stream()
+                .map(SchedulerCall.RetireAgent::retirement)
+                .distinct()
+                .toList();
     }
 
     String field(String name) {

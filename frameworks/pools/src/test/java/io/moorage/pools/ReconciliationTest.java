@@ -39,7 +39,8 @@ final class ReconciliationTest {
         pools.run(40);
         assertThat(pools.cloud).isEmpty();
         pools.run(600);
-        assertThat(pools.host.committed().keySet()).noneMatch(key -> key.startsWith("pool/") || key.startsWith("machine/"));
+        assertThat(pools.host.committed().keySet())
+                .noneMatch(key -> key.startsWith("pool/") || key.startsWith("machine/"));
         assertThat(pools.host.io().metrics()).isEmpty();
     }
 
@@ -51,7 +52,10 @@ final class ReconciliationTest {
         assertThat(pools.cloud).isEmpty();
         assertThat(pools.field("message")).contains("did not join");
         pools.run(30);
-        assertThat(pools.creates).extracting(ProviderCall.CreateMachine::machineId).hasSize(2).doesNotHaveDuplicates();
+        assertThat(pools.creates)
+                .extracting(ProviderCall.CreateMachine::machineId)
+                .hasSize(2)
+                .doesNotHaveDuplicates();
     }
 
     @Test

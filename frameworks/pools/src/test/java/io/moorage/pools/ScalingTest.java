@@ -30,7 +30,9 @@ final class ScalingTest {
         pools.host.restart();
         pools.run(30);
         assertThat(pools.creates).hasSize(2);
-        assertThat(pools.creates.getFirst().attributes()).containsEntry("rack", "7").containsEntry(MachineAttributes.POOL, "p");
+        assertThat(pools.creates.getFirst().attributes())
+                .containsEntry("rack", "7")
+                .containsEntry(MachineAttributes.POOL, "p");
         assertThat(pools.host.capacity().notes()).singleElement().matches(SupplyNote::starting);
         assertThat(pools.machines().findValuesAsText("state")).containsExactly("STARTING", "STARTING");
     }
@@ -107,7 +109,8 @@ final class ScalingTest {
     @Test
     void shouldUseTheNextTypeWhenOneHasNoCapacity() {
         pools.fault = call -> Optional.of(ProviderException.Kind.NO_CAPACITY)
-                .filter(kind -> call.call() instanceof ProviderCall.CreateMachine create && create.type().name().equals("small"));
+                .filter(kind -> call.call() instanceof ProviderCall.CreateMachine create
+                        && create.type().name().equals("small"));
         pools.waiting = 1;
         pools.submit("p", PoolHost.SMALL + "," + PoolHost.LARGE, "'max': 1");
         pools.run(10);
@@ -122,11 +125,14 @@ final class ScalingTest {
         pools.start("'max': 3");
         pools.run(100);
         assertThat(pools.creates).hasSize(4);
-        assertThat(pools.host.capacity().notes().getFirst().message()).contains("provider is failing").doesNotContain("1234");
+        assertThat(pools.host.capacity().notes().getFirst().message())
+                .contains("provider is failing")
+                .doesNotContain("1234");
         var row = pools.host.get(PoolHost.PATH + "?view=rows&id=p").at("/workloads/0");
         assertThat(row.path("status").asText()).isEqualTo("unhealthy");
         assertThat(row.path("message").asText()).contains("1234");
-        assertThat(pools.host.io().metrics()).anyMatch(metric -> "rejected".equals(metric.labels().get("kind")) && metric.value() == 4);
+        assertThat(pools.host.io().metrics())
+                .anyMatch(metric -> "rejected".equals(metric.labels().get("kind")) && metric.value() == 4);
         pools.fault = call -> Optional.empty();
         pools.submit("q", PoolHost.LARGE, "'max': 1");
         pools.run(4);
@@ -140,7 +146,9 @@ final class ScalingTest {
         pools.run(1000);
         pools.host.restart();
         pools.run(2600);
-        assertThat(pools.host.takeCalls()).filteredOn(SchedulerCall.Put.class::isInstance).hasSizeLessThan(35);
+        assertThat(pools.host.takeCalls())
+                .filteredOn(SchedulerCall.Put.class::isInstance)
+                .hasSizeLessThan(35);
         pools.agents.remove(id);
         pools.run(600);
         pools.host.restart();
@@ -148,8 +156,15 @@ final class ScalingTest {
         assertThat(rows.at("/0/role").isNull()).isTrue();
         assertThat(rows.at("/1/role").asText()).isEqualTo("shop");
         assertThat(rows.at("/1/machineHours").asDouble()).isBetween(0.46, 0.505);
-        assertThat(rows.at("/0/cost").asDouble() + rows.at("/1/cost").asDouble()).isBetween(0.5, 0.503);
-        assertThat(pools.host.get("/moorage/v1/pools/costs?to=2000-01-01T00:00:00Z").path("rows")).isEmpty();
-        assertThat(pools.host.request("GET", "/moorage/v1/pools/costs?from=today", "").status()).isEqualTo(400);
+        assertThat(rows.at("/0/cost").asDouble() + rows.at("/1/cost").asDouble())
+                .isBetween(0.5, 0.503);
+        assertThat(pools.host
+                        .get("/moorage/v1/pools/costs?to=2000-01-01T00:00:00Z")
+                        .path("rows"))
+                .isEmpty();
+        assertThat(pools.host
+                        .request("GET", "/moorage/v1/pools/costs?from=today", "")
+                        .status())
+                .isEqualTo(400);
     }
 }

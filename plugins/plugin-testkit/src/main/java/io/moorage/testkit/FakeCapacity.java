@@ -18,7 +18,8 @@ import java.util.function.Function;
  */
 public final class FakeCapacity {
     private final List<SchedulerCall.RetireAgent> retirements = new ArrayList<>();
-    private Function<List<MachineTemplate>, CapacitySurvey> surveys = asked -> new CapacitySurvey(true, List.of(), List.of());
+    private Function<List<MachineTemplate>, CapacitySurvey> surveys =
+            asked -> new CapacitySurvey(true, List.of(), List.of());
     private List<SupplyNote> notes = List.of();
     private Optional<List<KeptAgent>> kept = Optional.empty();
 

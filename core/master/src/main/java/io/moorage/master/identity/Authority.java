@@ -236,7 +236,8 @@ public final class Authority {
                         .map(info -> sight.framework(info) && sight.tasks(info))
                         .orElse(sight == Sight.ALL);
         return sees
-                && its.map(framework -> hasPrivilege(caller, framework.info(), reads)).orElse(true)
+                && its.map(framework -> hasPrivilege(caller, framework.info(), reads))
+                        .orElse(true)
                 && (reads
                         || (!caller.readOnly()
                                 && (caller.owner()

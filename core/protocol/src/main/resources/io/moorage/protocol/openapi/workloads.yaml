@@ -88,8 +88,62 @@ paths:
                   endpoints: {$ref: '#/components/schemas/Labels'}
                   hints: {$ref: '#/components/schemas/Labels'}
                 additionalProperties: true
+  /pools/machines:
+    get:
+      operationId: listPoolMachines
+      summary: List the rented machines
+      parameters:
+        - {name: pool, in: query, schema: {type: string}}
+      responses:
+        '200':
+          description: The machines of all node pools, or of one.
+          content:
+            application/json:
+              schema:
+                type: object
+                required: [machines]
+                properties:
+                  machines: {type: array, items: {$ref: '#/components/schemas/PoolMachine'}}
+  /pools/costs:
+    get:
+      operationId: getPoolCosts
+      summary: Get the cost of rented machines by pool and role
+      parameters:
+        - {name: from, in: query, schema: {type: string, format: date-time}}
+        - {name: to, in: query, schema: {type: string, format: date-time}}
+      responses:
+        '200':
+          description: The sums of the whole hours that overlap the period.
+          content:
+            application/json:
+              schema:
+                type: object
+                required: [rows]
+                properties:
+                  rows: {type: array, items: {$ref: '#/components/schemas/PoolCost'}}
 components:
   schemas:
+    PoolMachine:
+      type: object
+      required: [id, pool, type, state, providerId, agentId, pricePerHour, since, keptBy]
+      properties:
+        id: {type: string}
+        pool: {type: string}
+        type: {type: [string, 'null']}
+        state: {type: string, enum: [STARTING, BUSY, IDLE, DISCONNECTED, DEACTIVATED, DRAINING, TERMINATING]}
+        providerId: {type: [string, 'null']}
+        agentId: {type: [string, 'null']}
+        pricePerHour: {type: number}
+        since: {type: string, format: date-time, description: When the machine was requested.}
+        keptBy: {type: array, items: {type: string}, description: Why the machine is not returned when it is idle.}
+    PoolCost:
+      type: object
+      required: [pool, role, machineHours, cost]
+      properties:
+        pool: {type: string}
+        role: {type: [string, 'null'], description: 'Null for boot, idle and unallocated time.'}
+        machineHours: {type: number}
+        cost: {type: number}
     WorkloadList:
       type: object
       required: [workloads]

@@ -61,12 +61,15 @@ public final class CostLedger {
     }
 
     /** Returns each role's dominant share of a machine, scaled down if the sum exceeds one. */
-    public static Map<String, Double> shares(Map<String, Double> resources, List<RentedAgent.RoleAllocation> allocated) {
+    public static Map<String, Double> shares(
+            Map<String, Double> resources, List<RentedAgent.RoleAllocation> allocated) {
         var shares = new TreeMap<String, Double>();
         for (var allocation : allocated) {
-            resources.forEach((name, total) -> shares.merge(allocation.role().value(), allocation.resources().units(name) / total, Math::max));
+            resources.forEach((name, total) -> shares.merge(
+                    allocation.role().value(), allocation.resources().units(name) / total, Math::max));
         }
-        double sum = Math.max(1, shares.values().stream().mapToDouble(Double::doubleValue).sum());
+        double sum = Math.max(
+                1, shares.values().stream().mapToDouble(Double::doubleValue).sum());
         shares.replaceAll((role, share) -> share / sum);
         return shares;
     }
@@ -74,14 +77,20 @@ public final class CostLedger {
     /** Charges a period of one machine. */
     public void charge(String pool, double pricePerHour, Map<String, Double> shares, Instant from, Instant to) {
         var all = new TreeMap<>(shares);
-        all.put(NO_ROLE, 1 - shares.values().stream().mapToDouble(Double::doubleValue).sum());
+        all.put(
+                NO_ROLE,
+                1 - shares.values().stream().mapToDouble(Double::doubleValue).sum());
         all.values().removeIf(share -> share < 1e-9);
         long start = Math.max(from.toEpochMilli(), to.minus(RETENTION).toEpochMilli());
         while (start < to.toEpochMilli()) {
             long end = Math.min(to.toEpochMilli(), (start / HOUR_MILLIS + 1) * HOUR_MILLIS);
             double length = (double) (end - start) / HOUR_MILLIS;
-            var byRole = unsaved.computeIfAbsent(key(start / HOUR_MILLIS) + pool, key -> new Hour(
-                            pool, new TreeMap<>(hours.get(key).map(Hour::byRole).orElse(Map.of()))))
+            var byRole = unsaved.computeIfAbsent(
+                            key(start / HOUR_MILLIS) + pool,
+                            key -> new Hour(
+                                    pool,
+                                    new TreeMap<>(
+                                            hours.get(key).map(Hour::byRole).orElse(Map.of()))))
                     .byRole();
             all.forEach((role, share) -> byRole.merge(
                     byRole.size() < ROLES_MAX || byRole.containsKey(role) ? role : NO_ROLE,
@@ -120,11 +129,13 @@ public final class CostLedger {
         var selected = new TreeMap<>(hours.all().subMap(first, end));
         selected.putAll(unsaved.subMap(first, end));
         var sums = new TreeMap<String, Map<String, Amount>>();
-        selected.values().forEach(hour -> hour.byRole()
-                .forEach((role, amount) -> sums.computeIfAbsent(hour.pool(), pool -> new TreeMap<>()).merge(role, amount, Amount::plus)));
+        selected.values()
+                .forEach(hour -> hour.byRole()
+                        .forEach((role, amount) -> sums.computeIfAbsent(hour.pool(), pool -> new TreeMap<>())
+                                .merge(role, amount, Amount::plus)));
         var rows = new ArrayList<Row>();
-        sums.forEach((pool, byRole) -> byRole.forEach(
-                (role, amount) -> rows.add(new Row(pool, role.equals(NO_ROLE) ? Optional.empty() : Optional.of(role), amount))));
+        sums.forEach((pool, byRole) -> byRole.forEach((role, amount) ->
+                rows.add(new Row(pool, role.equals(NO_ROLE) ? Optional.empty() : Optional.of(role), amount))));
         return rows;
     }
 

@@ -104,6 +104,9 @@ public final class Controller {
     /** Returns whether the next list may bring an interruption notice. */
     private boolean interruptible(Pool pool) {
         return fleet.machines(pool).stream()
-                .anyMatch(rental -> rental.type().flatMap(pool.spec()::type).map(PoolType::interruptible).orElse(true));
+                .anyMatch(rental -> rental.type()
+                        .flatMap(pool.spec()::type)
+                        .map(PoolType::interruptible)
+                        .orElse(true));
     }
 }

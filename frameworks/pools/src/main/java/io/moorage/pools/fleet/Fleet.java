@@ -52,7 +52,9 @@ public final class Fleet {
 
     /** Returns the pool's machines, including deleted ones that could still appear. */
     public List<Rental> rentals(Pool pool) {
-        return rentals.all().values().stream().filter(rental -> rental.pool().equals(pool.id())).toList();
+        return rentals.all().values().stream()
+                .filter(rental -> rental.pool().equals(pool.id()))
+                .toList();
     }
 
     /** Returns the pool's machines that may exist. */
@@ -83,7 +85,9 @@ public final class Fleet {
     /** Creates or replaces a pool. Its settings are checked again, and its delays end. */
     public void define(PoolSpec spec, JsonNode definition, Instant now) {
         var old = pool(spec.id());
-        boolean reached = old.filter(pool -> pool.reached() && pool.spec().account().equals(spec.account())).isPresent();
+        boolean reached = old.filter(
+                        pool -> pool.reached() && pool.spec().account().equals(spec.account()))
+                .isPresent();
         put(new Pool(spec, definition, Pool.Phase.ACTIVE, reached, old.flatMap(Pool::boot)));
         poolWatches.remove(spec.id());
         // A repeated create call must equal the first one.
@@ -107,8 +111,14 @@ public final class Fleet {
     }
 
     static Optional<ProviderCall> createCall(PoolSpec spec, Rental rental) {
-        return rental.type().flatMap(spec::type).map(type -> new ProviderCall.CreateMachine(
-                rental.id(), type.machineType(), spec.agentAttributes(type, rental.id()), spec.domain(), rental.joinBy()));
+        return rental.type()
+                .flatMap(spec::type)
+                .map(type -> new ProviderCall.CreateMachine(
+                        rental.id(),
+                        type.machineType(),
+                        spec.agentAttributes(type, rental.id()),
+                        spec.domain(),
+                        rental.joinBy()));
     }
 
     void put(Pool pool) {
@@ -153,9 +163,14 @@ public final class Fleet {
     private void charge(Rental rental, Instant now) {
         if (rental.live() && rental.providerId().isPresent()) {
             var watch = watch(rental);
-            var from = watch.chargedUntil.orElseGet(() -> Collections.max(List.of(costs.loadedUntil(), rental.requestedAt())));
-            var allocated = watch.agent.filter(agent -> now.isBefore(from.plus(SAMPLE_MAX))).map(RentedAgent::allocated).orElse(List.of());
-            costs.charge(rental.pool(), rental.pricePerHour(), CostLedger.shares(rental.resources(), allocated), from, now);
+            var from = watch.chargedUntil.orElseGet(
+                    () -> Collections.max(List.of(costs.loadedUntil(), rental.requestedAt())));
+            var allocated = watch.agent
+                    .filter(agent -> now.isBefore(from.plus(SAMPLE_MAX)))
+                    .map(RentedAgent::allocated)
+                    .orElse(List.of());
+            costs.charge(
+                    rental.pool(), rental.pricePerHour(), CostLedger.shares(rental.resources(), allocated), from, now);
             watch.chargedUntil = Optional.of(now);
         }
     }

@@ -12,7 +12,8 @@ record Listing(Instant requestedAt, Map<String, Machine> machines) {
 
     static Listing of(Instant requestedAt, List<Machine> machines) {
         var byId = new TreeMap<String, Machine>();
-        machines.forEach(machine -> byId.merge(machine.id(), machine, (one, other) -> one.state() == Machine.State.TERMINATED ? other : one));
+        machines.forEach(machine -> byId.merge(
+                machine.id(), machine, (one, other) -> one.state() == Machine.State.TERMINATED ? other : one));
         return new Listing(requestedAt, byId);
     }
 

@@ -39,7 +39,8 @@ final class MachineWatch {
             // A task that ran between two surveys has moved the start of the idle time.
             var idleSince = current.get().idleSince();
             used |= idleSince.isEmpty()
-                    || (is(RentedAgent.State.ACTIVE) && !agent.flatMap(RentedAgent::idleSince).equals(idleSince));
+                    || (is(RentedAgent.State.ACTIVE)
+                            && !agent.flatMap(RentedAgent::idleSince).equals(idleSince));
         }
         agent = current;
     }

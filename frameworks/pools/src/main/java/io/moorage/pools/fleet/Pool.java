@@ -41,6 +41,11 @@ public record Pool(PoolSpec spec, JsonNode definition, Phase phase, boolean reac
     }
 
     Pool withBoot(Duration measured) {
-        return new Pool(spec, definition, phase, reached, Optional.of(boot.map(old -> old.plus(measured).dividedBy(2)).orElse(measured)));
+        return new Pool(
+                spec,
+                definition,
+                phase,
+                reached,
+                Optional.of(boot.map(old -> old.plus(measured).dividedBy(2)).orElse(measured)));
     }
 }

@@ -35,7 +35,9 @@ public final class PoolWatch {
     boolean awaited(Instant now) {
         return !ready()
                 && health.problem().isEmpty()
-                && firstCallAt.map(at -> now.isBefore(at.plus(FIRST_RESPONSE_WAIT))).orElse(true);
+                && firstCallAt
+                        .map(at -> now.isBefore(at.plus(FIRST_RESPONSE_WAIT)))
+                        .orElse(true);
     }
 
     boolean canRent(String type, Instant now) {

@@ -71,7 +71,10 @@ final class ProviderCalls {
     private void send(Turn turn, Pool pool, Rental rental, ProviderCall call) {
         if (!turn.now().isBefore(fleet.watch(rental).callAt)
                 && pending.size() < CALLS_MAX
-                && pending.values().stream().filter(other -> other.pool().equals(pool.id())).count() < POOL_CALLS_MAX) {
+                && pending.values().stream()
+                                .filter(other -> other.pool().equals(pool.id()))
+                                .count()
+                        < POOL_CALLS_MAX) {
             send(turn, pool, "machine/" + rental.id(), call);
         }
     }
@@ -100,12 +103,15 @@ final class ProviderCalls {
                 var before = watch.listing;
                 watch.listing = Listing.of(call.sentAt(), response.machines());
                 watch.health.succeeded(ProviderHealth.Step.LIST, "");
-                fleet.pool(call.pool()).filter(pool -> fleet.watch(pool).equals(watch)).ifPresent(pool -> fleet.put(pool.asReached()));
+                fleet.pool(call.pool())
+                        .filter(pool -> fleet.watch(pool).equals(watch))
+                        .ifPresent(pool -> fleet.put(pool.asReached()));
                 yield !before.received() || !before.machines().equals(watch.listing.machines());
             }
             case ProviderCall.CreateMachine create -> {
                 watch.health.succeeded(ProviderHealth.Step.CREATE, "");
-                watch.health.succeeded(ProviderHealth.Step.CAPACITY, create.type().name());
+                watch.health.succeeded(
+                        ProviderHealth.Step.CAPACITY, create.type().name());
                 fleet.rental(create.machineId()).ifPresent(rental -> created(rental, response.machines(), now));
                 yield false;
             }
@@ -123,9 +129,14 @@ final class ProviderCalls {
             var reported = fleet.put(rental.reported(machine, false));
             if (machine.state() == Machine.State.TERMINATED && reported.starting()) {
                 fleet.put(reported.in(Rental.Phase.TERMINATING, now));
-                fleet.pool(rental.pool()).ifPresent(pool -> fleet.watch(pool)
-                        .health
-                        .failed(ProviderHealth.Step.JOIN, rental.type().orElse(""), "'%s' ended at once.".formatted(rental.id()), now));
+                fleet.pool(rental.pool())
+                        .ifPresent(pool -> fleet.watch(pool)
+                                .health
+                                .failed(
+                                        ProviderHealth.Step.JOIN,
+                                        rental.type().orElse(""),
+                                        "'%s' ended at once.".formatted(rental.id()),
+                                        now));
             }
         }
     }

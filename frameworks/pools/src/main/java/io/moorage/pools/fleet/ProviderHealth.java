@@ -14,7 +14,8 @@ public final class ProviderHealth {
 
     private static final int MESSAGE_LENGTH_MAX = 2000;
 
-    private final Map<Key, Failure> failures = new TreeMap<>(Comparator.comparing(Key::step).thenComparing(Key::type));
+    private final Map<Key, Failure> failures =
+            new TreeMap<>(Comparator.comparing(Key::step).thenComparing(Key::type));
 
     /** What failed. The last two concern one machine type. */
     enum Step {
@@ -53,10 +54,11 @@ public final class ProviderHealth {
             var old = failures.get(key);
             int count = old == null ? 1 : old.count() + 1;
             long seconds = Math.min(step.maxSeconds, step.firstSeconds << Math.min(count - 1, 16));
-            var text = "%s%s: %s".formatted(
-                    step.action,
-                    type.isEmpty() ? "" : " of type '%s'".formatted(type),
-                    message.substring(0, Math.min(message.length(), MESSAGE_LENGTH_MAX)));
+            var text = "%s%s: %s"
+                    .formatted(
+                            step.action,
+                            type.isEmpty() ? "" : " of type '%s'".formatted(type),
+                            message.substring(0, Math.min(message.length(), MESSAGE_LENGTH_MAX)));
             failures.put(key, new Failure(count, now.plusSeconds(seconds), text));
         }
     }

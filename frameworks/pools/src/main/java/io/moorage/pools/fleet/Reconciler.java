@@ -75,13 +75,18 @@ record Reconciler(Fleet fleet, ProviderCalls calls, Turn turn, Pool pool) {
         if (fleet.agent(rental).isPresent()) {
             if (rental.starting()) {
                 health.succeeded(ProviderHealth.Step.JOIN, type);
-                fleet.pool(pool.id()).ifPresent(stored -> fleet.put(stored.withBoot(Duration.between(rental.requestedAt(), now))));
+                fleet.pool(pool.id())
+                        .ifPresent(stored -> fleet.put(stored.withBoot(Duration.between(rental.requestedAt(), now))));
             }
             enter(rental, Rental.Phase.JOINED);
         } else if (!pool.active()) {
             enter(rental, Rental.Phase.TERMINATING);
         } else if (listing().shows(rental.id(), Machine.State.INTERRUPTED)) {
-            health.failed(ProviderHealth.Step.CAPACITY, type, "'%s' was interrupted while it started.".formatted(rental.id()), now);
+            health.failed(
+                    ProviderHealth.Step.CAPACITY,
+                    type,
+                    "'%s' was interrupted while it started.".formatted(rental.id()),
+                    now);
             enter(rental, Rental.Phase.TERMINATING);
         } else if (ended(rental) || !now.isBefore(rental.joinBy())) {
             if (rental.phase() == Rental.Phase.STARTING) {
@@ -89,7 +94,8 @@ record Reconciler(Fleet fleet, ProviderCalls calls, Turn turn, Pool pool) {
                 health.failed(
                         ProviderHealth.Step.JOIN,
                         type,
-                        "'%s' %s. Check that the machines run the agent and can reach the masters.".formatted(rental.id(), cause),
+                        "'%s' %s. Check that the machines run the agent and can reach the masters."
+                                .formatted(rental.id(), cause),
                         now);
             }
             enter(rental, Rental.Phase.TERMINATING);
@@ -101,7 +107,8 @@ record Reconciler(Fleet fleet, ProviderCalls calls, Turn turn, Pool pool) {
     private void supervise(Rental rental) {
         var watch = fleet.watch(rental);
         boolean expendable = !watch.kept() || pool.phase() == Pool.Phase.PURGED;
-        boolean stuck = watch.hasBeen(RentedAgent.State.DISCONNECTED, pool.active() ? DISCONNECTED_MAX : Duration.ZERO, turn.now())
+        boolean stuck = watch.hasBeen(
+                        RentedAgent.State.DISCONNECTED, pool.active() ? DISCONNECTED_MAX : Duration.ZERO, turn.now())
                 || watch.hasBeen(RentedAgent.State.RETIRING, DRAIN_MAX, turn.now());
         if (watch.agent.isEmpty() || (stuck && expendable)) {
             enter(rental, Rental.Phase.TERMINATING);
@@ -154,7 +161,9 @@ record Reconciler(Fleet fleet, ProviderCalls calls, Turn turn, Pool pool) {
         return listing().shows(rental.id(), Machine.State.TERMINATED)
                 || (rental.phase() != Rental.Phase.REQUESTED
                         && !watch.is(RentedAgent.State.ACTIVE)
-                        && watch.missingSince.filter(since -> listing().notBefore(since.plus(patience))).isPresent());
+                        && watch.missingSince
+                                .filter(since -> listing().notBefore(since.plus(patience)))
+                                .isPresent());
     }
 
     private void finishRemoval() {
@@ -162,7 +171,10 @@ record Reconciler(Fleet fleet, ProviderCalls calls, Turn turn, Pool pool) {
         if (listing().received() && rentals.isEmpty()) {
             fleet.forget(pool);
         } else if (listing().received()
-                && rentals.stream().noneMatch(rental -> rental.live() || listing().showsAlive(rental.id()) || !listing().notBefore(rental.phaseSince()))) {
+                && rentals.stream()
+                        .noneMatch(rental -> rental.live()
+                                || listing().showsAlive(rental.id())
+                                || !listing().notBefore(rental.phaseSince()))) {
             fleet.put(pool.in(Pool.Phase.CLEARED));
         }
     }
@@ -172,7 +184,8 @@ record Reconciler(Fleet fleet, ProviderCalls calls, Turn turn, Pool pool) {
     }
 
     private void drain(Rental rental, Duration grace) {
-        if (!fleet.watch(rental).is(RentedAgent.State.RETIRING)) {
+        var watch = fleet.watch(rental);
+        if (watch.is(RentedAgent.State.ACTIVE) || watch.is(RentedAgent.State.DEACTIVATED)) {
             retire(rental, Retirement.DRAIN, Optional.of(grace));
         }
     }

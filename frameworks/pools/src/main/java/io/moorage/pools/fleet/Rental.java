@@ -45,17 +45,38 @@ public record Rental(
 
     static Rental requested(String id, PoolSpec pool, PoolType type, long sequence, Instant now) {
         return new Rental(
-                id, pool.id(), Optional.of(type.name()), type.resources(), type.pricePerHour(), sequence, now,
-                now.plus(pool.joinTimeout()), Phase.REQUESTED, now, Optional.empty(), false);
+                id,
+                pool.id(),
+                Optional.of(type.name()),
+                type.resources(),
+                type.pricePerHour(),
+                sequence,
+                now,
+                now.plus(pool.joinTimeout()),
+                Phase.REQUESTED,
+                now,
+                Optional.empty(),
+                false);
     }
 
     /** A machine of an unknown type counts at the highest price, so that the budget holds. */
     static Rental found(Machine machine, PoolSpec pool, Instant now) {
         var type = pool.typeOf(machine.id());
-        var priced = type.orElseGet(() -> Collections.max(pool.types(), Comparator.comparingDouble(PoolType::pricePerHour)));
+        var priced =
+                type.orElseGet(() -> Collections.max(pool.types(), Comparator.comparingDouble(PoolType::pricePerHour)));
         return new Rental(
-                machine.id(), pool.id(), type.map(PoolType::name), priced.resources(), priced.pricePerHour(), 0, now,
-                now.plus(pool.joinTimeout()), Phase.FOUND, now, Optional.of(machine.providerId()), true);
+                machine.id(),
+                pool.id(),
+                type.map(PoolType::name),
+                priced.resources(),
+                priced.pricePerHour(),
+                0,
+                now,
+                now.plus(pool.joinTimeout()),
+                Phase.FOUND,
+                now,
+                Optional.of(machine.providerId()),
+                true);
     }
 
     /** Returns whether the machine may exist, and so counts towards the maximum and the budget. */
@@ -68,13 +89,24 @@ public record Rental(
     }
 
     Rental in(Phase next, Instant now) {
-        return new Rental(id, pool, type, resources, pricePerHour, sequence, requestedAt, joinBy, next, now, providerId, listed);
+        return new Rental(
+                id, pool, type, resources, pricePerHour, sequence, requestedAt, joinBy, next, now, providerId, listed);
     }
 
     /** Returns a copy for a machine that the provider has reported. */
     Rental reported(Machine machine, boolean inList) {
         return new Rental(
-                id, pool, type, resources, pricePerHour, sequence, requestedAt, joinBy,
-                phase == Phase.REQUESTED ? Phase.STARTING : phase, phaseSince, Optional.of(machine.providerId()), listed || inList);
+                id,
+                pool,
+                type,
+                resources,
+                pricePerHour,
+                sequence,
+                requestedAt,
+                joinBy,
+                phase == Phase.REQUESTED ? Phase.STARTING : phase,
+                phaseSince,
+                Optional.of(machine.providerId()),
+                listed || inList);
     }
 }

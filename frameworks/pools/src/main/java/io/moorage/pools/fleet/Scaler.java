@@ -72,7 +72,9 @@ final class Scaler {
         return new Supply(
                 pool.spec(),
                 machines.size(),
-                (int) machines.stream().filter(rental -> !fleet.state(rental).leaving()).count(),
+                (int) machines.stream()
+                        .filter(rental -> !fleet.state(rental).leaving())
+                        .count(),
                 fleet.costPerHour(pool),
                 machines.stream()
                         .filter(Rental::starting)
@@ -97,7 +99,9 @@ final class Scaler {
     }
 
     private boolean shrink(Turn turn, Pool pool) {
-        var usable = fleet.machines(pool).stream().filter(rental -> fleet.state(rental).usable()).toList();
+        var usable = fleet.machines(pool).stream()
+                .filter(rental -> fleet.state(rental).usable())
+                .toList();
         for (var rental : usable) {
             var watch = fleet.watch(rental);
             if (watch.used) {
@@ -120,7 +124,8 @@ final class Scaler {
             var watch = fleet.watch(rental);
             unused.returnedUnused(watch.demands, rental.requestedAt(), turn.now());
             watch.demands = Set.of();
-            turn.call(new SchedulerCall.RetireAgent(watch.agent.orElseThrow().id(), Retirement.IF_IDLE, Optional.empty()));
+            turn.call(new SchedulerCall.RetireAgent(
+                    watch.agent.orElseThrow().id(), Retirement.IF_IDLE, Optional.empty()));
         }
         return !surplus.isEmpty();
     }
@@ -128,6 +133,9 @@ final class Scaler {
     private static boolean returnable(MachineWatch watch, Duration idle, Instant now) {
         return !watch.kept()
                 && (watch.used || watch.hasBeen(RentedAgent.State.ACTIVE, LAUNCH_TIME, now))
-                && watch.agent.flatMap(RentedAgent::idleSince).filter(since -> !now.isBefore(since.plus(idle))).isPresent();
+                && watch.agent
+                        .flatMap(RentedAgent::idleSince)
+                        .filter(since -> !now.isBefore(since.plus(idle)))
+                        .isPresent();
     }
 }

@@ -37,12 +37,16 @@ public final class Growth {
         this.now = now;
         catalog = new Catalog(supplies);
         // In the order of the requests, the same shortages pack as they did when the machines were chosen.
-        packing = new Packing(supplies.stream()
-                .flatMap(supply -> supply.starting().stream()
-                        .flatMap(machine -> catalog.find(supply, machine.type()).map(entry -> Map.entry(machine.sequence(), entry)).stream()))
-                .sorted(Map.Entry.comparingByKey())
-                .map(Map.Entry::getValue)
-                .toList());
+        packing =
+                new Packing(supplies.stream()
+                        .flatMap(supply -> supply.starting().stream()
+                                .flatMap(machine -> catalog
+                                        .find(supply, machine.type())
+                                        .map(entry -> Map.entry(machine.sequence(), entry))
+                                        .stream()))
+                        .sorted(Map.Entry.comparingByKey())
+                        .map(Map.Entry::getValue)
+                        .toList());
     }
 
     /**
@@ -65,12 +69,16 @@ public final class Growth {
         var needs = shortages.stream()
                 .map(shortage -> new Need(
                         shortage,
-                        shortage.options().stream().map(option -> catalog.items(DemandKey.of(shortage), option)).toList()))
+                        shortage.options().stream()
+                                .map(option -> catalog.items(DemandKey.of(shortage), option))
+                                .toList()))
                 .toList();
         var unserved = unserved(needs);
         var notes = new ArrayList<SupplyNote>();
         for (int i = 0; i < needs.size(); i++) {
-            notes.add(serve(needs.get(i), new TypeChoice(catalog, unserved.tailMap(i + 1).values())));
+            notes.add(serve(
+                    needs.get(i),
+                    new TypeChoice(catalog, unserved.tailMap(i + 1).values())));
         }
         return notes;
     }
@@ -84,7 +92,10 @@ public final class Growth {
             if (!need.shortage().together() && !need.options().isEmpty()) {
                 for (var item : need.options().getFirst()) {
                     int left = item.count - trial.place(item, item.count);
-                    if (left > 0 && item.entries.stream().anyMatch(entry -> objection(need.shortage(), item, entry).isEmpty())) {
+                    if (left > 0
+                            && item.entries.stream()
+                                    .anyMatch(entry -> objection(need.shortage(), item, entry)
+                                            .isEmpty())) {
                         unserved.putIfAbsent(i, new TypeChoice.Waiting(item, left));
                     }
                 }
@@ -114,27 +125,44 @@ public final class Growth {
         }
         var best = attempts.stream()
                 .filter(Attempt::complete)
-                .min(Comparator.<Attempt>comparingDouble(attempt -> attempt.packing().plannedCost())
-                        .thenComparingLong(attempt -> attempt.packing().planned().count()));
+                .min(Comparator.<Attempt>comparingDouble(
+                                attempt -> attempt.packing().plannedCost())
+                        .thenComparingLong(
+                                attempt -> attempt.packing().planned().count()));
         if (best.isEmpty()) {
-            return note(shortage, 0, attempts.stream().flatMap(attempt -> attempt.obstacles().stream()).collect(Collectors.toSet()));
+            return note(
+                    shortage,
+                    0,
+                    attempts.stream()
+                            .flatMap(attempt -> attempt.obstacles().stream())
+                            .collect(Collectors.toSet()));
         }
         packing = best.get().packing();
-        best.get().items().forEach(item -> item.entries.forEach(entry -> gangRegions.add(entry.supply.spec().region())));
+        best.get()
+                .items()
+                .forEach(item -> item.entries.forEach(
+                        entry -> gangRegions.add(entry.supply.spec().region())));
         return note(shortage, best.get().placed(), Set.of());
     }
 
-    private Attempt attempt(Packing into, Shortage shortage, List<Catalog.Item> items, TypeChoice choice, TypeChoice.Goal goal) {
+    private Attempt attempt(
+            Packing into, Shortage shortage, List<Catalog.Item> items, TypeChoice choice, TypeChoice.Goal goal) {
         int placed = 0;
         var obstacles = new HashSet<Obstacle>();
         for (int i = 0; i < items.size(); i++) {
             var item = items.get(i);
-            Function<Catalog.Entry, Optional<Obstacle>> obstacle = entry -> objection(shortage, item, entry).or(() -> into.obstacle(entry));
+            Function<Catalog.Entry, Optional<Obstacle>> obstacle =
+                    entry -> objection(shortage, item, entry).or(() -> into.obstacle(entry));
             int left = item.count - into.place(item, item.count);
             while (left > 0) {
                 var own = new ArrayList<>(List.of(new TypeChoice.Waiting(item, left)));
-                items.subList(i + 1, items.size()).forEach(other -> own.add(new TypeChoice.Waiting(other, other.count)));
-                var type = choice.best(item.entries.stream().filter(entry -> obstacle.apply(entry).isEmpty()), own, goal);
+                items.subList(i + 1, items.size())
+                        .forEach(other -> own.add(new TypeChoice.Waiting(other, other.count)));
+                var type = choice.best(
+                        item.entries.stream()
+                                .filter(entry -> obstacle.apply(entry).isEmpty()),
+                        own,
+                        goal);
                 if (type.isEmpty()) {
                     item.entries.forEach(entry -> obstacle.apply(entry).ifPresent(obstacles::add));
                     if (item.entries.isEmpty()) {
@@ -156,7 +184,9 @@ public final class Growth {
         }
         var boot = entry.supply.boot();
         // The expected start is that of the first task. A long queue of short tasks always has one that starts soon.
-        boolean holdsForAll = shortage.together() || item.count == 1 || now.isBefore(shortage.since().plus(boot));
+        boolean holdsForAll = shortage.together()
+                || item.count == 1
+                || now.isBefore(shortage.since().plus(boot));
         return shortage.expectedStart()
                 .filter(start -> holdsForAll && start.isBefore(now.plus(boot)) && start.isAfter(now.minus(boot)))
                 .map(start -> Obstacle.SOON);
@@ -180,7 +210,8 @@ public final class Growth {
         var message = obstacles.isEmpty()
                 ? "A machine is starting for this work."
                 : placed > 0
-                        ? "A machine is starting for %d of the tasks. No more will be rented now: %s.".formatted(placed, causes)
+                        ? "A machine is starting for %d of the tasks. No more will be rented now: %s."
+                                .formatted(placed, causes)
                         : "No machine will be rented now: %s.".formatted(causes);
         return new SupplyNote(shortage.frameworkId(), shortage.demandId(), placed > 0, message);
     }

@@ -70,7 +70,9 @@ final class Packing {
         }
         var free = bin.free.clone();
         int taken = item.take(free, wanted);
-        var demands = bin.planned ? Stream.concat(bin.demands.stream(), Stream.of(item.demand)).toList() : bin.demands;
+        var demands = bin.planned
+                ? Stream.concat(bin.demands.stream(), Stream.of(item.demand)).toList()
+                : bin.demands;
         bins.set(index, new Bin(bin.entry, bin.planned, demands, free));
         return taken;
     }
@@ -86,7 +88,10 @@ final class Packing {
         if (supply.machines() + use.machines() >= supply.spec().max()) {
             return Optional.of(Obstacle.MAXIMUM);
         }
-        return supply.spec().budgetPerHour().filter(budget -> cost > budget + ROUNDING).map(budget -> Obstacle.BUDGET);
+        return supply.spec()
+                .budgetPerHour()
+                .filter(budget -> cost > budget + ROUNDING)
+                .map(budget -> Obstacle.BUDGET);
     }
 
     int plannedIn(Supply supply) {

@@ -16,7 +16,13 @@ import java.util.Set;
  * @param boot the expected time from a request until the agent joins
  */
 public record Supply(
-        PoolSpec spec, int machines, int staying, double costPerHour, List<Starting> starting, Set<String> failing, Duration boot) {
+        PoolSpec spec,
+        int machines,
+        int staying,
+        double costPerHour,
+        List<Starting> starting,
+        Set<String> failing,
+        Duration boot) {
     /** A machine that has not joined yet. The sequence number orders the requests of all pools. */
     public record Starting(String type, long sequence) {}
 }

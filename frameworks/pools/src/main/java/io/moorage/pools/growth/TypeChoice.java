@@ -39,7 +39,10 @@ record TypeChoice(Catalog catalog, Collection<Waiting> later) {
                 .map(entry -> {
                     var free = entry.size.clone();
                     double work = fill(entry, free, own);
-                    return new Rated(entry, goal == Goal.COST ? work + fill(entry, free, later) : work, catalog.weight(entry.size));
+                    return new Rated(
+                            entry,
+                            goal == Goal.COST ? work + fill(entry, free, later) : work,
+                            catalog.weight(entry.size));
                 })
                 .min(order.thenComparingDouble(Rated::size))
                 .map(Rated::entry);

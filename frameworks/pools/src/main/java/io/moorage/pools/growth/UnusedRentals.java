@@ -18,14 +18,18 @@ public final class UnusedRentals {
     private record Rounds(int count, Instant last) {
         /** One unused round is normal: other resources became free while the machine started. */
         boolean pauses(Instant now) {
-            return count > 1 && now.isBefore(last.plus(FIRST_PAUSE.multipliedBy(1L << Math.min(count - 2, DOUBLINGS_MAX))));
+            return count > 1
+                    && now.isBefore(last.plus(FIRST_PAUSE.multipliedBy(1L << Math.min(count - 2, DOUBLINGS_MAX))));
         }
     }
 
     /** Notes an unused machine. All machines that were requested before the previous one was returned count as one round. */
     public void returnedUnused(Set<DemandKey> demands, Instant requestedAt, Instant now) {
         for (var demand : demands) {
-            rounds.merge(demand, new Rounds(1, now), (old, first) -> requestedAt.isBefore(old.last()) ? old : new Rounds(old.count() + 1, now));
+            rounds.merge(
+                    demand,
+                    new Rounds(1, now),
+                    (old, first) -> requestedAt.isBefore(old.last()) ? old : new Rounds(old.count() + 1, now));
         }
     }
 
@@ -35,6 +39,9 @@ public final class UnusedRentals {
 
     public Set<DemandKey> paused(Instant now) {
         rounds.values().removeIf(each -> each.last().plus(MEMORY).isBefore(now));
-        return rounds.entrySet().stream().filter(each -> each.getValue().pauses(now)).map(Map.Entry::getKey).collect(Collectors.toSet());
+        return rounds.entrySet().stream()
+                .filter(each -> each.getValue().pauses(now))
+                .map(Map.Entry::getKey)
+                .collect(Collectors.toSet());
     }
 }

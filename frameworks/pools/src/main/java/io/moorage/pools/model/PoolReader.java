@@ -44,15 +44,24 @@ public final class PoolReader {
                 pool.integer("max", MACHINES_MAX, 0, MACHINES_MAX),
                 Duration.ofSeconds(pool.integer("idleSeconds", 300, 0, SECONDS_MAX)),
                 Duration.ofSeconds(pool.integer("joinTimeoutSeconds", 600, 10, 24 * 3600)),
-                pool.has("budgetPerHour") ? Optional.of(pool.number("budgetPerHour", 0, 0, PRICE_MAX)) : Optional.empty());
+                pool.has("budgetPerHour")
+                        ? Optional.of(pool.number("budgetPerHour", 0, 0, PRICE_MAX))
+                        : Optional.empty());
         if (!pool.has("max")) {
             pool.invalidAt("max", "Is required. Set the largest number of machines that the pool may rent.");
         } else if (spec.min() > spec.max()) {
             pool.invalidAt("min", "Must not exceed 'max' (%d).", spec.max());
         }
-        double least = spec.min() * spec.types().stream().mapToDouble(PoolType::pricePerHour).min().orElse(0);
+        double least = spec.min()
+                * spec.types().stream()
+                        .mapToDouble(PoolType::pricePerHour)
+                        .min()
+                        .orElse(0);
         if (spec.budgetPerHour().filter(budget -> budget < least - 1e-9).isPresent()) {
-            pool.invalidAt("budgetPerHour", "Does not pay for %d machines of the cheapest type. Raise it, or lower 'min'.", spec.min());
+            pool.invalidAt(
+                    "budgetPerHour",
+                    "Does not pay for %d machines of the cheapest type. Raise it, or lower 'min'.",
+                    spec.min());
         }
         return spec;
     }
@@ -71,13 +80,16 @@ public final class PoolReader {
             }
         });
         if (!secrets.isEmpty() && role.equals(Role.DEFAULT)) {
-            pool.invalidAt("role", "Must name the role that owns the secrets. Any task in role '*' could read the secrets of '*'.");
+            pool.invalidAt(
+                    "role",
+                    "Must name the role that owns the secrets. Any task in role '*' could read the secrets of '*'.");
         }
         return new ProviderAccount(provider, id, settings, role, secrets);
     }
 
     private static List<PoolType> types(Cursor pool) {
-        if (!pool.has("types") || (pool.get("types").isArray() && pool.get("types").isEmpty())) {
+        if (!pool.has("types")
+                || (pool.get("types").isArray() && pool.get("types").isEmpty())) {
             pool.invalidAt("types", "Must list at least one machine type.");
         }
         var types = new ArrayList<PoolType>();
@@ -85,7 +97,8 @@ public final class PoolReader {
         for (var type : pool.objects("types", TYPES_MAX)) {
             var name = type.requiredText("name", Cursor.NAME_LENGTH_MAX);
             if (!name.isBlank() && !TYPE_NAME.matcher(name).matches()) {
-                type.invalidAt("name", "Must have up to 24 lower-case letters, digits, '.' and '-', and start with a letter.");
+                type.invalidAt(
+                        "name", "Must have up to 24 lower-case letters, digits, '.' and '-', and start with a letter.");
             } else if (!names.add(name.replace('.', '-'))) {
                 type.invalidAt("name", "Another type has this name. '.' and '-' count as equal.");
             }
@@ -129,9 +142,15 @@ public final class PoolReader {
                         "The name and value of '%s' must have 1 to 256 letters, digits, '_', '.', '-' and '/'.",
                         Cursor.shorten(name));
             } else if (name.startsWith("moorage.")) {
-                pool.invalidAt("attributes", "Names that start with 'moorage.' are reserved. Rename '%s'.", Cursor.shorten(name));
+                pool.invalidAt(
+                        "attributes",
+                        "Names that start with 'moorage.' are reserved. Rename '%s'.",
+                        Cursor.shorten(name));
             } else if (PoolSpec.NUMBER.matcher(value).matches() && Math.abs(Double.parseDouble(value)) > AMOUNT_MAX) {
-                pool.invalidAt("attributes", "'%s' is too large for a number. Start the value with a letter.", Cursor.shorten(name));
+                pool.invalidAt(
+                        "attributes",
+                        "'%s' is too large for a number. Start the value with a letter.",
+                        Cursor.shorten(name));
             }
         });
         return attributes;
@@ -147,7 +166,8 @@ public final class PoolReader {
     }
 
     private static List<String> runtimes(Cursor pool) {
-        var names = pool.has("runtimes") ? pool.texts("runtimes", ENTRIES_MAX, Cursor.NAME_LENGTH_MAX) : PoolSpec.RUNTIMES;
+        var names =
+                pool.has("runtimes") ? pool.texts("runtimes", ENTRIES_MAX, Cursor.NAME_LENGTH_MAX) : PoolSpec.RUNTIMES;
         if (names.isEmpty() || !PoolSpec.RUNTIMES.containsAll(names)) {
             pool.invalidAt("runtimes", "Must list 'process', 'docker' or both.");
         }

@@ -61,7 +61,10 @@ public record PoolSpec(
         var values = new TreeMap<String, Value>();
         agentAttributes(type, "new")
                 .forEach((name, text) -> values.put(
-                        name, NUMBER.matcher(text).matches() ? Value.Scalar.of(Double.parseDouble(text)) : new Value.Text(text)));
+                        name,
+                        NUMBER.matcher(text).matches()
+                                ? Value.Scalar.of(Double.parseDouble(text))
+                                : new Value.Text(text)));
         var resources = type.machineType().resources().with(Resources.PORTS, DEFAULT_PORTS);
         var agent = new AgentInfo(idPrefix(type) + "new", "0.0.0.0", 0, resources, values, "", domain)
                 .withRuntimes(RUNTIMES.stream()
@@ -97,6 +100,7 @@ public record PoolSpec(
     }
 
     private String idPrefix(PoolType type) {
-        return id().substring(0, Math.min(id().length(), ID_PREFIX_LENGTH_MAX)) + "-" + type.name().replace('.', '-') + "-";
+        return id().substring(0, Math.min(id().length(), ID_PREFIX_LENGTH_MAX)) + "-"
+                + type.name().replace('.', '-') + "-";
     }
 }

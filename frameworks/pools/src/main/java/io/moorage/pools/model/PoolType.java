@@ -7,7 +7,12 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /** A machine type of a pool. */
-public record PoolType(String name, Map<String, Double> resources, double pricePerHour, boolean interruptible, Map<String, String> settings) {
+public record PoolType(
+        String name,
+        Map<String, Double> resources,
+        double pricePerHour,
+        boolean interruptible,
+        Map<String, String> settings) {
     /** Returns the type as its provider sees it. */
     public MachineType machineType() {
         var scalars = new TreeMap<String, Value>();

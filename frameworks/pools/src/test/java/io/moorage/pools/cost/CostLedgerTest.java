@@ -35,7 +35,9 @@ final class CostLedgerTest {
         var later = NOW.plus(CostLedger.RETENTION);
         ledger.charge("q", 2, Map.of(), later.minusSeconds(60), later);
         ledger.store(later);
-        assertThat(ledger.rows(Instant.MIN, Instant.MAX)).extracting(CostLedger.Row::pool).containsExactly("q");
+        assertThat(ledger.rows(Instant.MIN, Instant.MAX))
+                .extracting(CostLedger.Row::pool)
+                .containsExactly("q");
     }
 
     @Test

@@ -30,13 +30,18 @@ final class GrowthTest {
 
     @Test
     void shouldRentTheLowestCostPerWork() {
-        assertThat(types(plan(supply(10), single("a", tasks(5, 100, BOTH))))).containsExactly("small", "small", "small", "small", "small");
+        assertThat(types(plan(supply(10), single("a", tasks(5, 100, BOTH)))))
+                .containsExactly("small", "small", "small", "small", "small");
         assertThat(types(plan(supply(10), single("a", tasks(9, 100, BOTH))))).containsExactly("large", "small");
     }
 
     @Test
     void shouldShareAMachineBetweenDemands() {
-        var plan = plan(supply(10), IntStream.range(0, 7).mapToObj(i -> single("d" + i, tasks(1, 1, BOTH))).toArray(Shortage[]::new));
+        var plan = plan(
+                supply(10),
+                IntStream.range(0, 7)
+                        .mapToObj(i -> single("d" + i, tasks(1, 1, BOTH)))
+                        .toArray(Shortage[]::new));
         assertThat(types(plan)).containsExactly("large");
         assertThat(plan.orders().getFirst().demands()).hasSize(7);
     }
@@ -64,17 +69,26 @@ final class GrowthTest {
         var gang = shortage("g", true, NOW, Optional.empty(), tasks(3, 1, "p/small"), tasks(3, 1, "q/large"));
         assertThat(plan(supply(2), gang).orders()).isEmpty();
         var other = supply("q", 3, Optional.empty(), List.of());
-        assertThat(types(Growth.plan(List.of(gang), List.of(supply(2), other), Set.of(), NOW))).containsExactly("large", "large", "large");
-        assertThat(types(Growth.plan(List.of(gang), List.of(other, supply(3)), Set.of(), NOW))).containsExactly("small", "small", "small");
-        assertThat(types(plan(supply(1), shortage("g", true, NOW, Optional.empty(), tasks(3, 3, BOTH))))).containsExactly("large");
+        assertThat(types(Growth.plan(List.of(gang), List.of(supply(2), other), Set.of(), NOW)))
+                .containsExactly("large", "large", "large");
+        assertThat(types(Growth.plan(List.of(gang), List.of(other, supply(3)), Set.of(), NOW)))
+                .containsExactly("small", "small", "small");
+        assertThat(types(plan(supply(1), shortage("g", true, NOW, Optional.empty(), tasks(3, 3, BOTH)))))
+                .containsExactly("large");
     }
 
     @Test
     void shouldWaitForResourcesThatComeSoonerThanABoot() {
         var soon = Optional.of(NOW.plusSeconds(100));
-        assertThat(plan(supply(9), shortage("a", false, NOW, soon, tasks(2, 9, BOTH))).orders()).isEmpty();
-        assertThat(plan(supply(9), shortage("a", false, NOW, Optional.of(NOW.plusSeconds(130)), tasks(2, 9, BOTH))).orders()).hasSize(2);
-        assertThat(plan(supply(9), shortage("a", false, NOW.minusSeconds(130), soon, tasks(2, 9, BOTH))).orders()).hasSize(2);
+        assertThat(plan(supply(9), shortage("a", false, NOW, soon, tasks(2, 9, BOTH)))
+                        .orders())
+                .isEmpty();
+        assertThat(plan(supply(9), shortage("a", false, NOW, Optional.of(NOW.plusSeconds(130)), tasks(2, 9, BOTH)))
+                        .orders())
+                .hasSize(2);
+        assertThat(plan(supply(9), shortage("a", false, NOW.minusSeconds(130), soon, tasks(2, 9, BOTH)))
+                        .orders())
+                .hasSize(2);
     }
 
     @Test
@@ -82,11 +96,20 @@ final class GrowthTest {
         var random = new Random(7);
         for (int round = 0; round < 300; round++) {
             var shortages = IntStream.range(0, 1 + random.nextInt(8))
-                    .mapToObj(i -> shortage("d" + i, random.nextInt(4) == 0, NOW, Optional.empty(), new Shortage.Tasks(
-                            Resources.of((1 + random.nextInt(12)) / 4.0, 64, 0), 1 + random.nextInt(9), 1 + random.nextInt(9), List.of(BOTH))))
+                    .mapToObj(i -> shortage(
+                            "d" + i,
+                            random.nextInt(4) == 0,
+                            NOW,
+                            Optional.empty(),
+                            new Shortage.Tasks(
+                                    Resources.of((1 + random.nextInt(12)) / 4.0, 64, 0),
+                                    1 + random.nextInt(9),
+                                    1 + random.nextInt(9),
+                                    List.of(BOTH))))
                     .toArray(Shortage[]::new);
             var starting = new ArrayList<Supply.Starting>();
-            types(plan(supply(100), shortages)).forEach(type -> starting.add(new Supply.Starting(type, starting.size())));
+            types(plan(supply(100), shortages))
+                    .forEach(type -> starting.add(new Supply.Starting(type, starting.size())));
             var again = plan(supply("p", 100, Optional.empty(), starting.reversed()), shortages);
             assertThat(again.orders()).as("round %d", round).isEmpty();
             assertThat(again.notes()).allMatch(SupplyNote::starting);
@@ -111,7 +134,17 @@ final class GrowthTest {
 
     private static Supply supply(String id, int max, Optional<Double> budget, List<Supply.Starting> starting) {
         var account = new ProviderAccount("fake", id, Map.of(), Role.DEFAULT, Map.of());
-        var spec = new PoolSpec(account, List.of(SMALL, LARGE), Map.of(), Optional.empty(), List.of(), 0, max, Duration.ZERO, Duration.ZERO, budget);
+        var spec = new PoolSpec(
+                account,
+                List.of(SMALL, LARGE),
+                Map.of(),
+                Optional.empty(),
+                List.of(),
+                0,
+                max,
+                Duration.ZERO,
+                Duration.ZERO,
+                budget);
         return new Supply(spec, starting.size(), starting.size(), 0, starting, Set.of(), Duration.ofMinutes(2));
     }
 
@@ -123,8 +156,17 @@ final class GrowthTest {
         return shortage(id, false, NOW, Optional.empty(), tasks);
     }
 
-    private static Shortage shortage(String id, boolean gang, Instant since, Optional<Instant> start, Shortage.Tasks... options) {
-        return new Shortage(new FrameworkId("f"), id, Role.DEFAULT, since, start, gang,
-                Stream.of(options).map(tasks -> new Shortage.Option(List.of(tasks))).toList());
+    private static Shortage shortage(
+            String id, boolean gang, Instant since, Optional<Instant> start, Shortage.Tasks... options) {
+        return new Shortage(
+                new FrameworkId("f"),
+                id,
+                Role.DEFAULT,
+                since,
+                start,
+                gang,
+                Stream.of(options)
+                        .map(tasks -> new Shortage.Option(List.of(tasks)))
+                        .toList());
     }
 }

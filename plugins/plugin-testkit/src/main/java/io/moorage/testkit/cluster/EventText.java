@@ -60,7 +60,11 @@ final class EventText {
                 "ExecutorMessage: " + message.executorId().value();
             case SchedulerEvent.ReleaseRequested release ->
                 "ReleaseRequested: " + release.requests().size();
-            case SchedulerEvent.CapacitySurveyed surveyed -> "CapacitySurveyed: %d shortages, %d agents".formatted(surveyed.survey().shortages().size(), surveyed.survey().agents().size());
+            case SchedulerEvent.CapacitySurveyed surveyed ->
+                "CapacitySurveyed: %d shortages, %d agents"
+                        .formatted(
+                                surveyed.survey().shortages().size(),
+                                surveyed.survey().agents().size());
             case SchedulerEvent.AgentsChanged changed ->
                 "AgentsChanged: %d changed, %d removed"
                         .formatted(changed.agents().size(), changed.removed().size());
@@ -128,9 +132,12 @@ final class EventText {
                 "MessageExecutor " + message.executorId().value();
             case SchedulerCall.CancelTimer timer -> "CancelTimer " + timer.name();
             case SchedulerCall.DeclareStored stored -> "DeclareStored";
-            case SchedulerCall.SurveyCapacity survey -> "SurveyCapacity: " + survey.templates().size();
-            case SchedulerCall.RetireAgent retire -> "RetireAgent %s %s".formatted(retire.agentId().value(), retire.retirement());
-            case SchedulerCall.ReportSupply supply -> "ReportSupply: " + supply.notes().size();
+            case SchedulerCall.SurveyCapacity survey ->
+                "SurveyCapacity: " + survey.templates().size();
+            case SchedulerCall.RetireAgent retire ->
+                "RetireAgent %s %s".formatted(retire.agentId().value(), retire.retirement());
+            case SchedulerCall.ReportSupply supply ->
+                "ReportSupply: " + supply.notes().size();
             case SchedulerCall.KeepAgents keep -> "KeepAgents: " + keep.agents().size();
             case SchedulerCall.PublishAddresses addresses -> "PublishAddresses";
             case SchedulerCall.ReportDemand demand -> "ReportDemand";

@@ -35,7 +35,8 @@ public final class FakeProviders {
 
     void perform(IoCall.CallProvider call, Consumer<IoEvent> results) {
         if (pending.size() >= IoCall.CallProvider.IN_FLIGHT_MAX) {
-            results.accept(new IoEvent.ProviderFailed(call.id(), ProviderException.Kind.THROTTLED, "Too many calls are in progress."));
+            results.accept(new IoEvent.ProviderFailed(
+                    call.id(), ProviderException.Kind.THROTTLED, "Too many calls are in progress."));
         } else {
             pending.add(new Pending(call, results));
         }

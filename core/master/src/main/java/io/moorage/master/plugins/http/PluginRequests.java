@@ -80,7 +80,8 @@ record PluginRequests(MasterContext master, PluginHost plugins, PendingResponses
         if (master.authority().mayUse(caller, plugin, reads)
                 && plugins.listings().stream()
                         .filter(listed -> listed.id().equals(plugin))
-                        .allMatch(listed -> master.authority().hasPrivilege(caller, listed.description().framework(), reads))) {
+                        .allMatch(listed -> master.authority()
+                                .hasPrivilege(caller, listed.description().framework(), reads))) {
             return true;
         }
         if (master.authority().hasState()) {
