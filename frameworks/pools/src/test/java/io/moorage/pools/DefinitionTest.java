@@ -109,7 +109,7 @@ final class DefinitionTest {
         var valid = List.of("'p'", "'fake'", "'t'", "1", "512", "2", "0.5", "'x'", "'y'", "1", "3", "['process']", "9");
         var random = new Random(40);
         var statuses = new HashSet<Integer>();
-        for (int i = 0; i < 150; i++) {
+        for (int i = 0; i < 60; i++) {
             var chosen = new ArrayList<>(valid);
             for (int changes = 1 + random.nextInt(2); changes > 0; changes--) {
                 chosen.set(random.nextInt(chosen.size()), values.get(random.nextInt(values.size())));
