@@ -125,6 +125,16 @@ class BatchVerbsTest {
     }
 
     @Test
+    void shouldLetAJobWaitForALargerMachineIfANodePoolExists() throws IOException {
+        master.answer("POST " + ROOT, 201, job("waiting", 0, 0, 0).replace("\"cpus\":0.1", "\"cpus\":64"));
+        master.answer("GET /moorage/v1/workloads/pool", 200, "{\"workloads\":[{\"id\":\"burst\"}]}");
+
+        var result = terminal.run("run", file(DEFINITION), "--detach");
+
+        assertThat(result.exitCode()).as(result.errors()).isZero();
+    }
+
+    @Test
     void shouldSayAtOnceThatNoAgentCanEverRunIt() throws IOException {
         // given
         master.answer("POST " + ROOT, 201, job("waiting", 0, 0, 0).replace("\"cpus\":0.1", "\"cpus\":64"));

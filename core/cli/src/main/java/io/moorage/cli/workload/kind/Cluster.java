@@ -18,7 +18,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /** The agents as {@code /moorage/v1/state} shows them, and what would fit on them. */
-public record Cluster(List<Agent> agents) {
+public record Cluster(List<Agent> agents, MasterClient master) {
 
     /**
      * What an agent has and what is in use.
@@ -69,20 +69,29 @@ public record Cluster(List<Agent> agents) {
                             agent.path("id").asText(),
                             ResourceJsonReader.read(Json.compact(agent.path("resourcesByKind")))));
         }
-        return new Cluster(Json.elements(state.json().path("agents")).stream()
-                .map(agent -> new Agent(
-                        agent.path("hostname").asText(agent.path("host").asText("?")),
-                        agent.has("resources") ? agent.path("resources") : agent.path("total"),
-                        agent.path("used"),
-                        kinds.getOrDefault(agent.path("id").asText(), Resources.NONE)))
-                .toList());
+        return new Cluster(
+                Json.elements(state.json().path("agents")).stream()
+                        .map(agent -> new Agent(
+                                agent.path("hostname").asText(agent.path("host").asText("?")),
+                                agent.has("resources") ? agent.path("resources") : agent.path("total"),
+                                agent.path("used"),
+                                kinds.getOrDefault(agent.path("id").asText(), Resources.NONE)))
+                        .toList(),
+                master);
     }
 
-    /** Why no agent could ever run one instance, whatever else ran; empty if one could. */
+    /** Why no agent could ever run one instance, whatever else ran; empty if one could, or if a node pool may rent one. */
     public Optional<String> neverFits(JsonNode app) {
         return agents.stream().allMatch(Agent::known)
                 ? missing(app, "has", (agent, resource) -> agent.total(resource, app))
+                        .filter(why -> !hasNodePool())
                 : Optional.empty();
+    }
+
+    /** Returns false if the caller may not list the pools. */
+    private boolean hasNodePool() {
+        var pools = master.get("/moorage/v1/workloads/pool");
+        return pools.ok() && !pools.json().path("workloads").isEmpty();
     }
 
     /** Why no agent has room for one instance now; empty if one has. */
