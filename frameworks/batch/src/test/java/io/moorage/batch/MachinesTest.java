@@ -46,6 +46,20 @@ class MachinesTest {
     }
 
     @Test
+    void shouldNameTheMissingFieldRatherThanAnAgentThatIsTooSmall() {
+        host.addAgent("small", 1);
+        agent("far", 4, "us");
+        submit("array", "'array':1,'cpus':2");
+        submit("gang", "'array':2,'cpus':2,'gang':true");
+        host.start();
+
+        var path = "/moorage/v1/explain/work/batch/";
+        assertThat(world.get(path + "array").at("/nearestMiss/sentence").asText())
+                .contains("remoteRegions");
+        assertThat(world.get(path + "gang").path("sentences").toString()).contains("remoteRegions");
+    }
+
+    @Test
     void shouldDescribeSuitableMachinesWhileThereAreNoAgents() {
         submit("plain", "'array':3");
         submit("gang", "'array':3,'gang':true,'interruptible':true,'constraints':[['hostname','UNIQUE']]");

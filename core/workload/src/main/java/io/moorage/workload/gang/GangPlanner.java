@@ -41,9 +41,10 @@ final class GangPlanner {
         this.volumes = volumes;
         var deciders = new ArrayList<>(TaskCandidate.deciders("constraints", Work::candidate));
         deciders.addFirst(this::checkRegion);
-        deciders.addFirst(home.decider(work -> work.member().spec()));
+
         deciders.addFirst(GangPlanner::checkExcluded);
         deciders.add(GangPlanner::checkPorts);
+        deciders.add(home.decider(work -> work.member().spec()));
         matcher = new OfferMatcher<>(
                 volumes.deciders((work, offer) -> work.member().volumes(), deciders));
     }

@@ -34,7 +34,13 @@ public sealed interface Verdict {
         DISK,
         PORTS,
         OTHER,
-        GPUS
+        GPUS,
+        /**
+         * The agent would do, but the workload has not opted in to such agents.
+         *
+         * @since 0.3
+         */
+        OPT_IN
     }
 
     /** Returns the explanation, or an empty string for {@link Yes}. */

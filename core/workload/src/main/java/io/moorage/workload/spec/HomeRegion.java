@@ -38,14 +38,14 @@ public record HomeRegion(Optional<String> name) {
                 : offers;
     }
 
-    /** Returns the decider that rejects remote agents for workloads that have not opted in. */
+    /** Returns the decider that rejects remote agents for workloads that have not opted in. Put it last. */
     public <W> Decider<W> decider(Function<W, TaskSpec> spec) {
         return Decider.named(
                 "region",
                 (work, offer) -> allows(spec.apply(work), offer)
                         ? Verdict.YES
                         : new Verdict.No(
-                                Verdict.Reason.CONSTRAINT,
+                                Verdict.Reason.OPT_IN,
                                 "agent %s is in the remote region '%s', which needs \"%s\": true"
                                         .formatted(
                                                 offer.label(),
@@ -56,7 +56,7 @@ public record HomeRegion(Optional<String> name) {
     /** Returns a matcher with this rule and {@link TaskCandidate#deciders}. */
     public OfferMatcher<TaskCandidate> matcher(String constraintsName) {
         var deciders = new ArrayList<>(TaskCandidate.<TaskCandidate>deciders(constraintsName, Function.identity()));
-        deciders.addFirst(decider(TaskCandidate::spec));
+        deciders.add(decider(TaskCandidate::spec));
         return new OfferMatcher<>(deciders);
     }
 

@@ -61,10 +61,10 @@ public final class TaskCandidate {
         return List.of(
                 new RuntimeDecider<>(work -> spec.apply(work).image().isPresent()),
                 new ConstraintDecider<>(constraintsName, candidate),
-                Decider.named(
-                        MachineChoice.INTERRUPTIBLE, (work, offer) -> checkInterruptible(spec.apply(work), offer)),
                 new StayingDecider<>(),
-                new ScalarDecider<>(spec.andThen(TaskSpec::sizes), spec.andThen(TaskSpec::claim)));
+                new ScalarDecider<>(spec.andThen(TaskSpec::sizes), spec.andThen(TaskSpec::claim)),
+                Decider.named(
+                        MachineChoice.INTERRUPTIBLE, (work, offer) -> checkInterruptible(spec.apply(work), offer)));
     }
 
     public TaskSpec spec() {
@@ -113,7 +113,7 @@ public final class TaskCandidate {
         return spec.machines().interruptible() || !offer.interruptible()
                 ? Verdict.YES
                 : new Verdict.No(
-                        Verdict.Reason.CONSTRAINT,
+                        Verdict.Reason.OPT_IN,
                         "agent %s is an interruptible machine, which needs \"%s\": true"
                                 .formatted(offer.label(), MachineChoice.INTERRUPTIBLE));
     }

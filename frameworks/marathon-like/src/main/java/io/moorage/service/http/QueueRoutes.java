@@ -86,7 +86,7 @@ record QueueRoutes(ServiceEngine engine) {
     /** Each decider sees what those before it let through. */
     private static void writeFunnel(ArrayNode json, int offers, Map<Verdict.Reason, Integer> rejected) {
         var declinedBy = new EnumMap<RejectReason, Integer>(RejectReason.class);
-        rejected.forEach((reason, count) -> declinedBy.put(RejectReason.of(reason), count));
+        rejected.forEach((reason, count) -> declinedBy.merge(RejectReason.of(reason), count, Integer::sum));
         int left = offers;
         for (var reason : RejectReason.values()) {
             int declined = declinedBy.getOrDefault(reason, 0);

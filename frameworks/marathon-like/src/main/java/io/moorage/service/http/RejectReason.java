@@ -17,7 +17,7 @@ enum RejectReason {
 
     static RejectReason of(Verdict.Reason reason) {
         return switch (reason) {
-            case CONSTRAINT -> UnfulfilledConstraint;
+            case CONSTRAINT, OPT_IN -> UnfulfilledConstraint;
             case MAINTENANCE -> AgentMaintenance;
             case CPUS -> InsufficientCpus;
             case MEMORY -> InsufficientMemory;
