@@ -158,7 +158,9 @@ class RandomTurnsTest {
         void demand() {
             var play = new RandomPlay(scene, seed).withPriorities().withKinds();
             var demand = new RandomDemand(scene, play.frameworks(), seed);
-            var machines = seed % 2 == 0 ? Optional.<RandomMachines>empty() : Optional.of(new RandomMachines(scene, play, seed));
+            var machines = seed % 2 == 0
+                    ? Optional.<RandomMachines>empty()
+                    : Optional.of(new RandomMachines(scene, play, seed));
             try {
                 for (; steps < STEPS; steps++) {
                     play.step();

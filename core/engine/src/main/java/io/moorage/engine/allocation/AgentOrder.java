@@ -13,8 +13,8 @@ import java.util.function.IntConsumer;
 final class AgentOrder {
     private final Map<Integer, Rented> bySlot = new HashMap<>();
     private final BitSet rentedSlots = new BitSet();
-    private final TreeSet<Rented> rented = new TreeSet<>(Comparator.comparing(Rented::preference)
-            .thenComparingInt(Rented::slot));
+    private final TreeSet<Rented> rented =
+            new TreeSet<>(Comparator.comparing(Rented::preference).thenComparingInt(Rented::slot));
 
     private record Rented(int slot, AgentPreference preference) {}
 

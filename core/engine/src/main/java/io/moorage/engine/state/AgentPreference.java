@@ -21,7 +21,8 @@ public record AgentPreference(Tier tier, double fullness) implements Comparable<
         if (MachineAttributes.machineId(agent.info()).isEmpty()) {
             return OWNED;
         }
-        boolean idle = agent.tasks().values().stream().allMatch(task -> task.latest().terminal() || task.auxiliary());
+        boolean idle =
+                agent.tasks().values().stream().allMatch(task -> task.latest().terminal() || task.auxiliary());
         var total = agent.info().resources().scalars();
         var used = agent.used().scalars();
         double fullness = total.byName().keySet().stream()

@@ -207,7 +207,8 @@ final class SlowAllocation {
             fullest = Math.max(fullest, (double) agent.used().scalars().thousandths(name) / all.thousandths(name));
         }
         boolean inUse = agent.tasks().values().stream()
-                .anyMatch(task -> !task.latest().terminal() && !task.info().labels().containsKey("moorage.drain.last"));
+                .anyMatch(task ->
+                        !task.latest().terminal() && !task.info().labels().containsKey("moorage.drain.last"));
         return (inUse ? 2 : 4) - fullest;
     }
 

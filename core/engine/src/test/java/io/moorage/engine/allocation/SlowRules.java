@@ -14,7 +14,10 @@ import java.util.regex.Pattern;
 /** What the rules say of one pair, read from what both say of themselves, each time anew. */
 record SlowRules(AllocationConfig config) {
     boolean mayBeOffered(FrameworkInfo framework, Role role, AgentInfo agent) {
-        return gpus(framework, agent) && region(framework, agent) && interruptible(framework, agent) && constraints(framework, role, agent);
+        return gpus(framework, agent)
+                && region(framework, agent)
+                && interruptible(framework, agent)
+                && constraints(framework, role, agent);
     }
 
     private static boolean interruptible(FrameworkInfo framework, AgentInfo agent) {

@@ -31,7 +31,8 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class MachinePlacementTest {
-    private static final AllocationConfig IN_EUROPE = new AllocationConfig(true, Optional.of(new FaultDomain("eu", "a")));
+    private static final AllocationConfig IN_EUROPE =
+            new AllocationConfig(true, Optional.of(new FaultDomain("eu", "a")));
 
     private final Scene scene = new Scene(new DrfAllocator(), IN_EUROPE);
 
@@ -55,7 +56,12 @@ class MachinePlacementTest {
 
     private static void run(FakeFramework framework, FakeAgent agent, double cpus) {
         var offer = framework.offerOf(agent);
-        framework.accept(offer, NewTask.named(agent.hostname()).on(offer).with(Resources.of(cpus, 32, 0)).build());
+        framework.accept(
+                offer,
+                NewTask.named(agent.hostname())
+                        .on(offer)
+                        .with(Resources.of(cpus, 32, 0))
+                        .build());
     }
 
     private static MachineTemplate template(String region) {
@@ -94,7 +100,12 @@ class MachinePlacementTest {
         assertThat(framework.offers()).isEmpty();
         var question = new Question(
                 new Question.Subject.OfFramework(framework.id(), Optional.empty()), Optional.empty(), Resources.NONE);
-        var refusal = scene.explain(question).orElseThrow().claimants().getFirst().refusals().getFirst();
+        var refusal = scene.explain(question)
+                .orElseThrow()
+                .claimants()
+                .getFirst()
+                .refusals()
+                .getFirst();
         assertThat(refusal.rule()).isEqualTo("interruptible");
         assertThat(refusal.agents().examples().getFirst().advice().getFirst().sentence())
                 .contains(MachineLabels.INTERRUPTIBLE + "=true");

@@ -159,11 +159,16 @@ public final class Remedies {
     private Cause explainWithSupply(Reported work) {
         var note = supply(work);
         // With a note, only some of the tasks fit. A starting machine makes the advice to add capacity obsolete.
-        if (note.isPresent() && (note.get().starting() || remedy(work).filter(remedy -> remedy.kind() == Remedy.Kind.FITS).isPresent())) {
+        if (note.isPresent()
+                && (note.get().starting()
+                        || remedy(work)
+                                .filter(remedy -> remedy.kind() == Remedy.Kind.FITS)
+                                .isPresent())) {
             return cause(note.get().message(), "");
         }
         var own = explain(work);
-        return note.map(known -> cause(own.message() + " " + known.message(), own.fix())).orElse(own);
+        return note.map(known -> cause(own.message() + " " + known.message(), own.fix()))
+                .orElse(own);
     }
 
     private Optional<Remedy> remedy(Reported work) {

@@ -181,7 +181,12 @@ class RemediesTest {
 
     private List<String> causes(String id) {
         var report = new WorkloadCauses.Report(
-                work(id).demand().role(), "waiting", "", new ObjectMapper().createObjectNode(), Map.of(), List.of(work(id)));
+                work(id).demand().role(),
+                "waiting",
+                "",
+                new ObjectMapper().createObjectNode(),
+                Map.of(),
+                List.of(work(id)));
         return new WorkloadCauses(pool.scene().state(), Sight.ALL, remedies(Sight.ALL))
                 .of(report).stream().map(Cause::text).toList();
     }
