@@ -50,7 +50,7 @@ public final class RandomMachines {
         }
         switch (random.nextInt(20)) {
             case 0 -> {
-                var retirement = Retirement.values()[random.nextInt(Retirement.values().length)];
+                var retirement = List.of(Retirement.values()).get(random.nextInt(Retirement.values().length));
                 framework.call(new SchedulerCall.RetireAgent(agent.id(), retirement, Optional.empty()));
             }
             case 1, 2 ->

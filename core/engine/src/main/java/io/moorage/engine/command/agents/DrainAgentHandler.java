@@ -31,7 +31,7 @@ public final class DrainAgentHandler implements Handler<DrainAgent> {
                 agent -> drain(view, agent, command.config(), command.timeToMove(), "An operator", now));
     }
 
-    /** @param actor who ordered the drain, for the log */
+    /** Starts the drain, or changes its settings. The log names the actor as the one who ordered it. */
     public static Result.Outcome drain(
             View view, AdmittedAgent agent, DrainConfig config, Duration timeToMove, String actor, Instant now) {
         var moveUntil = DrainMoves.deadline(view, agent, timeToMove, now);
