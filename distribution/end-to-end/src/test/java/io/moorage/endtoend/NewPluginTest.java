@@ -38,13 +38,13 @@ class NewPluginTest {
     }
 
     /** Unpacks the archive and runs the first four commands. */
-    private static void install(AuthorShell shell, String kind) {
+    private static void install(AuthorShell shell, String kind, String installed) {
         shell.output("mkdir ~/moorage && tar -xzf '%s' -C ~/moorage --strip-components 1".formatted(archive));
         shell.output(UP);
         shell.output(MOOR + "plugin new %s ~/mine".formatted(kind));
         assertThat(shell.output("mvn -B package"))
                 .containsPattern("Tests run: [1-9][0-9]*, Failures: 0, Errors: 0, Skipped: 0");
-        assertThat(shell.output(MOOR + "plugin install target/mine-1.0.zip")).contains("mine 1.0 is running");
+        assertThat(shell.output(MOOR + "plugin install target/mine-1.0.zip")).contains(installed);
     }
 
     @ParameterizedTest
@@ -59,7 +59,7 @@ class NewPluginTest {
         try (var shell = new AuthorShell("mine")) {
             // given
             buildImage(shell);
-            install(shell, kind);
+            install(shell, kind, "mine 1.0 is running");
             shell.output(MOOR + "run service.json");
             shell.await(MOOR + "logs mine-demo", first);
             runCopy(shell, "boxed", true, second);
@@ -89,7 +89,7 @@ class NewPluginTest {
     @Test
     void shouldRunANewSchedulerAndShipPluginsSourcesAndJavadoc() throws IOException {
         try (var shell = new AuthorShell("mine")) {
-            install(shell, "scheduler");
+            install(shell, "scheduler", "mine 1.0 is running");
 
             shell.await("curl -s http://127.0.0.1:5050/moorage/v1/mine", "1 tasks");
             assertThat(shell.output(MOOR + "plugin install licenses --set file=$HOME/seats"))
@@ -99,6 +99,19 @@ class NewPluginTest {
                             shell.output(
                                     "for jar in ~/.m2/repository/io/moorage/*/*/*-{sources,javadoc}.jar; do $JAVA_HOME/bin/jar tf $jar; done"))
                     .contains("/Isolator.java", "/Isolator.html", "/TurnScheduler.html", "/IsolatorContract.html");
+        }
+    }
+
+    @Test
+    void shouldRentAMachineFromANewNodeProvider() throws IOException {
+        try (var shell = new AuthorShell("mine")) {
+            install(shell, "node-provider", "Installed node provider mine 1.0");
+            shell.output("sed -i \"s|/tmp/|$HOME/|\" pool.json");
+            shell.output(MOOR + "run pool.json");
+
+            shell.await("cat ~/mine-cloud/*/mine-demo/* || true", "exec moor agent");
+            shell.await(MOOR + "plugin list", "mine", "1.0", "running");
+            assertThat(shell.output("ls ~/moorage/plugins/providers")).contains("local.zip", "command.zip");
         }
     }
 

@@ -19,7 +19,7 @@ import java.util.regex.Pattern;
  * @param kind one of {@link #KINDS}
  */
 public record PluginProject(String kind, Path directory) {
-    public static final List<String> KINDS = List.of("scheduler", "isolator", "resource-type");
+    public static final List<String> KINDS = List.of("scheduler", "isolator", "resource-type", "node-provider");
 
     /** Returns the plugin ID, which is the directory's name in lower case. */
     public String id() {
@@ -33,7 +33,7 @@ public record PluginProject(String kind, Path directory) {
         return List.of(
                 "mvn package",
                 "moor plugin install target/%s-1.0.zip".formatted(id()),
-                kind.equals("scheduler") ? "moor frameworks" : "moor run service.json");
+                kind.equals("scheduler") ? "moor frameworks" : "moor run " + definition());
     }
 
     /** Writes the project. Overwrites nothing. */
@@ -70,6 +70,7 @@ public record PluginProject(String kind, Path directory) {
         var classes = switch (kind) {
             case "scheduler" -> List.of("Scheduler", "SchedulerFactory", "SchedulerTest");
             case "isolator" -> List.of("Isolator", "IsolatorTest");
+            case "node-provider" -> List.of("NodeProvider", "NodeProviderTest");
             default -> List.of("ResourceType", "ResourceTypeTest");
         };
         for (var suffix : classes) {
@@ -78,9 +79,13 @@ public record PluginProject(String kind, Path directory) {
             files.put(directory.resolve(path), suffix + ".java");
         }
         if (!kind.equals("scheduler")) {
-            files.put(directory.resolve("service.json"), kind + ".json");
+            files.put(directory.resolve(definition()), kind + ".json");
         }
         return files;
+    }
+
+    private String definition() {
+        return kind.equals("node-provider") ? "pool.json" : "service.json";
     }
 
     private String render(String template) throws IOException {

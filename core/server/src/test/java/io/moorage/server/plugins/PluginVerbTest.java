@@ -3,6 +3,7 @@ package io.moorage.server.plugins;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.moorage.api.isolation.Isolator;
+import io.moorage.api.machine.NodeProvider;
 import io.moorage.api.scheduler.SchedulerFactory;
 import io.moorage.cli.FakeMaster;
 import io.moorage.cli.Terminal;
@@ -79,6 +80,20 @@ class PluginVerbTest {
                 .isEqualTo("mine 1.0 is running, SHA-256 abc.\nFramework: 'mine'. HTTP paths: /mine.\n");
         assertThat(data.resolve("plugins/mine.zip")).hasSameBinaryContentAs(zip);
         assertThat(master.bodies().getFirst()).contains("\"file\":\"mine.zip\"").containsPattern("\"[0-9a-f]{64}\"");
+    }
+
+    @Test
+    void shouldInstallReplaceAndRemoveANodeProviderWithoutARequest() throws IOException {
+        var providers = data.resolve("node-providers");
+        zip("1", NodeProvider.class);
+        install();
+        zip("2", NodeProvider.class);
+
+        assertThat(install().output()).startsWith("Installed node provider mine 2");
+        assertThat(providers.toFile().listFiles()).singleElement().satisfies(file -> assertThat(file).hasSameBinaryContentAs(zip.toFile()));
+
+        assertThat(terminal.run("plugin", "remove", "mine", "--data", data.toString()).output()).startsWith("Removed node provider");
+        assertThat(providers).isEmptyDirectory();
     }
 
     @Test
