@@ -174,7 +174,11 @@ final class MasterFeatures {
         providers = new NodeProviders(
                 providerZips::find,
                 secrets.resolver()::read,
-                new AgentArguments(config.http(), peers::members, resources.trust(), config.identity().readonly() || config.identity().readwrite()),
+                new AgentArguments(
+                        config.http(),
+                        peers::members,
+                        resources.trust(),
+                        config.identity().readonly() || config.identity().readwrite()),
                 NodeProvider.TIMEOUT);
         rules = new RuleUpdates(context, resources.ruleFlags(), plugins.host(), plugins.responses()::ask);
         usage = new UsageHistory(data.usage(), clock);

@@ -28,7 +28,8 @@ class ProviderHostingTest {
             PluginZips.of("another-id", StuckProvider.class).writeTo(data.resolve("node-providers/stuck.zip"));
             assertThat(master.get("/moorage/v1/plugins").body()).doesNotContain("another-id");
 
-            assertThat(call(master, "list=1", "ProviderResponded")).containsPattern("id=only, providerId=[0-9a-f]{16},");
+            assertThat(call(master, "list=1", "ProviderResponded"))
+                    .containsPattern("id=only, providerId=[0-9a-f]{16},");
             assertThat(master.plugin("another-id").getString("state")).isEqualTo("RUNNING");
 
             var calls = "delete=only&".repeat(IoCall.CallProvider.IN_FLIGHT_MAX + 1);
@@ -52,6 +53,7 @@ class ProviderHostingTest {
 
     private static String call(RunningMaster master, String query, String awaited) {
         assertThat(master.get("/renting?provider=stuck&" + query).statusCode()).isEqualTo(200);
-        return Await.until("the call has a result", () -> master.get("/renting").body(), body -> body.contains(awaited));
+        return Await.until(
+                "the call has a result", () -> master.get("/renting").body(), body -> body.contains(awaited));
     }
 }

@@ -108,8 +108,9 @@ final class PluginIo {
 
     private void callProvider(Incarnation incarnation, IoCall.CallProvider call) {
         if (!host.mayCallProviders(plugin.source())) {
-            var message = "Plugin '%s' may not call node providers. Run it in the master's process, and start the masters with --trust %s."
-                    .formatted(plugin.id().value(), plugin.id().value());
+            var message =
+                    "Plugin '%s' may not call node providers. Run it in the master's process, and start the masters with --trust %s."
+                            .formatted(plugin.id().value(), plugin.id().value());
             deliver(incarnation, new IoEvent.ProviderFailed(call.id(), ProviderException.Kind.REJECTED, message));
         } else if (providerCalls.size() >= IoCall.CallProvider.IN_FLIGHT_MAX) {
             var message = "The plugin already has %d provider calls in flight.".formatted(providerCalls.size());
@@ -119,7 +120,8 @@ final class PluginIo {
         }
     }
 
-    private void await(Incarnation incarnation, CompletableFuture<IoEvent> result, List<CompletableFuture<IoEvent>> inFlight) {
+    private void await(
+            Incarnation incarnation, CompletableFuture<IoEvent> result, List<CompletableFuture<IoEvent>> inFlight) {
         inFlight.add(result);
         var unused = result.thenAccept(event -> {
             synchronized (plugin) {

@@ -20,7 +20,7 @@ final class MessageFilter {
             secrets.add(line);
             secrets.add(line.replace("\\", "\\\\").replace("\"", "\\\""));
         });
-        secrets.sort(Comparator.comparing(String::length).reversed());
+        secrets.sort(Comparator.comparingInt(String::length).reversed());
     }
 
     /** Returns one line of limited length. */

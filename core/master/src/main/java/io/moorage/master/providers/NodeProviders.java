@@ -107,7 +107,8 @@ public final class NodeProviders implements AutoCloseable {
             return new IoEvent.ProviderResponded(
                     call.id(),
                     machines.stream()
-                            .map(machine -> new Machine(machine.id(), filter.apply(machine.providerId()), machine.state()))
+                            .map(machine ->
+                                    new Machine(machine.id(), filter.apply(machine.providerId()), machine.state()))
                             .toList());
         } catch (ProviderException e) {
             return new IoEvent.ProviderFailed(call.id(), e.kind(), filter.apply(String.valueOf(e.getMessage())));
@@ -124,7 +125,8 @@ public final class NodeProviders implements AutoCloseable {
         var settings = new HashMap<>(account.settings());
         for (var secret : account.secrets().entrySet()) {
             try {
-                var value = secrets.read(new SecretId(account.role(), secret.getValue())).toUtf8();
+                var value = secrets.read(new SecretId(account.role(), secret.getValue()))
+                        .toUtf8();
                 filter.hide(value);
                 settings.put(secret.getKey(), value);
             } catch (IOException | IllegalArgumentException e) {

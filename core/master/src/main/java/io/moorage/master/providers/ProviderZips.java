@@ -40,7 +40,8 @@ public final class ProviderZips implements AutoCloseable {
     public record Loaded(PluginZip zip, boolean bundled) {}
 
     /** Reads nothing yet. An installed zip replaces a shipped one with the same ID. */
-    public ProviderZips(Path installed, List<Path> shipped, Path unpacked, Map<PluginId, Map<String, String>> settings) {
+    public ProviderZips(
+            Path installed, List<Path> shipped, Path unpacked, Map<PluginId, Map<String, String>> settings) {
         this.installed = new PluginFolder(installed);
         this.shipped = shipped.stream().map(PluginFolder::new).toList();
         this.unpacked = new UnpackedZips(unpacked);
@@ -62,13 +63,15 @@ public final class ProviderZips implements AutoCloseable {
                 }
                 names.add(provider.name());
             } catch (IOException | PluginRefusedException e) {
-                problems.add("Cannot load '%s': %s".formatted(entry.zip.file(), e instanceof IOException ? e : e.getMessage()));
+                problems.add("Cannot load '%s': %s"
+                        .formatted(entry.zip.file(), e instanceof IOException ? e : e.getMessage()));
             }
         }
         throw new ProviderException(
                 ProviderException.Kind.REJECTED,
                 "The leading master has no node provider '%s' (it has: %s). Run 'moor plugin install' on each master's host. %s"
-                        .formatted(name, names.isEmpty() ? "none" : String.join(", ", names), String.join(" ", problems))
+                        .formatted(
+                                name, names.isEmpty() ? "none" : String.join(", ", names), String.join(" ", problems))
                         .strip());
     }
 
@@ -95,8 +98,10 @@ public final class ProviderZips implements AutoCloseable {
 
     /** A replaced zip stays loaded until the master stops, because calls may still be using it. */
     private Entry entry(PluginZip zip, boolean bundled) {
-        return bySha256.merge(zip.sha256(), new Entry(zip, bundled), (known, fresh) ->
-                known.plugin.isPresent() || known.zip.equals(zip) ? known : fresh);
+        return bySha256.merge(
+                zip.sha256(),
+                new Entry(zip, bundled),
+                (known, fresh) -> known.plugin.isPresent() || known.zip.equals(zip) ? known : fresh);
     }
 
     @Override

@@ -67,9 +67,13 @@ class NodeProvidersTest {
 
         var tokens = requests.stream()
                 .map(request -> request.agentArguments().get(1))
-                .map(text -> JoinToken.check(secret, text, JOIN_BY.minusSeconds(1)).token().orElseThrow())
+                .map(text -> JoinToken.check(secret, text, JOIN_BY.minusSeconds(1))
+                        .token()
+                        .orElseThrow())
                 .toList();
-        assertThat(requests.get(1).agentArguments()).isEqualTo(requests.get(0).agentArguments()).startsWith("join");
+        assertThat(requests.get(1).agentArguments())
+                .isEqualTo(requests.get(0).agentArguments())
+                .startsWith("join");
         assertThat(tokens.get(2).id()).isNotEqualTo(tokens.get(0).id());
         assertThat(tokens.get(0))
                 .extracting(JoinToken::uses, JoinToken::expires, JoinToken::masters)
@@ -81,7 +85,11 @@ class NodeProvidersTest {
         call(create("12e4"));
 
         assertThat(requests.getFirst().agentArguments())
-                .containsExactly("--master=192.0.2.1:5050", "--resources=cpus:0.5;mem:1024", "--text-attribute=moorage.machine=12e4", "--domain=eu/a");
+                .containsExactly(
+                        "--master=192.0.2.1:5050",
+                        "--resources=cpus:0.5;mem:1024",
+                        "--text-attribute=moorage.machine=12e4",
+                        "--domain=eu/a");
     }
 
     @Test
@@ -89,7 +97,8 @@ class NodeProvidersTest {
         for (var host : List.of("127.0.0.1", "localhost", "::1", "0.0.0.0")) {
             http = HttpConfig.on(host, 5050);
             assertThat(failure(create("a"), Kind.REJECTED)).contains("cannot reach the masters");
-            assertThat(failure(new ProviderCall.CheckSettings(List.of()), Kind.REJECTED)).contains("--hostname");
+            assertThat(failure(new ProviderCall.CheckSettings(List.of()), Kind.REJECTED))
+                    .contains("--hostname");
         }
         assertThat(requests).isEmpty();
 
@@ -110,7 +119,8 @@ class NodeProvidersTest {
     @Test
     void shouldGiveSecretsOnlyToTheProvider() {
         listing = () -> {
-            throw new ProviderException(Kind.THROTTLED, "a first \\\"line\\\" b moor-join-1.x-y.z_z\033 " + KEY + "x".repeat(2_000));
+            throw new ProviderException(
+                    Kind.THROTTLED, "a first \\\"line\\\" b moor-join-1.x-y.z_z\033 " + KEY + "x".repeat(2_000));
         };
         assertThat(failure(new ProviderCall.ListMachines(), Kind.THROTTLED))
                 .startsWith("a [hidden] b [hidden]  [hidden] [hidden] x")
@@ -120,7 +130,9 @@ class NodeProvidersTest {
         listing = () -> {
             throw new IllegalStateException(KEY);
         };
-        assertThat(failure(new ProviderCall.ListMachines(), Kind.UNKNOWN)).contains("IllegalStateException").doesNotContain("line");
+        assertThat(failure(new ProviderCall.ListMachines(), Kind.UNKNOWN))
+                .contains("IllegalStateException")
+                .doesNotContain("line");
 
         listing = () -> List.of(new Machine("a", "second line", Machine.State.RUNNING));
         assertThat(call(new ProviderCall.ListMachines()).toString()).contains("providerId=[hidden]");
@@ -130,13 +142,15 @@ class NodeProvidersTest {
     void shouldNotCallTheProviderWithoutItsSecrets() {
         secretName = "missing";
 
-        assertThat(failure(create("a"), Kind.REJECTED)).isEqualTo("Cannot read secret 'missing' of role 'cloud': it does not exist.");
+        assertThat(failure(create("a"), Kind.REJECTED))
+                .isEqualTo("Cannot read secret 'missing' of role 'cloud': it does not exist.");
         assertThat(requests).isEmpty();
     }
 
     @Test
     void shouldLimitTheLengthOfAList() {
-        listing = () -> Collections.nCopies(NodeProviders.MACHINES_MAX + 1, new Machine("a", "", Machine.State.RUNNING));
+        listing =
+                () -> Collections.nCopies(NodeProviders.MACHINES_MAX + 1, new Machine("a", "", Machine.State.RUNNING));
 
         assertThat(failure(new ProviderCall.ListMachines(), Kind.UNKNOWN)).contains("limit 10000");
     }
@@ -153,7 +167,8 @@ class NodeProvidersTest {
             }
             return new Recording();
         })) {
-            assertThat(providers.call(CLUSTER, request(create("a"))).join().toString()).contains("UNKNOWN", "did not respond");
+            assertThat(providers.call(CLUSTER, request(create("a"))).join().toString())
+                    .contains("UNKNOWN", "did not respond");
             assertThat(interrupted).succeedsWithin(Await.TIMEOUT);
         }
     }
@@ -165,7 +180,8 @@ class NodeProvidersTest {
             for (int i = 0; i < NodeProviders.THREADS_MAX; i++) {
                 assertThat(providers.call(CLUSTER, request(create("a")))).isNotDone();
             }
-            assertThat(providers.call(CLUSTER, request(create("a"))).join().toString()).contains("THROTTLED");
+            assertThat(providers.call(CLUSTER, request(create("a"))).join().toString())
+                    .contains("THROTTLED");
         } finally {
             release.complete(new Recording());
         }
@@ -173,7 +189,8 @@ class NodeProvidersTest {
 
     private static ProviderCall create(String id) {
         var type = new MachineType("small", Resources.of(0.5, 1024, 0), false, Map.of());
-        return new ProviderCall.CreateMachine(id, type, new TreeMap<>(Map.of(MachineAttributes.MACHINE, id)), FaultDomain.parse("eu/a"), JOIN_BY);
+        return new ProviderCall.CreateMachine(
+                id, type, new TreeMap<>(Map.of(MachineAttributes.MACHINE, id)), FaultDomain.parse("eu/a"), JOIN_BY);
     }
 
     private String failure(ProviderCall call, Kind kind) {
@@ -189,7 +206,8 @@ class NodeProvidersTest {
     }
 
     private IoCall.CallProvider request(ProviderCall call) {
-        var account = new ProviderAccount("fake", "pool", Map.of("region", "eu"), new Role("cloud"), Map.of("password", secretName));
+        var account = new ProviderAccount(
+                "fake", "pool", Map.of("region", "eu"), new Role("cloud"), Map.of("password", secretName));
         return new IoCall.CallProvider("id", account, call);
     }
 

@@ -45,13 +45,19 @@ public final class RentingPlugin implements SchedulerFactory {
         @Override
         protected Response answer(Turn turn, Request request) {
             var call = Call.of(request);
-            var account = new ProviderAccount(call.parameter("provider").orElse(""), "pool", Map.of(), Role.DEFAULT, Map.of());
+            var account = new ProviderAccount(
+                    call.parameter("provider").orElse(""), "pool", Map.of(), Role.DEFAULT, Map.of());
             var type = new MachineType("small", Resources.of(1, 256, 0), false, Map.of());
             var calls = new ArrayList<ProviderCall>();
             call.parameters("list").forEach(any -> calls.add(new ProviderCall.ListMachines()));
             call.parameters("delete").forEach(id -> calls.add(new ProviderCall.DeleteMachine(id)));
-            call.parameters("create").forEach(id -> calls.add(new ProviderCall.CreateMachine(
-                    id, type, new TreeMap<>(Map.of(MachineAttributes.MACHINE, id)), Optional.empty(), turn.now().plusSeconds(600))));
+            call.parameters("create")
+                    .forEach(id -> calls.add(new ProviderCall.CreateMachine(
+                            id,
+                            type,
+                            new TreeMap<>(Map.of(MachineAttributes.MACHINE, id)),
+                            Optional.empty(),
+                            turn.now().plusSeconds(600))));
             calls.forEach(each -> turn.io(new IoCall.CallProvider("call", account, each)));
             return Answer.text(200, String.join("\n", results));
         }

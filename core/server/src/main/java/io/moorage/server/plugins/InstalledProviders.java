@@ -22,10 +22,14 @@ record InstalledProviders(Path directory) {
             SpiVersions.check(zip.requires());
         } catch (PluginRefusedException e) {
             throw FailedException.refused(
-                    "Cannot install '%s'.".formatted(zip.file()), String.valueOf(e.getMessage()), "Nothing was changed.");
+                    "Cannot install '%s'.".formatted(zip.file()),
+                    String.valueOf(e.getMessage()),
+                    "Nothing was changed.");
         }
         var copy = new OperatorZips(directory).copy(zip.file()).file();
-        delete(files(zip.id().value()).stream().filter(file -> !file.equals(copy)).toList());
+        delete(files(zip.id().value()).stream()
+                .filter(file -> !file.equals(copy))
+                .toList());
     }
 
     /** Returns whether the provider was installed. */
@@ -38,7 +42,10 @@ record InstalledProviders(Path directory) {
     private List<Path> files(String id) {
         var zips = PluginFolder.quiet(directory);
         zips.look(false);
-        return zips.all().stream().filter(zip -> zip.id().value().equals(id)).map(PluginZip::file).toList();
+        return zips.all().stream()
+                .filter(zip -> zip.id().value().equals(id))
+                .map(PluginZip::file)
+                .toList();
     }
 
     private static void delete(List<Path> files) {

@@ -103,7 +103,8 @@ public final class PluginChanges {
                     "A node provider has no stored settings.",
                     "Put them in the pool's definition, or start the masters with --set %s.KEY=VALUE.".formatted(id));
         }
-        InstalledProviders.beside(OperatorZips.of(master.get().address(), data, surroundings)).install(zip);
+        InstalledProviders.beside(OperatorZips.of(master.get().address(), data, surroundings))
+                .install(zip);
         print.accept("Installed node provider %s %s, SHA-256 %s.".formatted(id, zip.version(), zip.sha256()));
         print.accept("It is loaded when a pool uses it. If there are masters on other hosts, install it there too.");
         return Json.object().put("id", id).put("version", zip.version()).put("sha256", zip.sha256());
@@ -141,7 +142,9 @@ public final class PluginChanges {
 
     public ObjectNode remove(String id) throws InterruptedException {
         var failure = "Cannot remove plugin '%s'.".formatted(id);
-        if (!otherCluster() && InstalledProviders.beside(OperatorZips.in(localAgents().data())).remove(id)) {
+        if (!otherCluster()
+                && InstalledProviders.beside(OperatorZips.in(localAgents().data()))
+                        .remove(id)) {
             print.accept("Removed node provider '%s' from this host. Its machines keep running.".formatted(id));
             return Json.object().put("id", id);
         }

@@ -59,12 +59,15 @@ public final class Down {
         try {
             var machines = LocalMachines.of(files);
             machines.stopAgents();
-            int stopped = stopTasks(Stream.concat(agents.stream(), machines.agentDirectories().stream()).toList());
+            int stopped = stopTasks(Stream.concat(agents.stream(), machines.agentDirectories().stream())
+                    .toList());
             machines.delete();
             return stopped;
         } catch (IOException e) {
             throw FailedException.refused(
-                    "Cannot delete the machines of the provider 'local'.", e.toString(), "Fix the error above and retry.");
+                    "Cannot delete the machines of the provider 'local'.",
+                    e.toString(),
+                    "Fix the error above and retry.");
         }
     }
 

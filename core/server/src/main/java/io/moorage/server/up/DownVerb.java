@@ -20,7 +20,9 @@ public final class DownVerb extends Verb {
             description = "data directory of the cluster (default: that of the most recent 'moor up')")
     private Optional<Path> data = Optional.empty();
 
-    @Option(names = "--keep-tasks", description = "leave tasks and local pool machines running; the next 'moor up' recovers them")
+    @Option(
+            names = "--keep-tasks",
+            description = "leave tasks and local pool machines running; the next 'moor up' recovers them")
     private boolean keepTasks;
 
     @Option(names = "--purge", description = "also delete the data: apps, history and task logs")

@@ -52,7 +52,8 @@ record LocalMachines(List<Path> dataDirectories) {
     private static Optional<ProcessHandle> agent(Path data) {
         try {
             long pid = Long.parseLong(Files.readString(data.resolve("process")).split(" ", 2)[0]);
-            var commandLine = new String(Files.readAllBytes(Path.of("/proc/" + pid + "/cmdline")), StandardCharsets.UTF_8);
+            var commandLine =
+                    new String(Files.readAllBytes(Path.of("/proc/" + pid + "/cmdline")), StandardCharsets.UTF_8);
             return commandLine.contains("--data=" + data.resolve("agent")) ? ProcessHandle.of(pid) : Optional.empty();
         } catch (IOException | NumberFormatException notRunning) {
             return Optional.empty();

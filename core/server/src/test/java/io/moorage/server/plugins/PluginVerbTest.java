@@ -90,9 +90,13 @@ class PluginVerbTest {
         zip("2", NodeProvider.class);
 
         assertThat(install().output()).startsWith("Installed node provider mine 2");
-        assertThat(providers.toFile().listFiles()).singleElement().satisfies(file -> assertThat(file).hasSameBinaryContentAs(zip.toFile()));
+        assertThat(providers.toFile().listFiles())
+                .singleElement()
+                .satisfies(file -> assertThat(file).hasSameBinaryContentAs(zip.toFile()));
 
-        assertThat(terminal.run("plugin", "remove", "mine", "--data", data.toString()).output()).startsWith("Removed node provider");
+        assertThat(terminal.run("plugin", "remove", "mine", "--data", data.toString())
+                        .output())
+                .startsWith("Removed node provider");
         assertThat(providers).isEmptyDirectory();
     }
 

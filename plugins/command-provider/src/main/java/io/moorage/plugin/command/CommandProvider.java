@@ -46,7 +46,9 @@ public final class CommandProvider implements NodeProvider {
 
     @Override
     public Machine create(ProviderContext context, MachineRequest request) throws ProviderException {
-        var known = list(context).stream().filter(machine -> machine.id().equals(request.id())).findFirst();
+        var known = list(context).stream()
+                .filter(machine -> machine.id().equals(request.id()))
+                .findFirst();
         if (known.isPresent()) {
             return known.get();
         }

@@ -27,6 +27,8 @@ final class ErrorTail {
             return text.strip();
         }
         int end = text.indexOf('\n');
-        return end < 0 ? "(a line of more than %d bytes)".formatted(bytesMax) : text.substring(end).strip();
+        return end < 0
+                ? "(a line of more than %d bytes)".formatted(bytesMax)
+                : text.substring(end).strip();
     }
 }

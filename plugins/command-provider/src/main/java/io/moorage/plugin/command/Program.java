@@ -55,7 +55,8 @@ record Program(String setting, Path file) {
         for (var path : List.of(named, file)) {
             for (var directory = path.getParent(); directory != null; directory = directory.getParent()) {
                 if ((mode(directory) & (OTHERS_WRITE | STICKY)) == OTHERS_WRITE) {
-                    return Optional.of("any user can replace it in '%s'. Run 'chmod o-w' on that directory".formatted(directory));
+                    return Optional.of(
+                            "any user can replace it in '%s'. Run 'chmod o-w' on that directory".formatted(directory));
                 }
             }
         }
@@ -102,7 +103,8 @@ record Program(String setting, Path file) {
     }
 
     /** Polls instead of reading to the end, because a process that the program left running may keep the pipes open. */
-    private byte[] await(Process process, Duration timeout) throws IOException, InterruptedException, ProviderException {
+    private byte[] await(Process process, Duration timeout)
+            throws IOException, InterruptedException, ProviderException {
         var output = new ByteArrayOutputStream();
         var errors = new ErrorTail(ERROR_BYTES_MAX);
         long deadline = System.nanoTime() + timeout.toNanos();
@@ -123,7 +125,8 @@ record Program(String setting, Path file) {
             var text = errors.text();
             throw new ProviderException(
                     kind(code),
-                    "The %s program exited with code %d%s".formatted(setting, code, text.isEmpty() ? "." : ": " + text));
+                    "The %s program exited with code %d%s"
+                            .formatted(setting, code, text.isEmpty() ? "." : ": " + text));
         }
         return output.toByteArray();
     }

@@ -66,7 +66,8 @@ final class ProgramJson {
     private static Machine machine(JsonNode entry, int number) throws ProviderException {
         var id = entry.path("id");
         if (!id.isTextual() || !Machine.isId(id.asText())) {
-            throw invalid("entry %d has no valid 'id'. Print the ID that the create program received".formatted(number));
+            throw invalid(
+                    "entry %d has no valid 'id'. Print the ID that the create program received".formatted(number));
         }
         var providerId = entry.path("providerId");
         if (providerId.isContainerNode()) {

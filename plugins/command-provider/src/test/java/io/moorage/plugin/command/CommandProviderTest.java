@@ -57,7 +57,8 @@ class CommandProviderTest extends NodeProviderContract {
 
     @Override
     protected Map<String, String> settings() {
-        return Stream.of("create", "list", "delete").collect(Collectors.toMap(name -> name, name -> directory + "/" + name));
+        return Stream.of("create", "list", "delete")
+                .collect(Collectors.toMap(name -> name, name -> directory + "/" + name));
     }
 
     @Override
@@ -74,7 +75,10 @@ class CommandProviderTest extends NodeProviderContract {
     void shouldDescribeTheMachineOnStandardInput() throws IOException, ProviderException {
         script("create", "cat > $0.json");
 
-        provider().create(new ProviderContext("c", "p", settings()), new MachineRequest("m", type(), List.of("join", "a b")));
+        provider()
+                .create(
+                        new ProviderContext("c", "p", settings()),
+                        new MachineRequest("m", type(), List.of("join", "a b")));
 
         assertThat(directory.resolve("create.json")).hasContent("""
                 {"cluster":"c","pool":"p","settings":{"create":"DIR/create","delete":"DIR/delete","list":"DIR/list"},"id":"m",\
@@ -86,7 +90,8 @@ class CommandProviderTest extends NodeProviderContract {
     void shouldReportTheExitCodeAndTheLastWholeLinesOfErrors() throws IOException {
         var kinds = Map.of(10, Kind.NO_CAPACITY, 11, Kind.THROTTLED, 12, Kind.REJECTED, 1, Kind.UNKNOWN);
         for (var expected : kinds.entrySet()) {
-            var failure = failure("printf '%0100000d\\nsold out\\n' 1 >&2; exit " + expected.getKey(), Duration.ofMinutes(1));
+            var failure =
+                    failure("printf '%0100000d\\nsold out\\n' 1 >&2; exit " + expected.getKey(), Duration.ofMinutes(1));
 
             assertThat(failure.kind()).isEqualTo(expected.getValue());
             assertThat(failure).hasMessage("The list program exited with code %d: sold out", expected.getKey());
@@ -141,7 +146,8 @@ class CommandProviderTest extends NodeProviderContract {
 
     private ProviderException failure(String script, Duration timeout) throws IOException {
         script("list", script);
-        return catchThrowableOfType(ProviderException.class, () -> Program.of("list", settings()).run(new byte[0], timeout));
+        return catchThrowableOfType(
+                ProviderException.class, () -> Program.of("list", settings()).run(new byte[0], timeout));
     }
 
     private void script(String name, String text) throws IOException {

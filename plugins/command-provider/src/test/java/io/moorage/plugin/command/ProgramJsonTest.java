@@ -9,6 +9,7 @@ import io.moorage.api.machine.ProviderException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Random;
@@ -23,7 +24,8 @@ class ProgramJsonTest {
             var list = new ObjectMapper().createArrayNode();
             for (int i = random.nextInt(5); i > 0; i--) {
                 var providerId = random.nextBoolean() ? "" : "\"\\é" + (char) random.nextInt(128);
-                var machine = new Machine("m-" + random.nextInt(99), providerId, Machine.State.values()[random.nextInt(4)]);
+                var state = List.of(Machine.State.values()).get(random.nextInt(4));
+                var machine = new Machine("m-" + random.nextInt(99), providerId, state);
                 var entry = list.addObject().put("id", machine.id()).put("extra", i);
                 entry.put("state", machine.state().name().toLowerCase(Locale.ROOT));
                 if (!providerId.isEmpty()) {
@@ -55,7 +57,8 @@ class ProgramJsonTest {
                         "[{'id':'../a','state':'running'}]", "no valid 'id'",
                         "[{'id':'a','state':'pending'}]", "'state' of machine 'a'",
                         "[{'id':'a','state':'running','providerId':[]}]", "'providerId' of machine 'a'")
-                .forEach((output, message) -> assertThatThrownBy(() -> ProgramJson.machines(output.replace('\'', '"').getBytes(StandardCharsets.UTF_8)))
+                .forEach((output, message) -> assertThatThrownBy(() ->
+                                ProgramJson.machines(output.replace('\'', '"').getBytes(StandardCharsets.UTF_8)))
                         .hasMessageContaining(message));
     }
 }

@@ -26,7 +26,9 @@ record AgentProcess(long pid, String started) {
         try {
             var stat = Files.readString(Path.of("/proc/" + pid + "/stat"), StandardCharsets.ISO_8859_1);
             var fields = stat.substring(stat.lastIndexOf(')') + 2).split(" ", -1);
-            return fields[0].matches("[ZX]") ? Optional.empty() : Optional.of(new AgentProcess(pid, fields[START_FIELD]));
+            return fields[0].matches("[ZX]")
+                    ? Optional.empty()
+                    : Optional.of(new AgentProcess(pid, fields[START_FIELD]));
         } catch (IOException exited) {
             return Optional.empty();
         }

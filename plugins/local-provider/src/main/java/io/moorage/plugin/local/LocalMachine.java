@@ -57,7 +57,10 @@ record LocalMachine(Path directory, String cluster, String pool, int slot) {
 
     /** The name is short, because the path of the keeper's socket in this directory is limited to 107 bytes. */
     private Path data() {
-        return directory.resolveSibling("_" + UUID.nameUUIDFromBytes(id().getBytes(StandardCharsets.UTF_8)).toString().substring(0, 8));
+        return directory.resolveSibling("_"
+                + UUID.nameUUIDFromBytes(id().getBytes(StandardCharsets.UTF_8))
+                        .toString()
+                        .substring(0, 8));
     }
 
     boolean hasData() {
@@ -79,7 +82,8 @@ record LocalMachine(Path directory, String cluster, String pool, int slot) {
     }
 
     void start(MoorCommand moor, List<String> agentArguments) throws IOException {
-        Files.createDirectories(directory, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
+        Files.createDirectories(
+                directory, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
         Files.createDirectories(data().resolve("agent"));
         var held = moor.startHeld(arguments(agentArguments), log());
         try {
@@ -100,7 +104,9 @@ record LocalMachine(Path directory, String cluster, String pool, int slot) {
             // Every user of this host can read a command line.
             arguments.set(1, "@" + Files.writeString(directory.resolve("token"), arguments.get(1)));
         }
-        var resources = given.stream().filter(argument -> argument.startsWith(RESOURCES)).findFirst();
+        var resources = given.stream()
+                .filter(argument -> argument.startsWith(RESOURCES))
+                .findFirst();
         resources.ifPresent(arguments::remove);
         int port = FIRST_PORT + slot * PORTS;
         arguments.addFirst("agent");

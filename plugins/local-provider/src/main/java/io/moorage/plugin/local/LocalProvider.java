@@ -29,8 +29,9 @@ import org.pf4j.Extension;
 public final class LocalProvider implements NodeProvider, Configurable {
     private static final Setting<Path> DIRECTORY =
             Setting.path("directory", "where the machines keep their files; the master supplies a default");
-    private static final Setting<Optional<Path>> MOOR =
-            Setting.path("moor", "the program that starts agents (default: the master's own installation)").optional();
+    private static final Setting<Optional<Path>> MOOR = Setting.path(
+                    "moor", "the program that starts agents (default: the master's own installation)")
+            .optional();
 
     /** How long a terminated machine is remembered, with its log. */
     private static final Duration REMEMBERED = Duration.ofHours(1);
@@ -52,7 +53,9 @@ public final class LocalProvider implements NodeProvider, Configurable {
     @Override
     public void configure(Settings settings) {
         directory = settings.get(DIRECTORY);
-        moor = settings.get(MOOR).map(program -> new MoorCommand(List.of(program.toString()))).orElseGet(MoorCommand::ofThisProcess);
+        moor = settings.get(MOOR)
+                .map(program -> new MoorCommand(List.of(program.toString())))
+                .orElseGet(MoorCommand::ofThisProcess);
     }
 
     @Override
@@ -95,7 +98,10 @@ public final class LocalProvider implements NodeProvider, Configurable {
     }
 
     private int freeSlot() throws IOException, ProviderException {
-        var used = all().stream().filter(LocalMachine::hasData).map(LocalMachine::slot).toList();
+        var used = all().stream()
+                .filter(LocalMachine::hasData)
+                .map(LocalMachine::slot)
+                .toList();
         return IntStream.range(0, LocalMachine.SLOTS)
                 .filter(slot -> !used.contains(slot))
                 .findFirst()
@@ -128,9 +134,12 @@ public final class LocalProvider implements NodeProvider, Configurable {
     @Override
     public void delete(ProviderContext context, String machineId) throws ProviderException {
         var action = "delete machine '%s'".formatted(machineId);
-        var machine = locked(files, action, () -> Files.isDirectory(directory)
-                        ? LocalMachine.read(directory.toRealPath().resolve(machineId))
-                        : Optional.<LocalMachine>empty())
+        var machine = locked(
+                        files,
+                        action,
+                        () -> Files.isDirectory(directory)
+                                ? LocalMachine.read(directory.toRealPath().resolve(machineId))
+                                : Optional.<LocalMachine>empty())
                 .filter(found -> found.belongsTo(context));
         if (machine.isPresent()) {
             var lock = terminations.computeIfAbsent(machineId, id -> new ReentrantLock());

@@ -53,7 +53,8 @@ class LocalProviderTest extends NodeProviderContract {
 
     @Override
     protected NodeProvider provider() {
-        return Settings.configured(new LocalProvider(), Map.of("directory", directory + "/machines", "moor", directory + "/moor"));
+        return Settings.configured(
+                new LocalProvider(), Map.of("directory", directory + "/machines", "moor", directory + "/moor"));
     }
 
     @Override
@@ -68,7 +69,9 @@ class LocalProviderTest extends NodeProviderContract {
 
     @Test
     void shouldGiveLiveMachinesDisjointPortsAndKeepTheTokenOffTheCommandLine() throws ProviderException {
-        assertThat(commandLine(create("a"))).contains("--resources=cpus:1;ports:[24000-24099]").doesNotContain("the-token");
+        assertThat(commandLine(create("a")))
+                .contains("--resources=cpus:1;ports:[24000-24099]")
+                .doesNotContain("the-token");
         assertThat(commandLine(create("b"))).contains("ports:[24100-24199]");
         provider().delete(POOL, "a");
 
@@ -106,7 +109,9 @@ class LocalProviderTest extends NodeProviderContract {
             create("m" + i);
         }
 
-        assertThat(catchThrowableOfType(ProviderException.class, () -> create("more")).kind()).isEqualTo(ProviderException.Kind.NO_CAPACITY);
+        assertThat(catchThrowableOfType(ProviderException.class, () -> create("more"))
+                        .kind())
+                .isEqualTo(ProviderException.Kind.NO_CAPACITY);
     }
 
     @Test
@@ -116,10 +121,14 @@ class LocalProviderTest extends NodeProviderContract {
     }
 
     private Machine create(String id) throws ProviderException {
-        return provider().create(POOL, new MachineRequest(id, type(), List.of("join", "the-token", "--resources=cpus:1")));
+        return provider()
+                .create(POOL, new MachineRequest(id, type(), List.of("join", "the-token", "--resources=cpus:1")));
     }
 
     private static String commandLine(Machine machine) {
-        return Await.until("the agent starts", () -> Files.readString(Path.of(machine.providerId(), "agent.log")), log -> !log.isEmpty());
+        return Await.until(
+                "the agent starts",
+                () -> Files.readString(Path.of(machine.providerId(), "agent.log")),
+                log -> !log.isEmpty());
     }
 }

@@ -61,8 +61,20 @@ public record PluginStatus(
 
     /** Returns the status of a loaded node provider. */
     public static PluginStatus provider(PluginZip zip, boolean bundled) {
-        return new PluginStatus(zip.id().value(), zip.version(), zip.file().toString(), bundled, zip.sha256(),
-                PluginSource.MASTER, PluginState.RUNNING, "", List.of(), "", 0, 0, List.of());
+        return new PluginStatus(
+                zip.id().value(),
+                zip.version(),
+                zip.file().toString(),
+                bundled,
+                zip.sha256(),
+                PluginSource.MASTER,
+                PluginState.RUNNING,
+                "",
+                List.of(),
+                "",
+                0,
+                0,
+                List.of());
     }
 
     /** Of a zip that tells no id. */
