@@ -38,6 +38,7 @@
     <module>plugins/reclaim</module>
     <module>plugins/local-provider</module>
     <module>plugins/command-provider</module>
+    <module>plugins/ec2-provider</module>
     <module>frameworks/common</module>
     <module>frameworks/marathon-like</module>
     <module>frameworks/chronos-like</module>
@@ -95,6 +96,7 @@
     <pcollections.version>4.0.2</pcollections.version>
     <re2j.version>1.8</re2j.version>
     <protobuf.version>4.33.2</protobuf.version>
+    <aws-sdk.version>2.59.7</aws-sdk.version>
 
     <junit.version>5.14.4</junit.version>
     <assertj.version>3.27.7</assertj.version>
@@ -253,6 +255,36 @@
         <artifactId>oauth2-oidc-sdk</artifactId>
         <version>${oauth2-oidc-sdk.version}</version>
       </dependency>
+      <!-- Signs, pages and parses EC2's API, in the ec2 plugin only. Apache-2.0. Importing its BOM would make every build download that. -->
+      <dependency>
+        <groupId>software.amazon.awssdk</groupId>
+        <artifactId>ec2</artifactId>
+        <version>${aws-sdk.version}</version>
+        <exclusions>
+          <exclusion>
+            <groupId>software.amazon.awssdk</groupId>
+            <artifactId>netty-nio-client</artifactId>
+          </exclusion>
+          <exclusion>
+            <groupId>software.amazon.awssdk</groupId>
+            <artifactId>apache-client</artifactId>
+          </exclusion>
+          <exclusion>
+            <groupId>software.amazon.awssdk</groupId>
+            <artifactId>apache5-client</artifactId>
+          </exclusion>
+          <exclusion>
+            <groupId>commons-logging</groupId>
+            <artifactId>commons-logging</artifactId>
+          </exclusion>
+        </exclusions>
+      </dependency>
+      <!-- The SDK's HTTP client that needs only the JDK. -->
+      <dependency>
+        <groupId>software.amazon.awssdk</groupId>
+        <artifactId>url-connection-client</artifactId>
+        <version>${aws-sdk.version}</version>
+      </dependency>
       <!-- The command line: sub-commands, help and completion, which the JDK lacks. -->
       <dependency>
         <groupId>info.picocli</groupId>
@@ -275,6 +307,12 @@
       <dependency>
         <groupId>org.slf4j</groupId>
         <artifactId>slf4j-api</artifactId>
+        <version>${slf4j.version}</version>
+      </dependency>
+      <!-- Discards the AWS SDK's logs inside the ec2 plugin, which does not see the host's logger. -->
+      <dependency>
+        <groupId>org.slf4j</groupId>
+        <artifactId>slf4j-nop</artifactId>
         <version>${slf4j.version}</version>
       </dependency>
       <!-- Where those logs go; one logger for libraries and for us. -->

@@ -49,10 +49,23 @@
       <type>pom</type>
       <scope>test</scope>
     </dependency>
-    <!-- Builds the client jars, which the archive includes. -->
+    <!-- Builds the client jars and the ec2 plugin, which the archive includes. -->
     <dependency>
       <groupId>io.moorage</groupId>
       <artifactId>moorage-spark</artifactId>
+      <version>${project.version}</version>
+      <type>pom</type>
+      <scope>test</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
+    <dependency>
+      <groupId>io.moorage</groupId>
+      <artifactId>moorage-ec2-provider</artifactId>
       <version>${project.version}</version>
       <type>pom</type>
       <scope>test</scope>

@@ -27,10 +27,23 @@
         </exclusion>
       </exclusions>
     </dependency>
-    <!-- Builds the client jars, which the package includes. -->
+    <!-- Builds the client jars and the ec2 plugin, which the package includes. -->
     <dependency>
       <groupId>io.moorage</groupId>
       <artifactId>moorage-spark</artifactId>
+      <version>${project.version}</version>
+      <type>pom</type>
+      <scope>test</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
+    <dependency>
+      <groupId>io.moorage</groupId>
+      <artifactId>moorage-ec2-provider</artifactId>
       <version>${project.version}</version>
       <type>pom</type>
       <scope>test</scope>

@@ -163,6 +163,26 @@ compile_client() {
   mv "$jar.new" "$jar"
 }
 
+# Adds the ec2 plugin to the last build. Nothing else builds it, because its SDK is a large download.
+add_ec2_plugin() {
+  local zip=$root/.build/providers/ec2.zip
+  local sources=("$root/pom.xml" "$root"/plugins/ec2-provider/{pom.xml,src/main})
+  if [ ! -f "$zip" ] || [ -n "$(find "${sources[@]}" -newer "$zip" 2>/dev/null)" ]; then
+    compile_ec2_plugin
+  fi
+  mkdir -p "$app/plugins/optional"
+  cp "$zip" "$app/plugins/optional"
+}
+
+compile_ec2_plugin() {
+  local zip=$root/.build/providers/ec2.zip
+  need_maven
+  package_module plugins/ec2-provider
+  mkdir -p "$root/.build/providers"
+  cp "$root/plugins/ec2-provider/target/ec2.zip" "$zip.new"
+  mv "$zip.new" "$zip"
+}
+
 build_distributions() {
   local archive package
   archive=$(JAVA_HOME=$java_home "$root/distribution/archive/build-archive.sh" "$app")

@@ -19,6 +19,7 @@ TABLE
 isolation  | isolation_tools_there | bubblewrap containernetworking-plugins iproute2 iptables nftables busybox-static curl | - | bubblewrap with CNI plugins (for the agent plugins)
 postgres   | postgres_there   | postgresql         | -             | PostgreSQL (for the test of stateful services)
 nginx      | nginx_there      | nginx-light        | -             | nginx (for the example stack)
+moto       | moto_tools_there | python3-venv iproute2 | -          | Python with venv (to install moto, which imitates EC2)
 prometheus | find_prometheus  | -                  | -             | prometheus with promtool (for the monitoring examples)
 TABLE
   [ "${suite:-vm}" != vm ] || cat <<'TABLE'
@@ -37,6 +38,8 @@ TABLE
 engine_tools_there() {
   python3 -c 'import ensurepip' 2>/dev/null && hash mvn curl ip ss 2>/dev/null && compgen -G '/usr/lib/jvm/*17*/bin/javac' >/dev/null
 }
+
+moto_tools_there() { python3 -c 'import ensurepip' 2>/dev/null && hash ip unshare 2>/dev/null; }
 
 isolation_tools_there() { [ -x /usr/lib/cni/bridge ] && hash bwrap ip iptables nft busybox curl 2>/dev/null; }
 

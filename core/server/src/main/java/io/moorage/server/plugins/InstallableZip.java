@@ -10,13 +10,14 @@ import io.moorage.server.process.BundledPlugins;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 
 /** A zip that the operator wants to install, and the kinds of extension that decide where it goes. */
 public record InstallableZip(PluginZip zip, Set<ExtensionKind> kinds) {
-    /** Reads a file or, if there is none of that name, the shipped agent plugin with that ID. */
+    /** Reads a file or, if there is none of that name, the shipped plugin with that ID. */
     public static InstallableZip find(String name, Surroundings surroundings) {
         try {
             var zip = Files.isRegularFile(Path.of(name)) ? PluginZip.read(Path.of(name)) : shipped(name, surroundings);
@@ -32,9 +33,11 @@ public record InstallableZip(PluginZip zip, Set<ExtensionKind> kinds) {
     private static PluginZip shipped(String name, Surroundings surroundings) {
         var byId = new TreeMap<String, PluginZip>();
         for (var directory : BundledPlugins.directories(surroundings)) {
-            var folder = new PluginFolder(directory.resolve("agent"));
-            folder.look(false);
-            folder.all().forEach(zip -> byId.putIfAbsent(zip.id().value(), zip));
+            for (var kind : List.of("agent", "optional")) {
+                var folder = new PluginFolder(directory.resolve(kind));
+                folder.look(false);
+                folder.all().forEach(zip -> byId.putIfAbsent(zip.id().value(), zip));
+            }
         }
         return Optional.ofNullable(byId.get(name))
                 .orElseThrow(() -> FailedException.refused(

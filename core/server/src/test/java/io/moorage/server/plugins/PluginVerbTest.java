@@ -11,6 +11,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
 import org.junit.jupiter.api.AfterEach;
@@ -98,6 +99,19 @@ class PluginVerbTest {
                         .output())
                 .startsWith("Removed node provider");
         assertThat(providers).isEmptyDirectory();
+    }
+
+    @Test
+    void shouldInstallAnOptionalShippedProviderByItsId() throws IOException {
+        var optional = Files.createDirectories(home.resolve("shipped/optional"));
+        var shipped = Files.move(zip("1", NodeProvider.class), optional.resolve("mine.zip"));
+        var environment = new HashMap<>(terminal.environment());
+        environment.put("MOOR_PLUGINS", home.resolve("shipped").toString());
+
+        var result = new Terminal(home, environment).run("plugin", "install", "mine", "--data", data.toString());
+
+        assertThat(result.output()).as(result.errors()).startsWith("Installed node provider mine 1");
+        assertThat(data.resolve("node-providers/mine.zip")).hasSameBinaryContentAs(shipped);
     }
 
     @Test

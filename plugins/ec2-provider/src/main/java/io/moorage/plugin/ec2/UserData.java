@@ -1,0 +1,39 @@
+package io.moorage.plugin.ec2;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/** The script that cloud-init runs as root at an instance's first boot. */
+final class UserData {
+    private UserData() {}
+
+    /** The unit has the properties of the Debian package's agent. A route lookup sends no packet. */
+    static String script(Optional<String> bootScript, List<String> agentArguments) {
+        return """
+                #!/bin/sh
+                set -eu
+                %s
+                moor=$(command -v moor) || { echo "Cannot start the agent: moor is not on the PATH." >&2; exit 1; }
+                ip=$(ip -4 route get 192.0.2.1 | sed -n 's/.* src \\([0-9.]*\\).*/\\1/p')
+                [ -n "$ip" ] || { echo "Cannot start the agent: the instance has no default IPv4 route." >&2; exit 1; }
+                set -- --ip "$ip" --data /var/lib/moorage/agent
+                [ ! -f /etc/moor/agent.properties ] || set -- "$@" --config /etc/moor/agent.properties
+                exec systemd-run --unit=moorage-pool-agent --slice=moorage.slice \\
+                  --setenv=HOME=/var/cache/moorage/agent --setenv=LANG=C.UTF-8 --setenv=DOCKER_CONFIG=/root/.docker \\
+                  --property=CacheDirectory=moorage/agent --property=EnvironmentFile=-/etc/default/moorage-agent \\
+                  --property=Restart=on-failure --property=RestartSec=5 --property=RestartPreventExitStatus=2 \\
+                  --property=KillMode=process --property=OOMPolicy=continue --property=TasksMax=infinity \\
+                  -- "$moor" agent %s "$@"
+                """.formatted(
+                bootScript.map(script -> "bash -e -c -- " + quote(script)).orElse(""),
+                agentArguments.stream()
+                        // systemd expands variables in a unit's arguments.
+                        .map(argument -> quote(argument.replace("$", "$$")))
+                        .collect(Collectors.joining(" ")));
+    }
+
+    static String quote(String text) {
+        return "'" + text.replace("'", "'\\''") + "'";
+    }
+}
