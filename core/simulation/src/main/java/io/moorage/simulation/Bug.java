@@ -55,5 +55,7 @@ public enum Bug {
     /** A page of the grid is read as it is now, not as it was in the cut that the manifest names. */
     TEARS_PAGES,
     /** The master ignores reports of demand. */
-    DROPS_DEMAND
+    DROPS_DEMAND,
+    /** The provider tags a machine in a second step, which it skips when the response is lost. */
+    TAGS_MACHINES_LATE
 }

@@ -8,6 +8,7 @@ import io.moorage.api.PluginId;
 import io.moorage.api.Resources;
 import io.moorage.api.TaskKey;
 import io.moorage.api.containerizer.ContainerConfig;
+import io.moorage.api.machine.MachineAttributes;
 import io.moorage.engine.change.MadeOffer;
 import io.moorage.engine.rule.OfferRules;
 import io.moorage.engine.state.AdmittedAgent;
@@ -154,12 +155,13 @@ final class Invariants {
 
     /** Operations make nothing more or less: no resource is in two reservations, and none is lost. */
     private void requireConserved(LiveAgent agent) {
-        var configured = agents.stream()
+        var host = agents.stream()
                 .filter(known -> known.name().equals(agent.info().hostname()))
-                .findFirst()
-                .orElseThrow()
-                .info()
-                .resources();
+                .findFirst();
+        if (host.isEmpty() && MachineAttributes.machineId(agent.info()).isPresent()) {
+            return; // The machine has been terminated.
+        }
+        var configured = host.orElseThrow().info().resources();
         if (!agent.info().resources().flattened().equals(configured.flattened())) {
             throw world.broken("I2: agent '%s' is configured with %s, but the master records %s."
                     .formatted(agent.id().value(), configured, agent.info().resources()));

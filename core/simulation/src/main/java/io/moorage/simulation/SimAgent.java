@@ -22,6 +22,7 @@ import io.moorage.api.TaskInfo;
 import io.moorage.api.containerizer.ContainerConfig;
 import io.moorage.api.containerizer.ContainerEvent;
 import io.moorage.api.discovery.ServiceAddresses;
+import io.moorage.api.machine.MachineAttributes;
 import io.moorage.codec.RecordCodec;
 import io.moorage.link.AddressReceiver;
 import io.moorage.link.ExponentialBackoff;
@@ -67,6 +68,7 @@ public final class SimAgent implements SimLink.End {
     private boolean hearsStaleEpoch;
     private boolean forgetsBeginnings;
     private Optional<Instant> upSince = Optional.empty();
+    private boolean terminated;
     private int life;
 
     SimAgent(
@@ -174,7 +176,7 @@ public final class SimAgent implements SimLink.End {
 
     /** Starts the process, which finds its journal and what its host runs; nothing if it is up. */
     public void boot() {
-        if (up()) {
+        if (up() || terminated) {
             return;
         }
         life++;
@@ -206,6 +208,13 @@ public final class SimAgent implements SimLink.End {
         world.reach("fault agent host lost power");
         stop();
         journal.losePower(world);
+        host.losePower();
+    }
+
+    /** The machine ceases to exist. */
+    void terminate() {
+        terminated = true;
+        stop();
         host.losePower();
     }
 
@@ -349,6 +358,8 @@ public final class SimAgent implements SimLink.End {
         world.trace("agent %s: shuts down permanently", name);
         world.reach("agent ended, gone");
         stop();
+        // A rented machine cannot join again, because its token is used up.
+        terminated = MachineAttributes.machineId(info).isPresent();
         journal = new SimLog<>();
         agentId = Optional.empty();
         host.keepVolumes(List.of());

@@ -38,7 +38,7 @@ final class BatchWatch {
     private static final JsonMapper MAPPER = new JsonMapper();
 
     private final SimCluster cluster;
-    private final boolean revocable;
+    private final String optIns;
     /** The tasks whose slot was freed. They can return and run beside the tasks that took it. */
     private final Set<String> everUnreachable = new HashSet<>();
 
@@ -47,8 +47,13 @@ final class BatchWatch {
     }
 
     BatchWatch(SimCluster cluster, boolean revocable) {
+        this(cluster, revocable ? ",\"revocable\":true" : "");
+    }
+
+    /** @param optIns further fields of the job, each after a comma */
+    BatchWatch(SimCluster cluster, String optIns) {
         this.cluster = cluster;
-        this.revocable = revocable;
+        this.optIns = optIns;
     }
 
     /** The status of the answer. */
@@ -67,7 +72,7 @@ final class BatchWatch {
 
     private int post(String fields) {
         var body = "{\"id\":\"sweep\",\"concurrency\":%d,\"cpus\":0.5,\"mem\":32,%s}"
-                .formatted(CONCURRENCY, fields + (revocable ? ",\"revocable\":true" : ""));
+                .formatted(CONCURRENCY, fields + optIns);
         return Http.send(cluster, BATCH, "POST", "/moorage/v1/batch", body).status();
     }
 
