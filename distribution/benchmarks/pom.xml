@@ -35,10 +35,15 @@
       <artifactId>moorage-service</artifactId>
       <version>${project.version}</version>
     </dependency>
-    <!-- moor bench savings replays traces through these plugins. -->
+    <!-- moor bench savings and moor bench pools replay traces through these plugins. -->
     <dependency>
       <groupId>io.moorage</groupId>
       <artifactId>moorage-batch</artifactId>
+      <version>${project.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>io.moorage</groupId>
+      <artifactId>moorage-pools</artifactId>
       <version>${project.version}</version>
     </dependency>
     <dependency>

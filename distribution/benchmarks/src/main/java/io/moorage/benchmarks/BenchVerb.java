@@ -27,6 +27,7 @@ import picocli.CommandLine.Spec;
             LaunchCommand.class,
             OffersCommand.class,
             PluginsCommand.class,
+            PoolsCommand.class,
             RestartCommand.class,
             SavingsCommand.class,
             ServicesCommand.class,

@@ -12,6 +12,7 @@ import io.moorage.api.StatusUuid;
 import io.moorage.api.TaskInfo;
 import io.moorage.api.TaskState;
 import io.moorage.api.TaskStatus;
+import io.moorage.api.Value;
 import io.moorage.api.reclaim.QosController;
 import io.moorage.api.reclaim.ResourceEstimator;
 import io.moorage.benchmarks.replay.SimulatedHost.Container;
@@ -22,6 +23,7 @@ import io.moorage.link.ToAgent;
 import io.moorage.link.ToMaster;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
@@ -42,8 +44,14 @@ public final class ReplayAgent {
     private Optional<AgentId> id = Optional.empty();
     private Runnable onSample = () -> {};
     private long nextId;
+    private boolean stopped;
 
-    ReplayAgent(ReplayCluster cluster, int number, Resources resources, Function<TaskInfo, TaskProgram> programs) {
+    ReplayAgent(
+            ReplayCluster cluster,
+            int number,
+            Resources resources,
+            Map<String, Value> attributes,
+            Function<TaskInfo, TaskProgram> programs) {
         this.cluster = cluster;
         this.programs = programs;
         clock = cluster.clock();
@@ -55,12 +63,20 @@ public final class ReplayAgent {
                 "10.0.0.1",
                 5051,
                 resources,
-                new TreeMap<>(),
+                new TreeMap<>(attributes),
                 "replay",
                 Optional.empty(),
                 Capabilities.AGENT);
         register();
-        clock.every(sampleInterval, () -> update(onSample));
+        clock.every(sampleInterval, () -> !stopped, () -> update(onSample));
+    }
+
+    /** Switches the machine off. Its tasks count as killed. */
+    void stop() {
+        stopped = true;
+        host.containers().forEach(container -> container.program.exited(false));
+        host.containers().clear();
+        id.ifPresent(known -> cluster.send(new Command.AgentLinkClosed(known, session, Duration.ZERO)));
     }
 
     /** Turns reclaim on. */
@@ -83,6 +99,9 @@ public final class ReplayAgent {
     }
 
     void receive(ToAgent message) {
+        if (stopped) {
+            return;
+        }
         switch (message) {
             case ToAgent.Named named -> {
                 id = Optional.of(named.agentId());

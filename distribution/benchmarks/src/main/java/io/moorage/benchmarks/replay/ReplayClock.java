@@ -3,6 +3,7 @@ package io.moorage.benchmarks.replay;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.PriorityQueue;
+import java.util.function.BooleanSupplier;
 
 /** Simulated time, in milliseconds from zero, and the actions that are scheduled in it. */
 public final class ReplayClock {
@@ -23,9 +24,15 @@ public final class ReplayClock {
 
     /** Runs an action at every later multiple of the interval. */
     public void every(Duration interval, Runnable action) {
+        every(interval, () -> true, action);
+    }
+
+    void every(Duration interval, BooleanSupplier continues, Runnable action) {
         at((millis / interval.toMillis() + 1) * interval.toMillis(), () -> {
-            action.run();
-            every(interval, action);
+            if (continues.getAsBoolean()) {
+                action.run();
+                every(interval, continues, action);
+            }
         });
     }
 

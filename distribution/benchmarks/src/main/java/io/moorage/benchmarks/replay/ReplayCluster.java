@@ -4,6 +4,7 @@ import io.moorage.api.ClusterId;
 import io.moorage.api.Epoch;
 import io.moorage.api.Resources;
 import io.moorage.api.TaskInfo;
+import io.moorage.api.Value;
 import io.moorage.api.allocation.SnapshotAllocator;
 import io.moorage.api.scheduler.Incarnation;
 import io.moorage.api.scheduler.RequestId;
@@ -92,7 +93,11 @@ public final class ReplayCluster {
 
     /** Registers an agent, which looks up what each launched task does in {@code programs}. */
     public ReplayAgent addAgent(Resources resources, Function<TaskInfo, TaskProgram> programs) {
-        var agent = new ReplayAgent(this, agents.size(), resources, programs);
+        return addAgent(resources, Map.of(), programs);
+    }
+
+    ReplayAgent addAgent(Resources resources, Map<String, Value> attributes, Function<TaskInfo, TaskProgram> programs) {
+        var agent = new ReplayAgent(this, agents.size(), resources, attributes, programs);
         agents.add(agent);
         return agent;
     }
@@ -152,6 +157,7 @@ public final class ReplayCluster {
                 scheduler(send.incarnation()).deliver(send.offers().render());
             case Effect.SetTimer timer -> scheduler(timer.incarnation()).setTimer(timer.name(), timer.at());
             case Effect.CancelTimer timer -> scheduler(timer.incarnation()).cancelTimer(timer.name());
+            case Effect.PluginIo io -> scheduler(io.incarnation()).perform(io.call());
             case Effect.SendResponse send -> {
                 var waiting = Objects.requireNonNull(requests.remove(send.requestId()));
                 clock.send(() -> waiting.accept(send.response()));

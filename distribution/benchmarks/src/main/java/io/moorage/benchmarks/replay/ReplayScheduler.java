@@ -3,8 +3,12 @@ package io.moorage.benchmarks.replay;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.moorage.api.Blob;
 import io.moorage.api.PluginId;
+import io.moorage.api.scheduler.Batch;
 import io.moorage.api.scheduler.Delivery;
 import io.moorage.api.scheduler.Incarnation;
+import io.moorage.api.scheduler.IoCall;
+import io.moorage.api.scheduler.IoDelivery;
+import io.moorage.api.scheduler.IoEvent;
 import io.moorage.api.scheduler.Request;
 import io.moorage.api.scheduler.Response;
 import io.moorage.api.scheduler.Scheduler;
@@ -16,6 +20,7 @@ import io.moorage.engine.command.Command;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Random;
 import java.util.TreeMap;
 import java.util.function.Consumer;
@@ -29,6 +34,7 @@ public final class ReplayScheduler {
     private final Scheduler scheduler;
     private final Random entropy;
     private final Map<String, Instant> timers = new HashMap<>();
+    private Optional<ReplayProvider> provider = Optional.empty();
 
     ReplayScheduler(ReplayCluster cluster, SchedulerFactory factory, Incarnation incarnation) {
         this.cluster = cluster;
@@ -49,12 +55,28 @@ public final class ReplayScheduler {
     }
 
     void deliver(SchedulerEvent event) {
-        clock.send(() -> {
-            var batch = scheduler.on(new Delivery(clock.now(), entropy.nextLong(), event));
-            if (!batch.calls().isEmpty()) {
-                cluster.send(new Command.PluginBatch(id, incarnation, batch));
-            }
-        });
+        clock.send(() -> submit(scheduler.on(new Delivery(clock.now(), entropy.nextLong(), event))));
+    }
+
+    /** Sets the provider that answers this scheduler's calls. */
+    public void rentFrom(ReplayProvider machines) {
+        provider = Optional.of(machines);
+    }
+
+    void perform(IoCall call) {
+        if (call instanceof IoCall.CallProvider request) {
+            clock.send(() -> {
+                var event = new IoEvent.ProviderResponded(
+                        request.id(), provider.orElseThrow().answer(request.call()));
+                submit(new IoDelivery(clock.now(), entropy.nextLong(), event).deliverTo(scheduler));
+            });
+        }
+    }
+
+    private void submit(Batch batch) {
+        if (!batch.calls().isEmpty()) {
+            cluster.send(new Command.PluginBatch(id, incarnation, batch));
+        }
     }
 
     void setTimer(String name, Instant at) {

@@ -23,6 +23,11 @@ public final class TraceFiles {
                         row.number("mem", 0, Workload.MACHINE_MEM_MIB),
                         row.numbers(USE, 0, Workload.MACHINE_CPUS)))
                 .toList();
+        return new Workload(services, readBatch(directory).tasks());
+    }
+
+    /** Reads only the batch tasks. */
+    public static Workload readBatch(Path directory) {
         var tasks =
                 TraceTable.read(find(directory, "batch.csv", "batch.csv.gz"), "submit", "seconds", "cpus", "used_cpus")
                         .stream()
@@ -32,7 +37,7 @@ public final class TraceFiles {
                                 row.number("cpus", CPUS_MIN, Workload.MACHINE_CPUS),
                                 row.number("used_cpus", 0, Workload.MACHINE_CPUS)))
                         .toList();
-        return new Workload(services, tasks);
+        return new Workload(List.of(), tasks);
     }
 
     /** Returns the files whose lower-case name matches the glob, sorted by name. */

@@ -5,8 +5,6 @@ import io.moorage.api.Resources;
 import io.moorage.api.Value;
 import io.moorage.api.allocation.SnapshotAllocator;
 import io.moorage.api.scheduler.Response;
-import io.moorage.batch.BatchSchedulerFactory;
-import io.moorage.batch.model.JobLimits;
 import io.moorage.benchmarks.replay.ReplayClock;
 import io.moorage.benchmarks.replay.ReplayCluster;
 import io.moorage.benchmarks.replay.ReplayScheduler;
@@ -18,7 +16,6 @@ import io.moorage.cli.client.Json;
 import io.moorage.plugin.reclaim.PeakEstimator;
 import io.moorage.plugin.reclaim.PressureController;
 import io.moorage.service.ServiceSchedulerFactory;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
@@ -36,8 +33,6 @@ final class WorkloadReplay {
 
     /** The time in which services are deployed before the trace starts. */
     private static final long START_MILLIS = Workload.STEP.toMillis();
-    /** Batch stores a limited number of jobs, so the rest of a long queue waits at the client. */
-    private static final int SUBMITTED_MAX = JobLimits.JOBS_MAX / 2;
 
     private final Workload workload;
     private final int machines;
@@ -45,13 +40,11 @@ final class WorkloadReplay {
     private final ReplayCluster cluster;
     private final ReplayClock clock;
     private final ReplayScheduler services;
-    private final ReplayScheduler batch;
+    private final BatchClient batch;
     private final Map<String, Supplier<TaskProgram>> programs = new HashMap<>();
     private final Set<BatchRun> unfinished = new LinkedHashSet<>();
-    private final ArrayDeque<ObjectNode> unsubmitted = new ArrayDeque<>();
     private final List<Outcome.Cpus> timeline = new ArrayList<>();
     private int servicesRunning;
-    private int submitted;
     private int finished;
     private int evictions;
     private double waitSeconds;
@@ -71,7 +64,7 @@ final class WorkloadReplay {
         cluster = new ReplayCluster(allocator);
         clock = cluster.clock();
         services = cluster.install(new ServiceSchedulerFactory());
-        batch = cluster.install(new BatchSchedulerFactory());
+        batch = new BatchClient(cluster);
     }
 
     /** Returns empty as soon as a service does not run or the waiting target cannot be met. */
@@ -122,8 +115,7 @@ final class WorkloadReplay {
                 .put("command", "replay")
                 .put("array", 1)
                 .put("forgetAfterSeconds", 1);
-        unsubmitted.add(reclaim ? job.put("revocable", true) : job);
-        submit();
+        batch.submit(reclaim ? job.put("revocable", true) : job);
     }
 
     /** IDs rise, because batch starts jobs of one priority in the order of their IDs. */
@@ -131,12 +123,6 @@ final class WorkloadReplay {
         var id = String.format(Locale.ROOT, "w%07d", programs.size());
         programs.put(id, program);
         return Json.object().put("id", id).put("cpus", cpus).put("mem", memMib);
-    }
-
-    private void submit() {
-        for (; !unsubmitted.isEmpty() && submitted - finished < SUBMITTED_MAX; submitted++) {
-            batch.post("/moorage/v1/batch", unsubmitted.remove(), WorkloadReplay::requireSuccess);
-        }
     }
 
     static void requireSuccess(Response response) {
@@ -234,7 +220,7 @@ final class WorkloadReplay {
                 waitSeconds += waited();
                 unfinished.remove(this);
                 finished++;
-                submit();
+                batch.finished();
             } else {
                 evictions++;
                 lostCpuSeconds += done * task.cpus();
