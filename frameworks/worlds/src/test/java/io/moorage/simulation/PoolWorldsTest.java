@@ -38,6 +38,7 @@ class PoolWorldsTest {
     }
 
     @Test
+    @Tag("full")
     void shouldDetectTheLeakOfAnUntaggedMachine() {
         assertThatThrownBy(() -> {
                     for (long seed = 1; seed <= 10; seed++) {
@@ -57,6 +58,7 @@ class PoolWorldsTest {
 
     @ParameterizedTest
     @MethodSource("seeds")
+    @Tag("full")
     void shouldTerminateNothingUntilARestoreIsConfirmed(long seed) {
         // given a backup that lacks the newest machines
         var pools = new PoolWorld(seed, 1);

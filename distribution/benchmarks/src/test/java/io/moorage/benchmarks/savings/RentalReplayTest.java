@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.moorage.benchmarks.savings.Workload.BatchTask;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -22,6 +23,8 @@ class RentalReplayTest {
     }
 
     @Test
+    @Tag("full")
+    @Tag("simulation")
     void shouldCostLessThanFixedMachinesForThePeak() {
         var workload = new WorkloadGenerator(1, Duration.ofHours(1)).generate(0, 40);
 
