@@ -83,6 +83,17 @@ class NodePoolVerbsTest {
     }
 
     @Test
+    void shouldWarnOfLeftMachinesAfterAForcedRemoval() {
+        var path = "/moorage/v1/workloads/pool/burst";
+        master.answer("GET " + path, 200, "{\"id\":\"burst\",\"state\":\"STOPPING\"}");
+        master.answer("GET " + path, 404, "{}");
+        master.answer("DELETE " + path, 200, "{}");
+
+        assertThat(terminal.run("rm", "pool:burst", "--force").output()).contains("Check at the provider");
+        assertThat(master.requests()).contains("DELETE " + path + "?force=true");
+    }
+
+    @Test
     void shouldDescribeAPoolWithItsMachines() throws IOException {
         master.answer("GET /moorage/v1/workloads/pool/burst", 200, """
                 {"kind":"pool","id":"burst","role":"*","state":"READY","message":""}""");

@@ -35,7 +35,25 @@ final class NodePool extends WorkloadReport {
                 .path("machines");
         ((ObjectNode) json()).set("machines", machines);
         super.describe(verb);
-        verb.say(machines.isEmpty() ? "No machines." : table(verb, machines));
+        if (!machines.isEmpty()) {
+            verb.say(table(verb, machines));
+        }
+    }
+
+    /** Removes the pool at once if its provider cannot list machines. Returns whether it did; otherwise the pool is stopping. */
+    boolean abandon(Verb verb) {
+        var path = MasterClient.path("/moorage/v1/workloads", kind(), id()) + "?force=true";
+        var response = client().master()
+                .delete(path)
+                .orFail(
+                        "Cannot remove '%s'.".formatted(label()),
+                        "Inspect it with 'moor describe %s'.".formatted(label()));
+        if (client().find(id()).isPresent()) {
+            return false;
+        }
+        verb.answer(response.json());
+        verb.say("Removed %s. Check at the provider that none of its machines is left.".formatted(label()));
+        return true;
     }
 
     private Table table(Verb verb, JsonNode machines) {

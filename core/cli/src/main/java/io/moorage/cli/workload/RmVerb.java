@@ -1,6 +1,7 @@
 package io.moorage.cli.workload;
 
 import io.moorage.cli.client.ExitCode;
+import io.moorage.cli.client.FailedException;
 import io.moorage.cli.client.Surroundings;
 import io.moorage.cli.command.AskingVerb;
 import io.moorage.cli.volumes.VolumeCommands;
@@ -20,6 +21,9 @@ public final class RmVerb extends AskingVerb {
     @Option(names = "--detach", description = "do not wait while the workload is stopping")
     private boolean detach;
 
+    @Option(names = "--force", description = "give up on a stopping node pool whose provider cannot list its machines")
+    private boolean force;
+
     public RmVerb(Surroundings surroundings) {
         super(surroundings);
     }
@@ -29,6 +33,15 @@ public final class RmVerb extends AskingVerb {
         var resolver = new WorkloadResolver(master());
         var found = resolver.findIfPresent(
                 id, report -> true, () -> ServiceGroup.find(master(), id).isPresent());
+        if (force && found.isPresent()) {
+            if (!(NodePool.orOther(found.get()) instanceof NodePool pool)) {
+                throw FailedException.usage(
+                        "Cannot remove '%s'.".formatted(id), "--force applies only to node pools.", "Leave it out.");
+            }
+            if (pool.abandon(this)) {
+                return ExitCode.OK;
+            }
+        }
         var volumes = new VolumeCommands(this, master());
         if (found.isEmpty() && purge && volumes.hasKept(id)) {
             volumes.destroy(id);

@@ -42,7 +42,10 @@ public final class ReportFollower extends Follower<Optional<WorkloadReport>> {
                     "'%s' has failed.".formatted(workload.label()),
                     workload.progress()
                             + (stderr.isEmpty() ? "" : "\nLast lines of stderr:\n  " + String.join("\n  ", stderr)),
-                    "Read the output with 'moor logs %s --stderr'.".formatted(workload.label()));
+                    workload.kind().equals("pool")
+                            ? "Correct the definition and run it again, or remove it with 'moor rm %s'."
+                                    .formatted(workload.label())
+                            : "Read the output with 'moor logs %s --stderr'.".formatted(workload.label()));
         }
         verb.say(workload.label() + ": " + workload.progress());
         return workload;
