@@ -4,11 +4,11 @@ import { humanize } from '../format';
 export type Tone = 'good' | 'bad' | 'warn' | 'info' | 'neutral';
 
 const STATUSES: [Tone, string[]][] = [
-  ['good', ['running', 'ready', 'healthy', 'succeeded', 'success', 'connected', 'active', 'leader', 'ok']],
+  ['good', ['running', 'ready', 'healthy', 'succeeded', 'success', 'connected', 'active', 'busy', 'leader', 'ok']],
   ['bad', ['failed', 'failure', 'failing', 'error', 'lost', 'dropped', 'gone', 'unreachable', 'unhealthy', 'disconnected', 'crashing', 'stuck', 'critical']],
   ['warn', ['waiting', 'queued', 'delayed', 'degraded', 'paused', 'draining', 'maintenance', 'killing', 'restarting', 'unschedulable', 'limited', 'warning']],
   ['warn', ['awaiting promotion']],
-  ['info', ['staging', 'starting', 'deploying', 'scaling', 'updating', 'loading', 'live', 'removing', 'stopping']],
+  ['info', ['staging', 'starting', 'deploying', 'scaling', 'updating', 'loading', 'live', 'removing', 'stopping', 'terminating']],
 ];
 
 export const statusTone = (status: string): Tone => STATUSES.find(([, words]) => words.includes(humanize(status)))?.[0] ?? 'neutral';

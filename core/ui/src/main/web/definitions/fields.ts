@@ -3,14 +3,14 @@ import catalog from '../../../../../cli/src/main/resources/io/moorage/cli/worklo
 import { ExactNumber } from '../data/exact-number';
 import type { Tree } from './syntax';
 
-export type Format = keyof typeof catalog;
+export type Format = keyof typeof catalog | 'pool';
 
 /** Nested keys, or a type for every value below the key. */
 type Fields = string | { [key: string]: Fields } | undefined;
 
 // A workflow's step also has the fields of a job.
 const { kind: _kind, steps, parameters: _parameters, ...job } = catalog.batch;
-const FORMATS: Record<Format, Fields> = { ...catalog, batch: { ...catalog.batch, steps: { ...steps, ...job } } };
+const FORMATS: Record<Format, Fields> = { ...catalog, batch: { ...catalog.batch, steps: { ...steps, ...job } }, pool: { id: 'text', role: 'text' } };
 
 /** Excludes leading zeros: 010 is eight in YAML 1.1 and ten in YAML 1.2. */
 export const NUMBER = /^[-+]?((0|[1-9]\d{0,30})(\.\d{0,30})?|\.\d{1,30})([eE][-+]?\d{1,3})?$/;

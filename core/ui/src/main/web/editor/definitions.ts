@@ -1,6 +1,6 @@
 /** How the definitions of each kind of workload are read, validated and stored. */
 import { batchPath, storedPath } from '../batches/api';
-import { ApiError, call, withQuery } from '../data/http';
+import { ApiError, apiPath, call, withQuery } from '../data/http';
 import type { Format } from '../definitions/fields';
 import { jobPath } from '../jobs/api';
 import { servicePath } from '../services/api';
@@ -42,13 +42,17 @@ const postWithRevision =
   (definition, { base, ...query }) =>
     call<Stored>('POST', withQuery(path, { revision: base?.revision, ...query }), definition);
 
-/** The batch framework has no revisions, so the definition is compared just before it is replaced. */
-async function replace(path: string, definition: Definition, { base, dryRun }: WriteOptions): Promise<Stored> {
+/** Batch definitions and pools have no revisions, so the definition is compared just before it is replaced. */
+async function requireUnchanged(path: string, noun: string, base?: Stored): Promise<void> {
   const current = await call<Stored>('GET', path).catch((error: unknown) => {
     if (!(error instanceof ApiError && error.status === 404)) throw error;
   });
-  if (current && !base) throw new ApiError(409, { message: "Field 'id': a stored workflow has this ID. Edit that one, or choose another ID." });
+  if (current && !base) throw new ApiError(409, { message: `Field 'id': a ${noun} has this ID. Edit that one, or choose another ID.` });
   if (!same(current?.definition, base?.definition)) throw new ApiError(412, { message: 'The definition has changed.' });
+}
+
+async function replace(path: string, definition: Definition, { base, dryRun }: WriteOptions): Promise<Stored> {
+  await requireUnchanged(path, 'stored workflow', base);
   return call<Stored>('PUT', withQuery(path, { dryRun }), definition);
 }
 
@@ -141,7 +145,31 @@ const stored: DefinitionKind = {
   },
 };
 
-export const KINDS = { service, pod, cron, batch, workflow, stored };
+const pool: DefinitionKind = {
+  title: 'Node pool',
+  format: 'pool',
+  page: 'pools',
+  list: ['Node pools', '#/pools'],
+  idField: 'id',
+  readPath: (id) => apiPath('workloads', 'pool', id),
+  async write(definition, { base, dryRun }) {
+    const post = (query: { dryRun?: boolean }) => call<{ id: string; created: boolean }>('POST', withQuery(apiPath('workloads', 'pool'), query), definition);
+    const { id, created } = await post({ dryRun: true });
+    if (base || !created) await requireUnchanged(pool.readPath(id), 'node pool', base);
+    if (!dryRun) await post({});
+    return { definition };
+  },
+  template: {
+    id: 'burst',
+    provider: 'local',
+    types: [{ name: 'small', resources: { cpus: 1, mem: 1024 }, pricePerHour: 0.05 }],
+    min: 0,
+    max: 3,
+    idleSeconds: 300,
+  },
+};
+
+export const KINDS = { service, pod, cron, batch, workflow, stored, pool };
 
 /** As with `moor run`, a new batch definition that has parameters is stored and not run. */
 export const actualKind = (kind: DefinitionKind, definition: Definition, base?: Stored): DefinitionKind =>

@@ -5,6 +5,7 @@ import { Loaded, Loading, Notice, PageHeader, lazy } from '../components';
 import { useIdentity, useRights } from '../data/rights';
 import { type Result, useData } from '../data/use-data';
 import { href, useQuery } from '../shell/router';
+import { useHasPools } from '../workloads/catalog';
 import { type Definition, type DefinitionKind, KINDS, type Stored } from './definitions';
 import { isObject } from './json';
 
@@ -70,7 +71,8 @@ export function CreatePage() {
   const [source] = useQuery('from');
   const kind = new Map(Object.entries(KINDS)).get(name) ?? KINDS.service;
   const { changesKind } = useRights();
-  const offered = Object.entries(KINDS).filter(([, { format }]) => changesKind(format));
+  const hasPools = useHasPools();
+  const offered = Object.entries(KINDS).filter(([, { format }]) => changesKind(format) && (hasPools || format !== 'pool'));
   if (source) return <ClonePage key={name + source} kind={kind} id={source} />;
   return (
     <>

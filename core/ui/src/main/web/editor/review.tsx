@@ -36,7 +36,7 @@ export function ReviewDialog({ kind, base, accepted: { definition, preview }, on
       onClose={onClose}
     >
       <p class="muted">
-        {base ? 'These are the differences from the current definition.' : 'This is the complete definition, including defaults.'}
+        {base ? 'These are the differences from the current definition.' : `This is the complete definition${kind.format === 'pool' ? '' : ', including defaults'}.`}
       </p>
       <CodeView label="Changes" value={preview.definition} before={base?.definition} />
       {!!preview.corrected?.length && <p>Corrected steps: {preview.corrected.join(', ')}. The steps that depend on them lose their results.</p>}

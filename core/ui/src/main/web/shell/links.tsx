@@ -2,7 +2,7 @@
 import type { Subject, TaskRow } from '../schema';
 import { href } from './router';
 
-const AREA_OF_KIND = new Map(Object.entries({ service: 'services', pod: 'pods', cron: 'jobs', batch: 'batches' }));
+const AREA_OF_KIND = new Map(Object.entries({ service: 'services', pod: 'pods', cron: 'jobs', batch: 'batches', pool: 'pools' }));
 
 export function workloadHref(kind: string, id: string): string {
   const area = AREA_OF_KIND.get(kind);

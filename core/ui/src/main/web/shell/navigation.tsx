@@ -5,6 +5,7 @@ import {
   Boxes,
   CalendarClock,
   ChartColumn,
+  Cloud,
   Cpu,
   Globe,
   HardDrive,
@@ -25,7 +26,7 @@ import { Icon } from '../components';
 import { type UserRights, useRights } from '../data/rights';
 import { totalCount, useSummary } from '../data/summary';
 import { formatNumber } from '../format';
-import { useCatalog } from '../workloads/catalog';
+import { useCatalog, useHasPools } from '../workloads/catalog';
 import { href, useRoute } from './router';
 
 interface Area {
@@ -35,7 +36,7 @@ interface Area {
   /** Starts a group. */
   heading?: string;
   /** Whether the page has anything that the user may view. */
-  shown?: (rights: UserRights) => boolean;
+  shown?: (rights: UserRights, hasPools: boolean) => boolean;
 }
 
 const ofKind = (kind: string) => (rights: UserRights) => rights.viewsKind(kind);
@@ -54,6 +55,7 @@ const AREAS: Area[] = [
   { area: 'workloads', title: 'All workloads', icon: Boxes },
   { area: 'tasks', title: 'Tasks', icon: Box },
   { area: 'agents', title: 'Agents', icon: Server, heading: 'Cluster' },
+  { area: 'pools', title: 'Node pools', icon: Cloud, shown: (_, hasPools) => hasPools },
   { area: 'roles', title: 'Roles', icon: Users, shown: ofRoles },
   { area: 'shares', title: 'Shares', icon: Scale, shown: ofRoles },
   { area: 'frameworks', title: 'Frameworks', icon: Blocks },
@@ -80,12 +82,13 @@ export function Navigation() {
   const [first, id] = useRoute().parts;
   const current = currentArea(first, id);
   const rights = useRights();
+  const hasPools = useHasPools();
   return (
     <nav aria-label="Pages">
       {AREAS.map(({ area, title, icon, heading, shown }) => (
         <>
           {heading && <small>{heading}</small>}
-          {(shown?.(rights) ?? true) && (
+          {(shown?.(rights, hasPools) ?? true) && (
             <a href={href([area])} aria-current={area === current ? 'page' : undefined}>
               <Icon icon={icon} />
               <span class="spacer">{title}</span>

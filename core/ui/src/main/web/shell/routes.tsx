@@ -16,6 +16,8 @@ import { OverviewPage } from '../overview/page';
 import { ProblemsPage } from '../overview/problems';
 import { PluginPage } from '../plugins/frame';
 import { PluginsPage } from '../plugins/list';
+import { PoolsPage } from '../pools/list';
+import { PoolPage } from '../pools/page';
 import { RolesPage } from '../roles/list';
 import { RolePage } from '../roles/page';
 import { SharesPage } from '../roles/shares';
@@ -67,6 +69,9 @@ export function Page({ parts: [area, id, child] }: { parts: string[] }) {
       return id && child ? <TaskPage frameworkId={id} taskId={child} /> : <TasksPage />;
     case 'agents':
       return id ? <AgentPage id={id} /> : <AgentsPage />;
+    case 'pools':
+      if (id && child === 'edit') return <EditPage kind={KINDS.pool} id={id} />;
+      return id ? <PoolPage id={id} /> : <PoolsPage />;
     case 'roles':
       return id ? <RolePage name={id} /> : <RolesPage />;
     case 'shares':

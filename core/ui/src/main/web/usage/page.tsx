@@ -3,6 +3,7 @@ import { Loaded, Notice, PageHeader, Stat, Tabs } from '../components';
 import { type Query, withQuery } from '../data/http';
 import { useData } from '../data/use-data';
 import { formatDuration, formatPercent, formatTime } from '../format';
+import { MachineCosts } from '../pools/costs';
 import type { UsageReport } from '../schema';
 import { href, useRoute } from '../shell/router';
 import { costTitle, formatAmount, hoursColumns, oversizedColumns } from './columns';
@@ -81,6 +82,7 @@ export function UsagePage() {
             <Totals summary={summary} />
             <SeriesCharts query={scope} />
             <Reports summary={summary} query={{ ...scope, prices }} />
+            {!workload && <MachineCosts from={summary.from} to={summary.to} role={role} />}
           </>
         )}
       </Loaded>

@@ -38,6 +38,7 @@ class ConsoleTourTest extends PageTest {
             "usage-recent-evictions",
             "engine-events",
             "plugins",
+            "pool-machines",
             "rules-launch-policy",
             "rules-reserved-ids",
             "rules-acls",
@@ -66,8 +67,12 @@ class ConsoleTourTest extends PageTest {
                         "cpus:8;mem:8192",
                         "--prices",
                         "cpus=0.04,mem=0.005,currency=USD"),
-                "engines");
+                "engines",
+                "pools");
         new SampleWork(up).submit();
+        up.api().post("/moorage/v1/workloads/pool", """
+                {"id": "burst", "provider": "local", "max": 1,
+                 "types": [{"name": "small", "resources": {"cpus": 0.01, "mem": 1}, "pricePerHour": 0.05}]}""");
     }
 
     @Test
@@ -132,6 +137,7 @@ class ConsoleTourTest extends PageTest {
         pages.put("stored", "/stored/report");
         pages.put("step", "/batches/release--test");
         pages.put("engine", "/workloads/engine/training");
+        pages.put("pool", "/pools/burst");
         pages.put("task", "/tasks/" + frameworkId + "/" + task.path("id").asText());
         pages.put("agent", "/agents/" + task.path("agentId").asText());
         pages.put("role", "/roles/shop");
@@ -140,7 +146,7 @@ class ConsoleTourTest extends PageTest {
         pages.put("pod-edit", "/pods/%2Fshop%2Fcache/edit");
         pages.put("job-edit", "/jobs/extract/edit");
         pages.put("clone", "/create?kind=service&from=%2Fshop%2Fsearch");
-        for (var kind : List.of("service", "pod", "cron", "batch", "workflow", "stored")) {
+        for (var kind : List.of("service", "pod", "cron", "batch", "workflow", "stored", "pool")) {
             pages.put("create-" + kind, "/create?kind=" + kind);
         }
         pages.put("not-found", "/nowhere");

@@ -95,6 +95,10 @@ components:
       properties:
         running: {type: integer}
         unhealthy: {type: integer}
+        provider: {type: string, description: Of a node pool.}
+        min: {type: integer}
+        max: {type: integer}
+        costPerHour: {type: string}
         failed: {type: integer}
         steps: {type: integer}
         revocable: {type: string, enum: ['true']}
