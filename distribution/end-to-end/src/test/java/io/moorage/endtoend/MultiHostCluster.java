@@ -44,14 +44,21 @@ final class MultiHostCluster {
 
     /** Creates the hosts. The directory's path must be short, because it will hold Unix sockets. */
     MultiHostCluster(Path directory) throws IOException, InterruptedException {
+        this(directory, 0);
+    }
+
+    /** Also creates hosts on which nothing is started. */
+    MultiHostCluster(Path directory, int spareHosts) throws IOException, InterruptedException {
+        var names = new ArrayList<>(HOSTS);
+        IntStream.rangeClosed(1, spareHosts).forEach(number -> names.add("spare" + number));
         this.directory = directory;
         // Tasks run as the team's user, who must be able to reach the sandboxes.
         Files.setPosixFilePermissions(directory, PosixFilePermissions.fromString("rwxr-xr-x"));
         AuthorShell.linkBuild(directory.resolve("moorage"));
-        namespaces = new CabledHosts(HOSTS.toArray(String[]::new));
-        network = new FaultNetwork(namespaces.namespacePrefix(), HOSTS);
-        for (int i = 0; i < HOSTS.size(); i++) {
-            hosts.add(host(HOSTS.get(i), HOSTS.get(i), CabledHosts.address(i)).with("MOOR_NO_CACHE", "1"));
+        namespaces = new CabledHosts(names.toArray(String[]::new));
+        network = new FaultNetwork(namespaces.namespacePrefix(), names);
+        for (int i = 0; i < names.size(); i++) {
+            hosts.add(host(names.get(i), names.get(i), CabledHosts.address(i)).with("MOOR_NO_CACHE", "1"));
         }
         operator = client("operator");
         team = client("team");
@@ -173,7 +180,11 @@ final class MultiHostCluster {
     }
 
     List<TestHost> agents() {
-        return hosts.subList(3, hosts.size());
+        return hosts.subList(3, HOSTS.size());
+    }
+
+    List<TestHost> spareHosts() {
+        return hosts.subList(HOSTS.size(), hosts.size());
     }
 
     /** Returns a shell with a saved, unrestricted token. */

@@ -85,6 +85,7 @@ class MultiHostTest {
                         .contains("rank 0 of 4: the sum is 10", "rank 3 of 4: the sum is 10");
             case "nightly.json" -> checkCronJob(run);
             case "pod.json" -> checkPod(run);
+            case "pool.yaml" -> checkPool(run);
             case "revocable.json" ->
                 assertThat(team.output(run + "; moor logs spare"))
                         .contains("task 0 has OOM score 1000", "task 3 has OOM score 1000");
@@ -134,6 +135,16 @@ class MultiHostTest {
 
         team.await(request("clock", "-i"), "200 OK", " UTC ");
         remove("/v2/pods/clock");
+    }
+
+    private static void checkPool(String run) {
+        assertThat(team.run(run).output()).contains("No plugin that you may use serves it");
+        cluster.operator().output(run);
+        api.create("/moorage/v1/batch", """
+                {"id": "rented", "tasks": ["echo in the cloud"], "cpus": 1, "mem": 32, "constraints": [["rack", "IS", "cloud"]]}""");
+        team.await("moor logs rented", "in the cloud");
+        assertThat(cluster.operator().output("moor describe burst; moor rm burst"))
+                .containsPattern("burst-\\S+ +small");
     }
 
     private static void checkShop() {
