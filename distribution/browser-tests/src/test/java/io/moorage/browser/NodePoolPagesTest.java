@@ -25,7 +25,7 @@ class NodePoolPagesTest extends DetailPageTest {
 
     @BeforeAll
     static void startUp() throws IOException {
-        start(List.of("--resources", "cpus:1;mem:256"), "pools");
+        startWithAllPlugins(List.of("--resources", "cpus:1;mem:256"));
     }
 
     @Test

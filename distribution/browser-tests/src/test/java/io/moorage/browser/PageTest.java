@@ -39,13 +39,22 @@ abstract class PageTest {
 
     /** Starts the browser, and {@code up} with these flags and with frameworks besides services, cron and batch. */
     static void start(List<String> flags, String... moreFrameworks) throws IOException {
+        var frameworks = Stream.concat(Stream.of("marathon-like", "chronos-like", "batch"), Stream.of(moreFrameworks));
+        startWith(flags, frameworks.toArray(String[]::new));
+    }
+
+    /** Does the same with all of the launcher's frameworks and node providers. */
+    static void startWithAllPlugins(List<String> flags) throws IOException {
+        startWith(flags);
+    }
+
+    private static void startWith(List<String> flags, String... frameworks) throws IOException {
         var executable = Chromium.find();
         assumeTrue(executable.isPresent(), "Chromium is not installed (Debian and Ubuntu: apt-get install chromium).");
         assumeTrue(pageIsBuilt(), "The user interface was built without Node and npm; see core/ui/README.md.");
         PlaywrightAssertions.setDefaultAssertionTimeout(ASSERTION_MILLIS);
         chromium = new Chromium(executable.get());
-        var frameworks = Stream.concat(Stream.of("marathon-like", "chronos-like", "batch"), Stream.of(moreFrameworks));
-        up = new LocalCluster(frameworks.toArray(String[]::new)).start(flags.toArray(String[]::new));
+        up = new LocalCluster(frameworks).start(flags.toArray(String[]::new));
     }
 
     /** The plain page has no file beside its index. */
