@@ -60,12 +60,7 @@ class ConsoleTourTest extends PageTest {
     @BeforeAll
     static void startUp() throws Exception {
         startWithAllPlugins(List.of(
-                        "--agents",
-                        "2",
-                        "--resources",
-                        "cpus:8;mem:8192",
-                        "--prices",
-                        "cpus=0.04,mem=0.005,currency=USD"));
+                "--agents", "2", "--resources", "cpus:8;mem:8192", "--prices", "cpus=0.04,mem=0.005,currency=USD"));
         new SampleWork(up).submit();
         up.api().post("/moorage/v1/workloads/pool", """
                 {"id": "burst", "provider": "local", "max": 1,
