@@ -40,6 +40,9 @@ class NodePoolPagesTest extends DetailPageTest {
         assertThat(page.locator("main")).containsText("No machines.");
 
         up.api().post("/moorage/v1/batch", json("{'id':'big','tasks':['sleep 600'],'cpus':2,'mem':16,'role':'lab'}"));
+        up.await(
+                "the task runs",
+                () -> up.api().get("/moorage/v1/pools/machines").toString().contains("BUSY"));
         assertThat(row("small")).containsText("busy");
         screenshot("node-pool");
 
