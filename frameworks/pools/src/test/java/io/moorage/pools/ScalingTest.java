@@ -38,6 +38,17 @@ final class ScalingTest {
     }
 
     @Test
+    void shouldNotRentAgainWhileANewAgentIsAdmittedButNotConnected() {
+        pools.waiting = 1;
+        pools.start("'max': 5");
+        pools.agent(pools.creates.getFirst().machineId(), RentedAgent.State.DISCONNECTED, false);
+        pools.run(20);
+        assertThat(pools.creates).hasSize(1);
+        pools.run(20);
+        assertThat(pools.creates).hasSize(2);
+    }
+
+    @Test
     void shouldDeleteAnIdleMachineOnlyOnceItsAgentIsGone() {
         var id = pools.startWithMachine();
         pools.agent(id, RentedAgent.State.ACTIVE, true);

@@ -22,6 +22,9 @@ record Reconciler(Fleet fleet, ProviderCalls calls, Turn turn, Pool pool) {
     /** A create call can take effect until its timeout, and the machine appears in lists some time after that. */
     static final Duration TOMBSTONE = NodeProvider.TIMEOUT.multipliedBy(2).plus(LIST_LAG_MAX);
 
+    /** How long a new agent may be admitted but not connected. */
+    private static final Duration CONNECT_MAX = Duration.ofSeconds(30);
+
     static final Duration DISCONNECTED_MAX = Duration.ofMinutes(15);
     static final Duration DRAIN_MAX = Duration.ofHours(1);
     private static final Duration INTERRUPTION_GRACE = Duration.ofSeconds(60);
@@ -72,6 +75,12 @@ record Reconciler(Fleet fleet, ProviderCalls calls, Turn turn, Pool pool) {
         var now = turn.now();
         var health = fleet.watch(pool).health;
         var type = rental.type().orElse("");
+        var watch = fleet.watch(rental);
+        if (rental.starting()
+                && watch.is(RentedAgent.State.DISCONNECTED)
+                && !watch.hasBeen(RentedAgent.State.DISCONNECTED, CONNECT_MAX, now)) {
+            return; // The survey does not count the agent as supply yet, so the machine must still count as starting.
+        }
         if (fleet.agent(rental).isPresent()) {
             if (rental.starting()) {
                 health.succeeded(ProviderHealth.Step.JOIN, type);
