@@ -39,6 +39,7 @@ class ConsoleTourTest extends PageTest {
             "engine-events",
             "plugins",
             "pool-machines",
+            "pool-events",
             "rules-launch-policy",
             "rules-reserved-ids",
             "rules-acls",
