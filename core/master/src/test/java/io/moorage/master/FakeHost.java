@@ -31,6 +31,7 @@ final class FakeHost implements AutoCloseable {
 
     private final HostedScheduler scheduler;
     private final WebSocket socket;
+    private CompletableFuture<?> lastSend = CompletableFuture.completedFuture(null);
 
     private FakeHost(int port, SchedulerFactory factory) {
         scheduler = new HostedScheduler(factory, Map.of());
@@ -82,9 +83,14 @@ final class FakeHost implements AutoCloseable {
     }
 
     void sayRaw(byte[] bytes) {
-        socket.sendBinary(ByteBuffer.wrap(bytes), true)
-                .orTimeout(10, TimeUnit.SECONDS)
-                .join();
+        send(bytes).orTimeout(10, TimeUnit.SECONDS).join();
+    }
+
+    /** Queues the message, because the JDK's client fails a send that begins before the previous one has completed. */
+    private synchronized CompletableFuture<WebSocket> send(byte[] bytes) {
+        var sent = lastSend.thenCompose(previous -> socket.sendBinary(ByteBuffer.wrap(bytes), true));
+        lastSend = sent.exceptionally(closedByMaster -> socket);
+        return sent;
     }
 
     void sayText(String text) {
@@ -162,8 +168,7 @@ final class FakeHost implements AutoCloseable {
         }
 
         private void reply(FromHost message) {
-            socket.sendBinary(ByteBuffer.wrap(HostProtocol.FROM_HOST.encode(message)), true)
-                    .exceptionally(error -> socket);
+            send(HostProtocol.FROM_HOST.encode(message)).exceptionally(error -> socket);
         }
 
         @Override
