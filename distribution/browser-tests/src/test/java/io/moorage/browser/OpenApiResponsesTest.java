@@ -168,7 +168,7 @@ class OpenApiResponsesTest {
     @Test
     void shouldDocumentEveryPrefixAndMethodOfThePlugins() throws Exception {
         var documented = pluginPaths().stream().map(path -> ROOT + path).toList();
-        assertThat(api.get("/plugins").get("plugins")).hasSize(4);
+        assertThat(api.get("/plugins").get("plugins")).hasSize(5);
         for (var plugin : api.get("/plugins").get("plugins")) {
             plugin.get("paths")
                     .valueStream()

@@ -33,12 +33,14 @@ class PoolWorldsTest {
 
     @Test
     @Tag("full")
+    @Tag("simulation")
     void shouldLeakNoMachineWithFreshSeeds() {
         Seeds.fresh(Duration.ofSeconds(10)).forEach(seed -> runWithFaults(new PoolWorld(seed, 3)));
     }
 
     @Test
     @Tag("full")
+    @Tag("simulation")
     void shouldDetectTheLeakOfAnUntaggedMachine() {
         assertThatThrownBy(() -> {
                     for (long seed = 1; seed <= 10; seed++) {
@@ -59,6 +61,7 @@ class PoolWorldsTest {
     @ParameterizedTest
     @MethodSource("seeds")
     @Tag("full")
+    @Tag("simulation")
     void shouldTerminateNothingUntilARestoreIsConfirmed(long seed) {
         // given a backup that lacks the newest machines
         var pools = new PoolWorld(seed, 1);
