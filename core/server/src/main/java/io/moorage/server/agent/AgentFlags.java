@@ -17,6 +17,7 @@ import java.util.Optional;
  * @param http where its own endpoints listen; port 0 takes a free one
  * @param clusterSecret by which it makes its certificate itself; others join by a token
  * @param authenticate whether callers at its own port are asked who they are; always where it has a certificate
+ * @param taskJavaHome the {@code JAVA_HOME} of process tasks
  * @param switchUser whether processes run as the users that their commands name, where the agent is root
  * @param capCpus whether tasks have no more processors than they ask for
  * @param reclaim whether the unused requests of tasks are offered as revocable resources
@@ -38,6 +39,7 @@ public record AgentFlags(
         SandboxRetention retention,
         ExecutorTimeouts executors,
         StallTimeouts stalls,
+        Path taskJavaHome,
         boolean switchUser,
         boolean capCpus,
         boolean reclaim,

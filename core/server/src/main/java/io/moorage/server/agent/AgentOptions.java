@@ -142,6 +142,13 @@ public final class AgentOptions {
             description = "fail a download that receives nothing for this long (default: ${DEFAULT-VALUE})")
     private long fetchStall = StallTimeouts.DEFAULT.fetch().toSeconds();
 
+    @Option(
+            names = "--task-java-home",
+            paramLabel = "DIR",
+            converter = JavaHome.class,
+            description = "the JAVA_HOME of process tasks (default: the agent's own Java)")
+    private Optional<Path> taskJavaHome = Optional.empty();
+
     @Mixin
     private ExecutorOptions executors = new ExecutorOptions();
 
@@ -171,6 +178,7 @@ public final class AgentOptions {
                 retention(),
                 executors.timeouts(),
                 stalls(),
+                taskJavaHome.orElse(Path.of(System.getProperty("java.home"))),
                 switchUser,
                 capCpus,
                 reclaim,

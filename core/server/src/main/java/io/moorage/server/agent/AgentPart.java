@@ -58,8 +58,7 @@ public final class AgentPart {
         var environment = new TreeMap<String, String>();
         environment.put("PATH", System.getenv().getOrDefault("PATH", "/usr/local/bin:/usr/bin:/bin"));
         environment.put("LANG", System.getenv().getOrDefault("LANG", "C.UTF-8"));
-        // The Java that runs us is there for sure, and the examples use it.
-        environment.put("JAVA_HOME", System.getProperty("java.home"));
+        environment.put("JAVA_HOME", flags.taskJavaHome().toString());
         MasterAddress http = flags.http();
         Optional<Path> identity = identity(surroundings, flags, data);
         var settings = new AgentSettings(
