@@ -72,6 +72,8 @@ final class MachineInvariant {
                     throw world.broken("I28: pool '%s' terminates the foreign machine '%s'.".formatted(pool, id));
                 }
                 requireIdle(machine, "terminated");
+                // The call can take effect at any time, so the machine cannot stay if its agent still joins.
+                expendable.add(id);
             });
         }
     }

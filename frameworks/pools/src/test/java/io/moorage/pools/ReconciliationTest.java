@@ -3,6 +3,7 @@ package io.moorage.pools;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.moorage.api.machine.Machine;
+import io.moorage.api.machine.NodeProvider;
 import io.moorage.api.machine.ProviderCall;
 import io.moorage.api.machine.ProviderException;
 import io.moorage.api.machine.RentedAgent;
@@ -75,6 +76,31 @@ final class ReconciliationTest {
         pools.run(20);
         assertThat(pools.deletes).containsExactly("p-other");
         assertThat(pools.machines().findValuesAsText("type")).containsExactly("small");
+    }
+
+    @Test
+    void shouldMarkTheAgentOfAnUnknownMachineGoneOnlyIfItIsLostAndNoListShowsIt() {
+        pools.agent("p-small-aaaaaaaaaaaa", RentedAgent.State.ACTIVE, true);
+        pools.start("'max': 2, 'idleSeconds': 10");
+        pools.run(400);
+        pools.agent("p-small-aaaaaaaaaaaa", RentedAgent.State.DISCONNECTED, false);
+        pools.run(280);
+        assertThat(pools.retirements()).isEmpty();
+        pools.run(60);
+        assertThat(pools.retirements()).containsExactly(Retirement.GONE);
+    }
+
+    @Test
+    void shouldCountAMachineTowardsTheMaximumWhileItsCreateCallMayTakeEffect() {
+        pools.failCalls(ProviderCall.CreateMachine.class, ProviderException.Kind.UNKNOWN);
+        pools.waiting = 1;
+        pools.start("'max': 1");
+        pools.run((int) NodeProvider.TIMEOUT.toSeconds());
+        assertThat(pools.deletes).hasSize(1);
+        assertThat(pools.creates).containsOnly(pools.creates.getFirst());
+        pools.fault = call -> Optional.empty();
+        pools.run(60);
+        assertThat(pools.cloud).hasSize(1);
     }
 
     @Test

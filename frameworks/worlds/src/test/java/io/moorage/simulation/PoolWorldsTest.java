@@ -41,6 +41,13 @@ class PoolWorldsTest {
     @Test
     @Tag("full")
     @Tag("simulation")
+    void shouldDrainAMachineThatJoinsAfterItsDeletionWasRequested() {
+        runWithFaults(new PoolWorld(11621749703515L, 3));
+    }
+
+    @Test
+    @Tag("full")
+    @Tag("simulation")
     void shouldDetectTheLeakOfAnUntaggedMachine() {
         assertThatThrownBy(() -> {
                     for (long seed = 1; seed <= 10; seed++) {

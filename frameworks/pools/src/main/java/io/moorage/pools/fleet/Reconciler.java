@@ -37,7 +37,14 @@ record Reconciler(Fleet fleet, ProviderCalls calls, Turn turn, Pool pool) {
                 agent.machineId(), agent, (one, other) -> one.state() == RentedAgent.State.DISCONNECTED ? other : one));
         for (var machine : listing().machines().values()) {
             if (listing().showsAlive(machine.id()) && fleet.rental(machine.id()).isEmpty()) {
-                fleet.put(Rental.found(machine, pool.spec(), turn.now()));
+                fleet.put(Rental.found(machine.id(), pool.spec(), turn.now()).reported(machine, true));
+            }
+        }
+        for (var agent : byMachine.values()) {
+            // A machine that is newer than a restored backup can end before any list shows it.
+            if (agent.state() == RentedAgent.State.DISCONNECTED
+                    && fleet.rental(agent.machineId()).isEmpty()) {
+                fleet.put(Rental.found(agent.machineId(), pool.spec(), turn.now()));
             }
         }
         for (var rental : fleet.rentals(pool)) {

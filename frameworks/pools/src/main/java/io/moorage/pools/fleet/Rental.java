@@ -1,6 +1,7 @@
 package io.moorage.pools.fleet;
 
 import io.moorage.api.machine.Machine;
+import io.moorage.api.machine.NodeProvider;
 import io.moorage.pools.model.PoolSpec;
 import io.moorage.pools.model.PoolType;
 import java.time.Instant;
@@ -34,7 +35,7 @@ public record Rental(
         /** The machine may or may not exist. */
         REQUESTED,
         STARTING,
-        /** The provider lists the machine, but no request for it is stored. Its agent may still connect. */
+        /** The provider or an agent names the machine, but no request for it is stored. */
         FOUND,
         JOINED,
         /** The machine must be deleted. */
@@ -60,12 +61,12 @@ public record Rental(
     }
 
     /** A machine of an unknown type counts at the highest price, so that the budget holds. */
-    static Rental found(Machine machine, PoolSpec pool, Instant now) {
-        var type = pool.typeOf(machine.id());
+    static Rental found(String id, PoolSpec pool, Instant now) {
+        var type = pool.typeOf(id);
         var priced =
                 type.orElseGet(() -> Collections.max(pool.types(), Comparator.comparingDouble(PoolType::pricePerHour)));
         return new Rental(
-                machine.id(),
+                id,
                 pool.id(),
                 type.map(PoolType::name),
                 priced.resources(),
@@ -75,13 +76,18 @@ public record Rental(
                 now.plus(pool.joinTimeout()),
                 Phase.FOUND,
                 now,
-                Optional.of(machine.providerId()),
-                true);
+                Optional.empty(),
+                false);
     }
 
-    /** Returns whether the machine may exist, and so counts towards the maximum and the budget. */
+    /** Returns whether the machine may exist. */
     public boolean live() {
         return phase != Phase.DELETED;
+    }
+
+    /** Returns whether the machine counts towards the maximum and the budget, as it does while a create call may still take effect. */
+    boolean countsAt(Instant now) {
+        return live() || (providerId.isEmpty() && now.isBefore(phaseSince.plus(NodeProvider.TIMEOUT)));
     }
 
     boolean starting() {

@@ -69,13 +69,16 @@ final class Scaler {
 
     private Supply supply(Pool pool, Instant now) {
         var machines = fleet.machines(pool);
+        var counted = fleet.rentals(pool).stream()
+                .filter(rental -> rental.countsAt(now))
+                .toList();
         return new Supply(
                 pool.spec(),
-                machines.size(),
+                counted.size(),
                 (int) machines.stream()
                         .filter(rental -> !fleet.state(rental).leaving())
                         .count(),
-                fleet.costPerHour(pool),
+                counted.stream().mapToDouble(Rental::pricePerHour).sum(),
                 machines.stream()
                         .filter(Rental::starting)
                         .map(rental -> new Supply.Starting(rental.type().orElse(""), rental.sequence()))
