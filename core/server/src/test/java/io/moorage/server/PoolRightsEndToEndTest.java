@@ -35,6 +35,7 @@ class PoolRightsEndToEndTest {
             assertThat(developer.send("GET" + POOLS)).contains("burst");
             assertThat(developer.send("DELETE" + POOLS + "/burst")).startsWith("403");
             assertThat(tenant.send("GET" + POOLS)).startsWith("403");
+            assertThat(tenant.send("GET /moorage/v1/pools/status")).endsWith("{\"renting\":true}");
             assertThat(tenant.send("GET /moorage/v1/pools/costs")).startsWith("403");
             assertThat(tenant.send("GET /moorage/v1/lists/problems"))
                     .startsWith("200")

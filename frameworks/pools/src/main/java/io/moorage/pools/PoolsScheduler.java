@@ -61,7 +61,7 @@ final class PoolsScheduler extends TurnScheduler {
 
     @Override
     protected Response answer(Turn turn, Request request) {
-        if (turn.caller().confined()) {
+        if (turn.caller().confined() && !request.path().equals(PoolRoutes.STATUS)) {
             return Answer.message(403, "Cannot use pools with a token that is confined to roles. Ask an operator.");
         }
         return KindRoutes.kindOf(request).isPresent()

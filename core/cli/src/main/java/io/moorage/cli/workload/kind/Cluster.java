@@ -88,10 +88,9 @@ public record Cluster(List<Agent> agents, MasterClient master) {
                 : Optional.empty();
     }
 
-    /** Returns false if the caller may not list the pools. */
     private boolean hasNodePool() {
-        var pools = master.get("/moorage/v1/workloads/pool");
-        return pools.ok() && !pools.json().path("workloads").isEmpty();
+        var pools = master.get("/moorage/v1/pools/status");
+        return pools.ok() && pools.json().path("renting").asBoolean();
     }
 
     /** Why no agent has room for one instance now; empty if one has. */
