@@ -15,7 +15,7 @@ import java.util.Map;
 /** The state tables of the workload library, and the state of plugins that are not on the class path. */
 final class PluginFormats {
     private static final ClassLoader PLUGINS = new URLClassLoader(
-            new URL[] {classesOf("frameworks/engines"), classesOf("plugins/cni")},
+            new URL[] {classesOf("frameworks/engines"), classesOf("frameworks/pools"), classesOf("plugins/cni")},
             PluginFormats.class.getClassLoader());
 
     private PluginFormats() {}
@@ -27,6 +27,10 @@ final class PluginFormats {
                 table("engines-cluster", record("engines.cluster.Cluster")),
                 table("engines-component", record("engines.cluster.ComponentHistory")),
                 table("engines-task", record("engines.cluster.Instance")),
+                table("pools-pool", record("pools.fleet.Pool")),
+                table("pools-machine", record("pools.fleet.Rental")),
+                table("pools-cost", record("pools.cost.CostLedger$Hour")),
+                table("pools-charged", record("pools.cost.CostLedger$Progress")),
                 plainJson("cni-namespace", record("plugin.cni.NetworkNamespace$State")));
     }
 
