@@ -146,7 +146,7 @@ document_api() { JAVA_HOME=$java_home bash "$root/distribution/launcher/scripts/
 # Builds the client jar of frameworks/$1 if its sources changed. Every client includes the Mesos driver.
 build_client() {
   local jar=$root/.build/clients/moorage-$1.jar
-  local sources=("$root/pom.xml" "$root"/frameworks/{mesos-driver,"$1"}/{pom.xml,src/main})
+  local sources=("$root/pom.xml" "$root"/{core/zookeeper,frameworks/mesos-driver,frameworks/"$1"}/{pom.xml,src/main})
   if [ ! -f "$jar" ] || [ -n "$(find "${sources[@]}" -newer "$jar" 2>/dev/null)" ]; then
     with_build_lock compile_client "$1"
   fi

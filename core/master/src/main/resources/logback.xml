@@ -17,6 +17,9 @@
   <logger name="org.apache.ratis.grpc.server" level="ERROR"/>
   <!-- Logs the bare message of any error on a connection, which can quote what the peer sent. -->
   <logger name="io.vertx.core.net.impl.ConnectionBase" level="OFF"/>
+  <!-- They log a stack trace for each attempt to connect; Moorage reports the problem once. -->
+  <logger name="org.apache.zookeeper" level="OFF"/>
+  <logger name="org.apache.curator" level="OFF"/>
   <root level="INFO">
     <appender-ref ref="STDERR"/>
   </root>

@@ -21,6 +21,9 @@
   <logger name="io.vertx.core.http.impl.HttpClientConnectionInternal" level="ERROR"/>
   <!-- Logs the bare message of any error on a connection, which can quote what the peer sent. -->
   <logger name="io.vertx.core.net.impl.ConnectionBase" level="OFF"/>
+  <!-- They log a stack trace for each attempt to connect; Moorage reports the problem once. -->
+  <logger name="org.apache.zookeeper" level="OFF"/>
+  <logger name="org.apache.curator" level="OFF"/>
   <root level="WARN">
     <appender-ref ref="err"/>
   </root>

@@ -8,6 +8,7 @@ import io.moorage.master.agents.ReachabilityLog;
 import io.moorage.master.explain.ExplainRoutes;
 import io.moorage.master.loop.LoopOutlet;
 import io.moorage.master.plugins.allocator.AllocatorHost;
+import io.moorage.master.zookeeper.LeaderPublication;
 import java.time.Instant;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
@@ -38,6 +39,7 @@ final class EffectRouter implements LoopOutlet {
         features.replication.began(epoch, features.resources.registry().status().appliedIndex());
         features.agents.links().began(epoch);
         features.plugins.host().began(epoch, features.image.decided());
+        features.publication.ifPresent(node -> node.began(epoch));
     }
 
     @Override
@@ -93,6 +95,7 @@ final class EffectRouter implements LoopOutlet {
 
     @Override
     public void ended(Epoch epoch, String reason) {
+        features.publication.ifPresent(LeaderPublication::ended);
         features.agents.links().ended();
         features.plugins.host().ended();
         features.streams.ended();

@@ -20,6 +20,7 @@ import io.moorage.master.plugins.allocator.ChosenAllocator;
 import io.moorage.master.plugins.runtime.PluginHostConfig;
 import io.moorage.master.providers.ProviderZips;
 import io.moorage.master.server.HttpConfig;
+import io.moorage.master.zookeeper.ZooKeeperConfig;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -46,6 +47,7 @@ import java.util.stream.Collectors;
  * @param limits times and bounds
  * @param identity who is asked who they are, and what they may
  * @param group the other masters of the cluster and this one; absent if it is alone
+ * @param zooKeeper where it publishes itself while it leads
  */
 public record MasterConfig(
         Path dataDir,
@@ -57,7 +59,8 @@ public record MasterConfig(
         Optional<ChosenAllocator> allocator,
         Limits limits,
         IdentityConfig identity,
-        Optional<MasterGroup> group) {
+        Optional<MasterGroup> group,
+        Optional<ZooKeeperConfig> zooKeeper) {
     public static final int PORT = 5050;
     public static final int REGISTRY_PORT = 5052;
     public static final int GRID_PORT = 5701;
@@ -162,47 +165,93 @@ public record MasterConfig(
                 Optional.empty(),
                 Limits.DEFAULT,
                 IdentityConfig.OPEN,
+                Optional.empty(),
                 Optional.empty());
     }
 
     public MasterConfig listeningOn(HttpConfig other) {
         return new MasterConfig(
-                dataDir, other, registryPort, gridPort, needsAgent, plugins, allocator, limits, identity, group);
+                dataDir,
+                other,
+                registryPort,
+                gridPort,
+                needsAgent,
+                plugins,
+                allocator,
+                limits,
+                identity,
+                group,
+                zooKeeper);
     }
 
     public MasterConfig withRegistryPort(int otherPort) {
         return new MasterConfig(
-                dataDir, http, otherPort, gridPort, needsAgent, plugins, allocator, limits, identity, group);
+                dataDir, http, otherPort, gridPort, needsAgent, plugins, allocator, limits, identity, group, zooKeeper);
     }
 
     public MasterConfig withGridPort(int otherPort) {
         return new MasterConfig(
-                dataDir, http, registryPort, otherPort, needsAgent, plugins, allocator, limits, identity, group);
+                dataDir,
+                http,
+                registryPort,
+                otherPort,
+                needsAgent,
+                plugins,
+                allocator,
+                limits,
+                identity,
+                group,
+                zooKeeper);
     }
 
     public MasterConfig needingAgent(boolean needed) {
         return new MasterConfig(
-                dataDir, http, registryPort, gridPort, needed, plugins, allocator, limits, identity, group);
+                dataDir, http, registryPort, gridPort, needed, plugins, allocator, limits, identity, group, zooKeeper);
     }
 
     public MasterConfig withPlugins(Plugins other) {
         return new MasterConfig(
-                dataDir, http, registryPort, gridPort, needsAgent, other, allocator, limits, identity, group);
+                dataDir,
+                http,
+                registryPort,
+                gridPort,
+                needsAgent,
+                other,
+                allocator,
+                limits,
+                identity,
+                group,
+                zooKeeper);
     }
 
     public MasterConfig withLimits(Limits other) {
         return new MasterConfig(
-                dataDir, http, registryPort, gridPort, needsAgent, plugins, allocator, other, identity, group);
+                dataDir,
+                http,
+                registryPort,
+                gridPort,
+                needsAgent,
+                plugins,
+                allocator,
+                other,
+                identity,
+                group,
+                zooKeeper);
     }
 
     public MasterConfig withAllocator(Optional<ChosenAllocator> other) {
         return new MasterConfig(
-                dataDir, http, registryPort, gridPort, needsAgent, plugins, other, limits, identity, group);
+                dataDir, http, registryPort, gridPort, needsAgent, plugins, other, limits, identity, group, zooKeeper);
+    }
+
+    public MasterConfig publishingIn(Optional<ZooKeeperConfig> other) {
+        return new MasterConfig(
+                dataDir, http, registryPort, gridPort, needsAgent, plugins, allocator, limits, identity, group, other);
     }
 
     public MasterConfig asking(IdentityConfig other) {
         return new MasterConfig(
-                dataDir, http, registryPort, gridPort, needsAgent, plugins, allocator, limits, other, group);
+                dataDir, http, registryPort, gridPort, needsAgent, plugins, allocator, limits, other, group, zooKeeper);
     }
 
     /**
@@ -234,7 +283,8 @@ public record MasterConfig(
                 allocator,
                 limits,
                 identity,
-                Optional.of(among));
+                Optional.of(among),
+                zooKeeper);
     }
 
     /** Those of Mesos' flags of which it has something, by their names. */
@@ -258,6 +308,10 @@ public record MasterConfig(
         flags.put("max_operator_event_stream_subscribers", String.valueOf(OperatorStreams.STREAMS_MAX));
         flags.put("registry", "replicated_log");
         flags.put("quorum", String.valueOf(group.map(MasterGroup::quorum).orElse(1)));
+        zooKeeper.ifPresent(config -> {
+            flags.put("zk", config.address().toString());
+            flags.put("zk_session_timeout", seconds(config.sessionTimeout()));
+        });
         flags.put("work_dir", dataDir.toString());
         flags.put("authenticate_http_readonly", String.valueOf(identity.readonly()));
         flags.put("authenticate_http_readwrite", String.valueOf(identity.readwrite()));

@@ -78,6 +78,7 @@ import io.moorage.master.usage.report.UsageReports;
 import io.moorage.master.volumes.ReservationRoutes;
 import io.moorage.master.volumes.VolumeIndex;
 import io.moorage.master.volumes.VolumeRoutes;
+import io.moorage.master.zookeeper.LeaderPublication;
 import io.moorage.protocol.Operation;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -108,6 +109,7 @@ final class MasterFeatures {
     final PluginFeature plugins;
     final UsageHistory usage;
     final RuleUpdates rules;
+    final Optional<LeaderPublication> publication;
 
     private final MasterConfig config;
     private final EffectRouter effects;
@@ -184,6 +186,12 @@ final class MasterFeatures {
         usage = new UsageHistory(data.usage(), clock);
         usageReports = new UsageReports(usage.store());
         agents.links().usage().observe(usage.recorder()::reported);
+        publication = config.zooKeeper()
+                .map(zooKeeper -> new LeaderPublication(
+                        zooKeeper,
+                        config.http(),
+                        resources.trust().isPresent(),
+                        limits.engine().allocation().domain()));
         readiness = new Readiness(loop, plugins.host(), agents.links(), config.needsAgent(), this::otherLeader);
     }
 
@@ -211,6 +219,7 @@ final class MasterFeatures {
                 .listening(
                         "%s:%d".formatted(http.localHost(), port),
                         trust.isPresent() ? resources.data().writeAuthority(trust.get()) : "");
+        publication.ifPresent(node -> node.listening(port));
         replication.start(ready);
         vertx.setPeriodic(WARM_UP_MILLIS, this::warmUpIfStandby);
         return router.operations();
@@ -235,6 +244,7 @@ final class MasterFeatures {
                 workloads,
                 plugins.host(),
                 membership::masters,
+                () -> publication.flatMap(LeaderPublication::problem),
                 authority,
                 excluded);
         return List.of(
@@ -310,6 +320,7 @@ final class MasterFeatures {
         context.loop().close();
         usage.recorder().ended();
         membership.handOver();
+        publication.ifPresent(LeaderPublication::close);
         usage.close();
         plugins.host().close();
         providers.close();

@@ -47,6 +47,10 @@ public final class JsonClient {
         }
     }
 
+    public JsonClient(String url) {
+        this(url, List.of());
+    }
+
     JsonClient(String url, List<String> namespace) {
         this.url = url;
         this.namespace = namespace;

@@ -32,6 +32,12 @@ public final class Ports {
         throw new IllegalStateException("No free port was found between 15000 and 30000.");
     }
 
+    /** Returns the HTTP port for one of several masters, whose registry listens two ports higher. */
+    public static synchronized int freeForMaster() {
+        int port = free();
+        return claim(port + 2) ? port : freeForMaster();
+    }
+
     private static boolean claim(int port) {
         try {
             var lock = CLAIMS.tryLock(port, 1, false);

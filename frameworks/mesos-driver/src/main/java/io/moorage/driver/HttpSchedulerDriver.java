@@ -1,7 +1,6 @@
 package io.moorage.driver;
 
 import java.io.IOException;
-import java.net.URI;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
@@ -52,7 +51,7 @@ public class HttpSchedulerDriver implements InverseOfferDriver {
     @Override
     public Status start() {
         try {
-            List<URI> masters = MasterAddresses.parse(master, MasterAddresses.requiresTls(environment));
+            MasterSource masters = MasterAddresses.source(master, credential != null, environment);
             return session.start(
                     new Subscriber(session, masters, endpoint -> new Subscription(endpoint, credential, environment)));
         } catch (IOException e) {

@@ -15,20 +15,31 @@ import java.util.Map;
 /** The parser of a driver's {@code master} argument. */
 final class MasterAddresses {
     private static final int PORT_DEFAULT = 5050;
+    private static final String TLS_VARIABLE = "LIBPROCESS_SSL_ENABLED";
     private static final String FIX =
             "Write the masters' addresses as HOST:PORT[,HOST:PORT...], with https:// in front for TLS.";
 
     private MasterAddresses() {}
 
+    /** Parses any form of the argument, and connects to nothing. */
+    static MasterSource source(String master, boolean hasCredential, Map<String, String> environment)
+            throws IOException {
+        String text = resolve(master);
+        // Only a zk:// address may load the lookup's classes.
+        if (text.startsWith("zk://")) {
+            boolean allowsClearText = environment.getOrDefault(TLS_VARIABLE, "").matches("0|false");
+            return new ZooKeeperMasters(text, requiresTls(environment), hasCredential && !allowsClearText);
+        }
+        List<URI> endpoints = parse(text, requiresTls(environment));
+        return () -> endpoints;
+    }
+
     /** Returns the scheduler endpoints. One {@code https://} selects TLS for the whole list. */
     static List<URI> parse(String master, boolean tls) throws IOException {
-        String list = master.trim();
-        if (list.startsWith("file://")) {
-            list = read(Paths.get(list.substring("file://".length())));
-        }
-        if (list.startsWith("zk://")) {
+        String list = resolve(master);
+        if (list.contains("zk://")) {
             // The address may contain a password, so the message omits it.
-            throw new IOException("Cannot use a zk:// address: Moorage does not use ZooKeeper. " + FIX);
+            throw new IOException("Cannot use a zk:// address as part of another address. " + FIX);
         }
         if (list.equals("local")) {
             throw new IOException(
@@ -47,11 +58,16 @@ final class MasterAddresses {
     }
 
     static boolean requiresTls(Map<String, String> environment) {
-        return environment.getOrDefault("LIBPROCESS_SSL_ENABLED", "").matches("1|true");
+        return environment.getOrDefault(TLS_VARIABLE, "").matches("1|true");
     }
 
     static boolean isTls(URI endpoint) {
         return endpoint.getScheme().equals("https");
+    }
+
+    private static String resolve(String master) throws IOException {
+        String text = master.trim();
+        return text.startsWith("file://") ? read(Paths.get(text.substring("file://".length()))) : text;
     }
 
     private static String read(Path file) throws IOException {
@@ -62,7 +78,7 @@ final class MasterAddresses {
         }
     }
 
-    private static URI endpoint(String address, boolean tls) throws IOException {
+    static URI endpoint(String address, boolean tls) throws IOException {
         String bare = address.replaceFirst("^((https?:)?//)?(.*@)?", "");
         try {
             URI uri = new URI("//" + bare);

@@ -26,13 +26,22 @@ public final class RightsQuery {
     public static Optional<String> fetch(String master, Credential credential, Duration timeout)
             throws IOException, InterruptedException {
         Map<String, String> environment = System.getenv();
-        List<URI> masters = MasterAddresses.parse(master, MasterAddresses.requiresTls(environment));
+        try (MasterSource masters = MasterAddresses.source(master, true, environment)) {
+            masters.start(replaced -> {});
+            return fetch(masters, credential, timeout, environment);
+        }
+    }
+
+    private static Optional<String> fetch(
+            MasterSource masters, Credential credential, Duration timeout, Map<String, String> environment)
+            throws IOException, InterruptedException {
         Map<String, String> headers = Collections.singletonMap("Authorization", Subscription.authorization(credential));
         long deadline = System.nanoTime() + timeout.toNanos();
         while (true) {
             boolean rejected = false;
-            IOException problem = null;
-            for (URI endpoint : masters) {
+            List<URI> endpoints = masters.endpoints();
+            IOException problem = endpoints.isEmpty() ? new IOException("ZooKeeper names no usable master.") : null;
+            for (URI endpoint : endpoints) {
                 try (HttpConnection connection = new HttpConnection(endpoint)) {
                     connection.connect(environment);
                     Response response = connection.get(PATH, headers);

@@ -10,6 +10,7 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Function;
 import java.util.logging.Level;
 import java.util.logging.Logger;
+import org.jspecify.annotations.Nullable;
 
 /** The loop that finds the leading master, reads its events, and subscribes again when the stream breaks. */
 final class Subscriber implements Runnable {
@@ -19,12 +20,13 @@ final class Subscriber implements Runnable {
     private static final long BACKOFF_MILLIS_MAX = 2_000;
 
     private final Session session;
-    private final List<URI> masters;
+    private final MasterSource masters;
     private final Function<URI, Subscription> subscriptions;
     private final Map<URI, String> loggedProblems = new HashMap<>();
+    private volatile @Nullable Subscription current;
     private long backoffMillis = BACKOFF_MILLIS_MIN;
 
-    Subscriber(Session session, List<URI> masters, Function<URI, Subscription> subscriptions) {
+    Subscriber(Session session, MasterSource masters, Function<URI, Subscription> subscriptions) {
         this.session = session;
         this.masters = masters;
         this.subscriptions = subscriptions;
@@ -32,15 +34,34 @@ final class Subscriber implements Runnable {
 
     @Override
     public void run() {
-        try {
+        try (MasterSource source = masters) {
+            source.start(this::leave);
             while (session.isRunning()) {
-                masters.forEach(this::tryMaster);
+                tryMasters();
                 Thread.sleep(ThreadLocalRandom.current().nextLong(backoffMillis / 2, backoffMillis));
                 backoffMillis = Math.min(2 * backoffMillis, BACKOFF_MILLIS_MAX);
             }
         } catch (InterruptedException | RuntimeException | Error e) {
             LOG.log(Level.SEVERE, "The scheduler driver failed.", e);
             session.fail("The scheduler driver failed: " + e);
+        }
+    }
+
+    private void tryMasters() {
+        List<URI> endpoints = masters.endpoints();
+        for (URI endpoint : endpoints) {
+            // A newly published leader comes before the rest of an outdated list.
+            if (endpoints.equals(masters.endpoints())) {
+                tryMaster(endpoint);
+            }
+        }
+    }
+
+    /** A replaced leader may hang with its connections open, and missed heartbeats take over a minute to notice. */
+    private void leave(URI replaced) {
+        Subscription subscription = current;
+        if (subscription != null && subscription.endpoint().equals(replaced)) {
+            subscription.close();
         }
     }
 
@@ -59,6 +80,7 @@ final class Subscriber implements Runnable {
     private void subscribe(URI master, int redirectsLeft) throws IOException {
         URI leader;
         try (Subscription subscription = subscriptions.apply(master)) {
+            current = subscription;
             Optional<byte[]> call = session.subscribing(subscription);
             if (!call.isPresent()) {
                 return;

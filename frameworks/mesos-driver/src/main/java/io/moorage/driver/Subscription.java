@@ -49,6 +49,10 @@ final class Subscription implements Closeable {
         return "Basic " + Base64.getEncoder().encodeToString(login);
     }
 
+    URI endpoint() {
+        return endpoint;
+    }
+
     Response open(byte[] subscribe) throws IOException {
         events.connect(environment);
         Response response = events.post(headers, subscribe);

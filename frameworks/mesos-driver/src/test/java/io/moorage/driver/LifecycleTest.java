@@ -121,10 +121,10 @@ class LifecycleTest extends DriverFixture {
     }
 
     @Test
-    void shouldExplainWhatReplacesAZooKeeperAddress() {
-        driver = new MesosSchedulerDriver(scheduler, FRAMEWORK, "zk://ann:hidden@" + master.address() + "/mesos");
+    void shouldRejectAMalformedZooKeeperAddressWithoutQuotingIt() {
+        driver = new MesosSchedulerDriver(scheduler, FRAMEWORK, "zk://ann:hidden@" + master.address());
 
         assertThat(List.of(driver.run(), driver.join())).containsOnly(Status.DRIVER_ABORTED);
-        assertThat(callbacks.poll()).contains("error", "ZooKeeper", "HOST:PORT").doesNotContain("hidden");
+        assertThat(callbacks.poll()).contains("error", "ZooKeeper", "no path").doesNotContain("hidden");
     }
 }

@@ -85,7 +85,8 @@ final class DriverProtection {
             return !new ObjectMapper().readTree(rights.get()).path("roles").isEmpty();
         } catch (IOException e) {
             throw new UncheckedIOException(
-                    "Cannot register with master '%s'. Check the address. Cause: %s".formatted(masters, e.getMessage()),
+                    "Cannot register with master '%s'. Check the address. Cause: %s"
+                            .formatted(masters.replaceFirst("//.*@", "//"), e.getMessage()),
                     e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

@@ -81,7 +81,7 @@ final class MoorageBackend extends CoarseGrainedSchedulerBackend {
         } catch (TimeoutException e) {
             throw new IllegalStateException(
                     "Cannot register with master '%s' within %d s. Check the address and the warnings above."
-                            .formatted(masters, config.connectSeconds()),
+                            .formatted(masters.replaceFirst("//.*@", "//"), config.connectSeconds()),
                     e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

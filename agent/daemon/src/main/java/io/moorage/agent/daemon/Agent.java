@@ -42,6 +42,7 @@ import io.moorage.link.AddressReceiver;
 import io.moorage.link.Capabilities;
 import io.moorage.link.ToAgent;
 import io.moorage.link.ToMaster;
+import io.moorage.zookeeper.LeaderDetector;
 import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
 import io.vertx.core.file.FileSystemOptions;
@@ -166,7 +167,7 @@ public final class Agent implements AutoCloseable {
         var identity = settings.identity().isEmpty()
                 ? Optional.<AgentIdentity>empty()
                 : Optional.of(new AgentIdentity(vertx, settings.identity().get(), InstantSource.system()));
-        var masters = new KnownMasters(settings.masters(), settings.dataDirectory());
+        var masters = new KnownMasters(settings.masters(), settings.lookup(), settings.dataDirectory());
         var place = settings.httpPlace(identity);
         http = AgentHttp.listen(vertx, place);
         var info = info(settings, http.port());
@@ -214,6 +215,16 @@ public final class Agent implements AutoCloseable {
         this.closers = closers;
     }
 
+    /** The node's scheme is ignored: an agent with a certificate accepts only masters of its cluster, over TLS. */
+    private LeaderDetector followLeader(AgentSettings.Lookup lookup) {
+        return new LeaderDetector(
+                        lookup.address(),
+                        lookup.sessionTimeout(),
+                        leader -> link.published(AgentSettings.Address.parse(leader.authority())),
+                        problem -> LOG.warn("{}", problem))
+                .start();
+    }
+
     private CallerGate gate(AskedMasters masters) {
         return new CallerGate(
                 settings.authenticate() ? Optional.of(masters) : Optional.empty(),
@@ -233,7 +244,9 @@ public final class Agent implements AutoCloseable {
                 Instant.now(),
                 settings.workDirectory(),
                 settings.dataDirectory(),
-                settings.masters().get(0).host(),
+                settings.masters().isEmpty()
+                        ? ""
+                        : settings.masters().getFirst().host(),
                 () -> counted(host),
                 reclaim::reclaimed,
                 flags,
@@ -268,6 +281,7 @@ public final class Agent implements AutoCloseable {
         plugins.ifPresent(loaded -> loaded.start(states -> offer(new AgentInput.PluginsChanged(states))));
         reclaim.start();
         link.start();
+        settings.lookup().map(this::followLeader).ifPresent(closers::push);
         old.start();
         disk.start();
         usage.start();

@@ -6,6 +6,7 @@ import io.moorage.api.FaultDomain;
 import io.moorage.api.Resources;
 import io.moorage.api.Value;
 import io.moorage.endpoints.MesosDuration;
+import io.moorage.zookeeper.ZooKeeperAddress;
 import io.vertx.core.net.KeyCertOptions;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -23,7 +24,7 @@ import java.util.stream.Collectors;
  *
  * @param dataDirectory holds the journal and {@code agent.pid}
  * @param workDirectory sandboxes lie below it
- * @param masters where masters listen, tried in turn; not empty
+ * @param masters where masters listen, tried in turn; empty only with a lookup
  * @param http where the agent's own endpoints listen; port 0 takes a free one
  * @param insecureListen whether http may lie beyond loopback
  * @param hostname what users see
@@ -37,6 +38,7 @@ import java.util.stream.Collectors;
  * @param identity the file with its certificate, which it shows to masters; absent if they speak in clear text
  * @param authenticate whether callers at its own port are asked who they are; its masters know
  * @param retention how long sandboxes are kept after their tasks
+ * @param lookup where the leader is published, if the masters are not listed
  */
 public record AgentSettings(
         Path dataDirectory,
@@ -55,7 +57,8 @@ public record AgentSettings(
         Optional<Path> identity,
         boolean authenticate,
         SandboxRetention retention,
-        ExecutorTimeouts executors) {
+        ExecutorTimeouts executors,
+        Optional<Lookup> lookup) {
     /** Mesos' own: five pings of 15 s each. */
     public static final Duration MASTER_SILENCE_DEFAULT = Duration.ofSeconds(75);
 
@@ -67,10 +70,53 @@ public record AgentSettings(
         masters = List.copyOf(masters);
         attributes = Collections.unmodifiableSortedMap(new TreeMap<>(attributes));
         environment = Collections.unmodifiableSortedMap(new TreeMap<>(environment));
-        if (masters.isEmpty()) {
+        if (masters.isEmpty() && lookup.isEmpty()) {
             throw new IllegalArgumentException("At least one master is required. Specify --master HOST:PORT.");
         }
     }
+
+    /** Settings with listed masters. */
+    public AgentSettings(
+            Path dataDirectory,
+            Path workDirectory,
+            List<Address> masters,
+            Address http,
+            boolean insecureListen,
+            String hostname,
+            String ip,
+            Resources resources,
+            SortedMap<String, Value> attributes,
+            SortedMap<String, String> environment,
+            String version,
+            Duration masterSilence,
+            Optional<FaultDomain> domain,
+            Optional<Path> identity,
+            boolean authenticate,
+            SandboxRetention retention,
+            ExecutorTimeouts executors) {
+        this(
+                dataDirectory,
+                workDirectory,
+                masters,
+                http,
+                insecureListen,
+                hostname,
+                ip,
+                resources,
+                attributes,
+                environment,
+                version,
+                masterSilence,
+                domain,
+                identity,
+                authenticate,
+                retention,
+                executors,
+                Optional.empty());
+    }
+
+    /** A path in ZooKeeper. */
+    public record Lookup(ZooKeeperAddress address, Duration sessionTimeout) {}
 
     /**
      * Where its endpoints listen.
@@ -97,6 +143,10 @@ public record AgentSettings(
         flags.put("ip", ip);
         flags.put("port", String.valueOf(port));
         flags.put("master", masters.stream().map(Address::toString).collect(Collectors.joining(",")));
+        lookup.ifPresent(found -> {
+            flags.put("master", found.address().toString());
+            flags.put("zk_session_timeout", MesosDuration.format(found.sessionTimeout()));
+        });
         flags.put("resources", text(resources.flattened().byName()));
         flags.put("work_dir", workDirectory.toString());
         flags.put("recover", "reconnect");

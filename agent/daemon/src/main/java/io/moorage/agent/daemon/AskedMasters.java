@@ -45,6 +45,9 @@ final class AskedMasters implements CallerGate.Masters {
     }
 
     private Future<Said> ask(List<Address> masters, int number, String authorization, Optional<JsonObject> call) {
+        if (masters.isEmpty()) {
+            return Future.failedFuture("No master has been found in ZooKeeper yet.");
+        }
         var master = masters.get(number);
         return client.request(HttpMethod.GET, master.port(), master.host(), PATH)
                 .compose(request -> send(request, authorization, call))

@@ -6,22 +6,31 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The masters that a leader last announced, followed by the configured ones. The announcement is stored, so that a restarted
+ * The masters that a leader last announced, followed by the configured ones or the leader from ZooKeeper.
+ * The announcement is stored, so that a restarted
  * agent finds a cluster whose masters have all been replaced. Configuring other masters discards it. Thread-safe.
  */
 final class KnownMasters {
     private static final Logger LOG = LoggerFactory.getLogger(KnownMasters.class);
 
     private final List<Address> configured;
+    private final String source;
     private final Path file;
+    private volatile Optional<Address> published = Optional.empty();
     private volatile List<Address> announced = List.of();
 
     KnownMasters(List<Address> configured, Path dataDirectory) {
+        this(configured, Optional.empty(), dataDirectory);
+    }
+
+    KnownMasters(List<Address> configured, Optional<AgentSettings.Lookup> lookup, Path dataDirectory) {
+        source = lookup.map(found -> found.address().toString()).orElseGet(configured::toString);
         this.configured = List.copyOf(configured);
         this.file = dataDirectory.resolve("known-masters");
         try {
@@ -35,7 +44,14 @@ final class KnownMasters {
     }
 
     List<Address> all() {
-        return Stream.concat(announced.stream(), configured.stream()).distinct().toList();
+        return Stream.of(announced.stream(), configured.stream(), published.stream())
+                .flatMap(masters -> masters)
+                .distinct()
+                .toList();
+    }
+
+    void published(Address leader) {
+        published = Optional.of(leader);
     }
 
     /** The current members, or none if no leader has announced them. */
@@ -55,7 +71,11 @@ final class KnownMasters {
         try {
             Files.write(
                     temporary,
-                    Stream.concat(Stream.of(header()), announced.stream().map(Address::toString))
+                    Stream.concat(
+                                    Stream.of(header()),
+                                    Stream.concat(announced.stream(), published.stream())
+                                            .distinct()
+                                            .map(Address::toString))
                             .toList());
             Files.move(temporary, file, StandardCopyOption.ATOMIC_MOVE);
         } catch (IOException e) {
@@ -64,6 +84,6 @@ final class KnownMasters {
     }
 
     private String header() {
-        return "moorage-known-masters 1 " + configured;
+        return "moorage-known-masters 1 " + source;
     }
 }

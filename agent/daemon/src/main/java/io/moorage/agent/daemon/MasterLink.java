@@ -241,6 +241,17 @@ final class MasterLink implements AutoCloseable {
         });
     }
 
+    /** Adds the leader from ZooKeeper. An open link stays, because the masters report elections themselves. */
+    void published(Address leader) {
+        masters.published(leader);
+        masters.save();
+        context.runOnContext(ignored -> {
+            if (open == null) {
+                elected(leader);
+            }
+        });
+    }
+
     private void elected(Address leader) {
         var current = open;
         if (current != null) {
@@ -256,7 +267,7 @@ final class MasterLink implements AutoCloseable {
     /** Supersedes any attempt that is scheduled or in progress. */
     private void dial() {
         vertx.cancelTimer(dialTimer);
-        if (closed || open != null) {
+        if (closed || open != null || masters.all().isEmpty()) {
             return;
         }
         var connection = to(nextMaster());

@@ -1,5 +1,6 @@
 package io.moorage.cli.client;
 
+import io.moorage.zookeeper.ZooKeeperAddress;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -18,10 +19,11 @@ public final class FailedException extends RuntimeException {
     }
 
     FailedException(ExitCode exitCode, String what, String why, String remedy, @Nullable Throwable cause) {
-        super(what, cause, false, false);
+        // Messages quote arguments, and a zk:// address may hold a password.
+        super(ZooKeeperAddress.redact(what), cause, false, false);
         this.exitCode = exitCode;
-        this.why = why;
-        this.remedy = remedy;
+        this.why = ZooKeeperAddress.redact(why);
+        this.remedy = ZooKeeperAddress.redact(remedy);
     }
 
     public static FailedException refused(String what, String why, String remedy) {

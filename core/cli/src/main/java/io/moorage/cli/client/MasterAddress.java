@@ -1,5 +1,6 @@
 package io.moorage.cli.client;
 
+import io.moorage.zookeeper.ZooKeeperAddress;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.util.ArrayList;
@@ -42,11 +43,22 @@ public record MasterAddress(String host, int port, boolean secure) {
 
     /** Several, separated by commas. */
     public static List<MasterAddress> parseAll(String text, String from) {
+        rejectZooKeeper(text, from);
         var all = new ArrayList<MasterAddress>();
         for (String one : text.split(",", -1)) {
             all.add(parse(one, from));
         }
         return List.copyOf(all);
+    }
+
+    /** Runs before a list is split, because a part of a password would no longer be recognized as one. */
+    static void rejectZooKeeper(String text, String from) {
+        if (text.contains(ZooKeeperAddress.SCHEME)) {
+            throw FailedException.usage(
+                    "Invalid address in %s.".formatted(from),
+                    "A zk:// address is valid only as the whole value of --master or --zk.",
+                    "List the masters as HOST:PORT,HOST:PORT.");
+        }
     }
 
     private static int port(String digits, String text, String from) {

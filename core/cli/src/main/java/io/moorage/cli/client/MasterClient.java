@@ -3,6 +3,7 @@ package io.moorage.cli.client;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.moorage.api.Blob;
 import io.moorage.trust.HostCertificates;
+import io.moorage.zookeeper.ZooKeeperAddress;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.HttpURLConnection;
@@ -69,6 +70,7 @@ public final class MasterClient {
 
     /** One that says in another way who it is. */
     public MasterClient bearing(String other) {
+        requireTlsIfPublished();
         return bearing(Optional.of(other));
     }
 
@@ -88,9 +90,16 @@ public final class MasterClient {
 
     /** Returns a client for requests that obtain a token. It uses TLS wherever a client with a token would. */
     public MasterClient expectingToken() {
+        requireTlsIfPublished();
         return bare && !given().isLocal()
                 ? failingOverTo(addresses.stream().map(MasterAddress::withTls).toList())
                 : this;
+    }
+
+    private void requireTlsIfPublished() {
+        if (ZooKeeperAddress.matches(from) && !given().secure()) {
+            throw ZooKeeperLookup.withoutTls(given(), from);
+        }
     }
 
     MasterClient failingOverTo(List<MasterAddress> all) {

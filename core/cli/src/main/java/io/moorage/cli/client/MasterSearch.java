@@ -1,6 +1,7 @@
 package io.moorage.cli.client;
 
 import io.moorage.protocol.api.MembershipApi;
+import io.moorage.zookeeper.ZooKeeperAddress;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -89,6 +90,10 @@ public final class MasterSearch {
     }
 
     private static List<MasterClient> listed(String text, String from, Surroundings surroundings) {
+        if (ZooKeeperAddress.matches(text)) {
+            return ZooKeeperLookup.clients(text, from, surroundings);
+        }
+        MasterAddress.rejectZooKeeper(text, from);
         var direct = new ArrayList<MasterClient>();
         var mayUseTls = new ArrayList<MasterAddress>();
         for (var one : text.split(",", -1)) {

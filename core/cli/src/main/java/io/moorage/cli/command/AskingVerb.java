@@ -4,6 +4,7 @@ import io.moorage.cli.client.ApiRequest;
 import io.moorage.cli.client.MasterClient;
 import io.moorage.cli.client.MasterSearch;
 import io.moorage.cli.client.Surroundings;
+import io.moorage.zookeeper.ZooKeeperAddress;
 import java.util.List;
 import java.util.Optional;
 import picocli.CommandLine.Option;
@@ -13,7 +14,7 @@ public abstract class AskingVerb extends Verb {
     @Option(
             names = {"-m", "--master"},
             paramLabel = "HOST:PORT",
-            description = "master address (default: MOOR_MASTER, or the most recent 'moor up')")
+            description = "master address or zk:// address (default: MOOR_MASTER, or the most recent 'moor up')")
     private Optional<String> master = Optional.empty();
 
     private Optional<MasterClient> found = Optional.empty();
@@ -47,6 +48,6 @@ public abstract class AskingVerb extends Verb {
 
     /** What to paste after another verb so that it asks the same master. */
     public String sameMaster() {
-        return master.map(m -> " --master " + m).orElse("");
+        return master.map(m -> " --master " + ZooKeeperAddress.redact(m)).orElse("");
     }
 }

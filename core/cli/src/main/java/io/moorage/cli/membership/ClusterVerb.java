@@ -6,15 +6,18 @@ import io.moorage.cli.client.FailedException;
 import io.moorage.cli.client.Json;
 import io.moorage.cli.client.MasterAddress;
 import io.moorage.cli.client.Surroundings;
+import io.moorage.cli.client.ZooKeeperLookup;
 import io.moorage.cli.command.Ttl;
 import io.moorage.cli.command.Verb;
 import io.moorage.trust.Authority;
 import io.moorage.trust.Certificates;
 import io.moorage.trust.ClusterSecret;
 import io.moorage.trust.JoinToken;
+import io.moorage.zookeeper.ZooKeeperAddress;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -140,9 +143,10 @@ public final class ClusterVerb extends Verb {
                     "Use values within these limits, and create more tokens as needed.");
         }
         var secret = secret();
-        var addresses = MasterAddress.parseAll(named, "--master").stream()
-                .map(MasterAddress::authority)
-                .toList();
+        var listed = ZooKeeperAddress.matches(named)
+                ? List.of(ZooKeeperLookup.leader(named, "--master"))
+                : MasterAddress.parseAll(named, "--master");
+        var addresses = listed.stream().map(MasterAddress::authority).toList();
         var token = JoinToken.of(Authority.of(secret), now().plus(life), uses, addresses);
         answer(Json.object()
                 .put("token", token.text(secret))

@@ -7,6 +7,7 @@ import com.sun.net.httpserver.HttpsConfigurator;
 import com.sun.net.httpserver.HttpsServer;
 import io.moorage.trust.ClusterSecret;
 import io.moorage.trust.MasterTrust;
+import io.moorage.zookeeper.LocalZooKeeper;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -192,6 +193,58 @@ class MasterSearchTest {
         var error = new ConnectionError(new MasterAddress("192.0.2.1", 5050, true), "--master", true);
 
         assertThat(error.of(new SSLException("unrecognized message")).why()).contains("http://192.0.2.1:5050");
+    }
+
+    @Test
+    void shouldSendATokenToAPublishedMasterOnlyIfItProvesAKnownAuthority() throws Exception {
+        login();
+        first.tokens.clear();
+        try (var zooKeeper = new LocalZooKeeper(home);
+                var node = zooKeeper.contend(LocalZooKeeper.node("a", 1, true, first.port))) {
+            var address = Optional.of(zooKeeper.address());
+            var stranger = home.resolve("new");
+            var variable = Map.of("MOOR_TOKEN", "secret");
+            assertThatThrownBy(() -> MasterSearch.find(address, surroundings(stranger, variable)))
+                    .hasMessageContaining("Cannot verify");
+            new Authorities(surroundings(stranger, variable))
+                    .remember(theirs.authority().certificate());
+            assertThatThrownBy(() -> MasterSearch.find(address, surroundings(stranger, variable))
+                            .get("/"))
+                    .isInstanceOf(FailedException.class);
+            assertThat(first.tokens).isEmpty();
+
+            find(address.get()).get("/");
+            assertThat(first.tokens).containsOnly("Bearer saved");
+        }
+    }
+
+    @Test
+    void shouldNotLetZooKeeperTurnTlsOff() throws Exception {
+        try (var zooKeeper = new LocalZooKeeper(home);
+                var node = zooKeeper.contend(LocalZooKeeper.node("a", 1, false, first.port))) {
+            var address = Optional.of(zooKeeper.address("ann:hidden"));
+            var refusal = "Cannot use the master %s, which '%s' names.".formatted(first.address(), zooKeeper.address());
+            var anonymous = MasterSearch.find(address, surroundings(home.resolve("new"), Map.of()));
+
+            assertThat(anonymous.address().url()).isEqualTo("http://" + first.address());
+            assertThatThrownBy(() -> anonymous.bearing("owner")).hasMessage(refusal);
+            assertThatThrownBy(anonymous::expectingToken).hasMessage(refusal);
+            assertThatThrownBy(() -> find(address.get())).hasMessage(refusal);
+            assertThatThrownBy(() ->
+                            MasterSearch.find(address, surroundings(home.resolve("new"), Map.of("MOOR_TOKEN", "t"))))
+                    .hasMessage(refusal);
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"'h:1,zk://ann:hidden,x@h/mesos'", "zk://ann:hidden@h", "ZK://ann:hidden@h/mesos"})
+    void shouldNotQuoteThePasswordOfAnInvalidAddress(String address) {
+        assertThatThrownBy(() -> find(address))
+                .isInstanceOfSatisfying(
+                        FailedException.class,
+                        failed -> assertThat(failed.what() + failed.why())
+                                .contains("Invalid")
+                                .doesNotContain("hidden"));
     }
 
     private RotatingMasters proxy() {

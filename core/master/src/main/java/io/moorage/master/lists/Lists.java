@@ -39,6 +39,7 @@ public final class Lists {
             WorkloadIndex workloads,
             PluginHost plugins,
             Supplier<MembershipApi.MasterList> masters,
+            Supplier<Optional<String>> zooKeeperProblem,
             Authority authority,
             Set<String> excluded) {}
 
@@ -155,6 +156,7 @@ public final class Lists {
                 .toList();
         return new ProblemFinder()
                 .masters(sources.masters.get().masters())
+                .zooKeeper(sources.zooKeeperProblem.get())
                 .plugins(plugins)
                 .cluster(read.viewer)
                 .workloads(workloads, explain, Instant.now())

@@ -61,6 +61,13 @@ final class ProblemFinder {
         return this;
     }
 
+    /** {@code moor doctor} recognizes this problem by its type and subject. */
+    ProblemFinder zooKeeper(Optional<String> problem) {
+        problem.ifPresent(message -> problems.add(new Problem(
+                false, "master", Subject.CLUSTER, "Clients may not find the leader in ZooKeeper", message)));
+        return this;
+    }
+
     ProblemFinder plugins(List<PluginStatus> plugins) {
         for (var plugin : plugins) {
             var condition = switch (plugin.state()) {

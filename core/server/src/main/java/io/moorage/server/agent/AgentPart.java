@@ -51,7 +51,7 @@ public final class AgentPart {
             String hostname,
             Path data,
             Resources resources,
-            List<MasterAddress> masters,
+            AgentMasters masters,
             Duration masterSilence,
             ProcessLog log)
             throws InterruptedException {
@@ -64,7 +64,7 @@ public final class AgentPart {
         var settings = new AgentSettings(
                 data,
                 data.resolve("work"),
-                masters.stream()
+                masters.listed().stream()
                         .map(master -> new AgentSettings.Address(master.host(), master.port()))
                         .toList(),
                 new AgentSettings.Address(http.host(), http.port()),
@@ -80,7 +80,8 @@ public final class AgentPart {
                 identity,
                 flags.authenticate() || identity.isPresent(),
                 flags.retention(),
-                flags.executors());
+                flags.executors(),
+                masters.lookup());
         var users = flags.switchUser() ? HostUsers.named() : HostUsers.agentAlone();
         var fetcher = new Fetcher(flags.stalls().fetch());
         var extensions = new AgentExtensions(data, settings.ip());

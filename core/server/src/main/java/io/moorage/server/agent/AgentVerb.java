@@ -3,20 +3,18 @@ package io.moorage.server.agent;
 import io.moorage.cli.client.ExitCode;
 import io.moorage.cli.client.FailedException;
 import io.moorage.cli.client.Json;
-import io.moorage.cli.client.MasterAddress;
 import io.moorage.cli.client.Surroundings;
 import io.moorage.server.mesos.MesosArguments;
 import io.moorage.server.options.DomainOption;
 import io.moorage.server.options.HostVerb;
 import io.moorage.server.options.LogOption;
 import io.moorage.server.options.MesosVersionOption;
+import io.moorage.server.options.ZooKeeperTimeoutOption;
 import io.moorage.server.process.Signals;
 import io.moorage.server.process.StartCache;
 import io.moorage.server.process.Stopping;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Optional;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -57,7 +55,7 @@ public final class AgentVerb extends HostVerb {
     @Option(
             names = {"-m", "--master"},
             paramLabel = "HOST:PORT[,HOST:PORT...]",
-            description = "master addresses (default: those saved when the agent joined)")
+            description = "master addresses, or zk://HOST:PORT,.../PATH (default: those saved when the agent joined)")
     private Optional<String> masters = Optional.empty();
 
     @Option(
@@ -94,6 +92,9 @@ public final class AgentVerb extends HostVerb {
             paramLabel = "SECONDS",
             description = "seconds without a message from the master before reconnecting (default: ${DEFAULT-VALUE})")
     private int masterSilence = 75;
+
+    @Mixin
+    private ZooKeeperTimeoutOption zooKeeperTimeout = new ZooKeeperTimeoutOption();
 
     @Mixin
     private LogOption log = new LogOption();
@@ -146,17 +147,13 @@ public final class AgentVerb extends HostVerb {
                 log.open(data(), "agent"));
         Signals.handle("USR1", agent.agent()::unregister);
         answerLine(Json.object().put("port", agent.port()).put("data", data().toString()));
-        say("Agent listening on port %d, connecting to %s; data in '%s'."
-                .formatted(
-                        agent.port(),
-                        dialled.stream().map(MasterAddress::toString).collect(Collectors.joining(", ")),
-                        data()));
+        say("Agent listening on port %d, connecting to %s; data in '%s'.".formatted(agent.port(), dialled, data()));
         StartCache.makeUnlessUsed(surroundings());
         Stopping.onSignal(agent, agent.ended(), surroundings(), agent::farewell);
         return ExitCode.OK;
     }
 
-    private List<MasterAddress> masters() throws InterruptedException {
+    private AgentMasters masters() throws InterruptedException {
         var certificate = new AgentCertificate(data());
         var joined = action.isPresent()
                 ? certificate.join(
@@ -168,7 +165,8 @@ public final class AgentVerb extends HostVerb {
                         Stream.concat(Stream.of(address(http).host()), options.ip().stream())
                                 .toList())
                 : certificate.masters();
-        var all = masters.map(said -> MasterAddress.parseAll(said, "--master")).orElse(joined);
+        var all = masters.map(text -> AgentMasters.parse(text, zooKeeperTimeout.timeout()))
+                .orElseGet(() -> new AgentMasters(joined));
         if (all.isEmpty()) {
             throw FailedException.usage(
                     "No master is configured for this agent.",

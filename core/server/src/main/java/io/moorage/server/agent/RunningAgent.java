@@ -2,12 +2,10 @@ package io.moorage.server.agent;
 
 import io.moorage.agent.daemon.Agent;
 import io.moorage.agent.daemon.DiskRelief;
-import io.moorage.cli.client.MasterAddress;
 import io.moorage.cli.client.Surroundings;
 import io.moorage.endpoints.ProcessLog;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
 /** An agent alone. */
@@ -16,7 +14,7 @@ public record RunningAgent(Agent agent, LeftTasks tasks) implements AutoCloseabl
             Surroundings surroundings,
             AgentFlags flags,
             Path data,
-            List<MasterAddress> masters,
+            AgentMasters masters,
             Duration masterSilence,
             ProcessLog log)
             throws InterruptedException {

@@ -14,6 +14,7 @@ import io.moorage.cli.command.HostVersion;
 import io.moorage.cli.roles.PreemptionCheck;
 import io.moorage.cli.text.Words;
 import io.moorage.engine.state.RestoreHold;
+import io.moorage.protocol.api.ListApi;
 import io.moorage.protocol.api.LoginApi;
 import io.moorage.protocol.api.PluginApi;
 import io.moorage.protocol.api.RulesApi;
@@ -100,6 +101,7 @@ public final class DoctorVerb extends AskingVerb {
         agents();
         grid(master.get("/moorage/v1/grid").json());
         if (ready.ok()) {
+            zooKeeper(master);
             rules(master.get("/moorage/v1/rules"));
             PreemptionCheck.warning(master)
                     .ifPresent(warning -> findings.add(new Finding(true, true, "sharing", warning)));
@@ -133,6 +135,16 @@ public final class DoctorVerb extends AskingVerb {
                                                 .name(),
                                         plugin.path("hostname").asText(),
                                         plugin.path("reason").asText()));
+            }
+        }
+    }
+
+    /** The only problem of the masters whose subject is the whole cluster. */
+    private void zooKeeper(MasterClient master) {
+        for (var problem :
+                master.get(ListApi.PAGE_PROBLEMS.url() + "?type=master").json().path("items")) {
+            if (problem.at("/subject/type").asText().equals("cluster")) {
+                bad("zk", problem.path("message").asText());
             }
         }
     }

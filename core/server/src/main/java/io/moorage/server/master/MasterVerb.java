@@ -5,16 +5,19 @@ import io.moorage.cli.client.ExitCode;
 import io.moorage.cli.client.FailedException;
 import io.moorage.cli.client.Json;
 import io.moorage.cli.client.Surroundings;
+import io.moorage.cli.client.ZooKeeperLookup;
 import io.moorage.engine.state.DecidedRole;
 import io.moorage.master.MasterConfig;
 import io.moorage.master.peers.MasterAddress;
 import io.moorage.master.server.HttpConfig.Shown;
+import io.moorage.master.zookeeper.ZooKeeperConfig;
 import io.moorage.server.discovery.DnsOption;
 import io.moorage.server.mesos.MesosArguments;
 import io.moorage.server.options.DomainOption;
 import io.moorage.server.options.HostVerb;
 import io.moorage.server.options.LogOption;
 import io.moorage.server.options.MesosVersionOption;
+import io.moorage.server.options.ZooKeeperTimeoutOption;
 import io.moorage.server.process.StartCache;
 import io.moorage.server.process.Stopping;
 import io.moorage.server.tokens.OwnerToken;
@@ -92,6 +95,16 @@ public final class MasterVerb extends HostVerb {
             description = "masters of a running cluster; this master waits until 'moor masters add' adds it")
     private Optional<String> join = Optional.empty();
 
+    @Option(
+            names = "--zk",
+            paramLabel = "zk://HOST:PORT,.../PATH",
+            description =
+                    "publish the leader in ZooKeeper, for clients with zk:// addresses; use the same value on each master")
+    private Optional<String> zooKeeper = Optional.empty();
+
+    @Mixin
+    private ZooKeeperTimeoutOption zooKeeperTimeout = new ZooKeeperTimeoutOption();
+
     @Option(names = "--quorum", paramLabel = "N", description = "quorum size; must equal a majority of the masters")
     private Optional<Integer> quorum = Optional.empty();
 
@@ -149,7 +162,9 @@ public final class MasterVerb extends HostVerb {
     }
 
     private MasterConfig placed(MasterConfig config, List<MasterAddress> places) throws IOException {
-        var named = config.listeningOn(config.http().shownAs(new Shown(hostname, cluster)));
+        var named = config.listeningOn(config.http().shownAs(new Shown(hostname, cluster)))
+                .publishingIn(zooKeeper.map(
+                        text -> new ZooKeeperConfig(ZooKeeperLookup.parse(text, "--zk"), zooKeeperTimeout.timeout())));
         if (join.isPresent()) {
             return named.joining(places);
         }

@@ -39,17 +39,6 @@ enum MesosValue {
             return String.valueOf(Math.max(1, time.plusMillis(999).toSeconds()));
         }
     },
-    /** Where masters are. */
-    master {
-        @Override
-        String ours(String said) {
-            if (said.startsWith("zk://")) {
-                throw new IllegalArgumentException(
-                        "ZooKeeper discovery is not supported: use --master=HOST:5050, with commas between multiple masters");
-            }
-            return said;
-        }
-    },
     /** Mesos' bundled allocator has two names. */
     allocator {
         @Override

@@ -22,6 +22,7 @@ import io.moorage.cli.workload.service.Services;
 import io.moorage.discovery.catalog.MasterApi;
 import io.moorage.endpoints.ProcessLog;
 import io.moorage.protocol.api.AgentApi;
+import io.moorage.server.agent.AgentMasters;
 import io.moorage.server.agent.AgentPart;
 import io.moorage.server.agent.LeftTasks;
 import io.moorage.server.process.HostLog;
@@ -160,7 +161,7 @@ public final class Up implements AutoCloseable {
                 flags.agent().hostnameOf(number, flags.agents()),
                 files.agentData(number, flags.agents()),
                 shares.get(number - 1),
-                masters.addresses(),
+                new AgentMasters(masters.addresses()),
                 AgentSettings.MASTER_SILENCE_DEFAULT,
                 log);
     }

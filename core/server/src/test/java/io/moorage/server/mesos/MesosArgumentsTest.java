@@ -137,7 +137,6 @@ class MesosArgumentsTest {
                     master | --authenticate_frameworks      | only over HTTP
                     master | --no_such_flag=1               | nor a recognized Mesos flag
                     master | --offer_timeout=soon           | is not a valid duration
-                    agent  | --master=zk://h:2181/mesos     | --master=HOST:5050
                     agent  | --isolation=cgroups/mem,gpu/nvidia | other isolators are plugins
                     agent  | --containerizers=external      | mesos and docker
                     agent  | --resources=file:///no/such    | Cannot read file

@@ -1,0 +1,5 @@
+/** The publication of the leader in ZooKeeper. */
+@NullMarked
+package io.moorage.master.zookeeper;
+
+import org.jspecify.annotations.NullMarked;
