@@ -3,6 +3,7 @@ package io.moorage.zookeeper;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.moorage.testing.Ports;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -56,7 +57,7 @@ public final class LocalZooKeeper implements AutoCloseable {
     public void start() throws Exception {
         server = new ZooKeeperServer(data.toFile(), data.toFile(), TICK_MILLIS);
         server.setMaxSessionTimeout(60_000);
-        connections = ServerCnxnFactory.createFactory(new InetSocketAddress("127.0.0.1", port), 0);
+        connections = ServerCnxnFactory.createFactory(new InetSocketAddress(InetAddress.getLoopbackAddress(), port), 0);
         connections.startup(server);
     }
 
