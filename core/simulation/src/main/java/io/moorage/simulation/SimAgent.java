@@ -333,6 +333,7 @@ public final class SimAgent implements SimLink.End {
             case AgentOutput.Recover recover ->
                 host.recover(recover.known(), event -> handle(new AgentInput.Container(event)));
             case AgentOutput.WatchHealth watch -> check(watch.config(), life);
+            case AgentOutput.Abandoned abandoned -> {}
             case AgentOutput.UnwatchHealth unwatch -> {}
             case AgentOutput.Stop stop -> end(stop.sentence());
             case AgentOutput.Note note -> world.trace("agent %s: %s", name, note.sentence());

@@ -199,6 +199,10 @@ class NestedContainersTest {
                 .contains("user");
         assertThat(call("LAUNCH_CONTAINER", child("x", "{'value':'nope'}"), command))
                 .startsWith("404");
+        assertThat(call("LAUNCH_CONTAINER", child("x", plain.path("parent")), command))
+                .startsWith("400")
+                .contains("one of its tasks as the parent, such as "
+                        + plain.at("/parent/value").asText() + ".");
     }
 
     @Test

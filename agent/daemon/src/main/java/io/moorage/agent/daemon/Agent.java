@@ -242,6 +242,7 @@ public final class Agent implements AutoCloseable {
                 loop::image,
                 history,
                 Instant.now(),
+                loop::drainStarted,
                 settings.workDirectory(),
                 settings.dataDirectory(),
                 settings.masters().isEmpty()
@@ -380,6 +381,7 @@ public final class Agent implements AutoCloseable {
                 history.told(loop.image(), send.message());
                 link.send(send.linkId(), send.message());
             }
+            case AgentOutput.Abandoned abandoned -> history.abandoned(abandoned.task());
             case AgentOutput.CloseLink close -> link.close(close.linkId(), close.sentence());
             case AgentOutput.KeepVolumes order -> volumes.keep(order);
             case AgentOutput.Launch launch -> {

@@ -55,6 +55,7 @@ final class AgentLoop implements AutoCloseable {
     private final LongSupplier entropy;
     private final Thread thread = new Thread(this::run, "agent-loop");
     private volatile AgentImage image;
+    private volatile Instant drainStarted;
     private volatile boolean closing;
 
     /** The steps of the clock that the engine has been told of. */
@@ -67,6 +68,7 @@ final class AgentLoop implements AutoCloseable {
         this.clock = new SteadyClock(clock);
         this.entropy = entropy;
         image = engine.image();
+        drainStarted = clock.instant();
     }
 
     /** Begins the life. */
@@ -109,6 +111,11 @@ final class AgentLoop implements AutoCloseable {
     /** Returns how many containers this run of the agent has evicted. */
     long evictions() {
         return evictions.get();
+    }
+
+    /** Returns when the last drain order arrived, or when the agent started if none has since. */
+    Instant drainStarted() {
+        return drainStarted;
     }
 
     /** Completes with the sentence that says why the loop cannot go on; never with an exception. */
@@ -204,6 +211,9 @@ final class AgentLoop implements AutoCloseable {
             }
         }
         journal.append(records);
+        if (records.stream().anyMatch(JournalRecord.DrainSaid.class::isInstance)) {
+            drainStarted = clock.read().wall();
+        }
         evictions.addAndGet(
                 records.stream().filter(JournalRecord.Evicted.class::isInstance).count());
         image = engine.image();

@@ -150,7 +150,8 @@ class MesosAgentApiTest {
         shape.compare(
                 "GET_CONTAINERS",
                 "nested-io-01-attach/07-get_containers.response.txt",
-                agent.call("{\"type\":\"GET_CONTAINERS\"}").body());
+                agent.call("{\"type\":\"GET_CONTAINERS\",\"get_containers\":{\"show_nested\":true}}")
+                        .body());
 
         // then
         shape.requireNamed();

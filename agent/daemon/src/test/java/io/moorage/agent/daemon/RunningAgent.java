@@ -32,12 +32,14 @@ import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /** An agent as the recorded one was, a master that has it run tasks, and a client of its port. */
 final class RunningAgent implements AutoCloseable {
@@ -101,24 +103,33 @@ final class RunningAgent implements AutoCloseable {
                 Optional.empty(),
                 new TreeMap<>(labels),
                 discovery);
-        return launch(framework, task);
+        return launch(framework, List.of(task));
     }
 
-    /** Launches a task group with one member, and returns when it runs. */
-    ContainerConfig launchGroup(FrameworkId framework, String id) throws Exception {
+    /** Launches a task group, and returns the container of its first member when all run. */
+    ContainerConfig launchGroup(FrameworkId framework, String... ids) throws Exception {
+        var executor = ExecutorInfo.builtIn(new ExecutorId(ids[0] + "-executor"), Resources.of(0.1, 32, 0));
+        var group = Stream.of(ids).map(TaskId::new).toList();
         return launch(
                 framework,
-                TaskInfo.builder(new TaskId(id), FakeMaster.AGENT)
-                        .name(id)
-                        .resources(Resources.of(0.1, 32, 0))
-                        .command(CommandInfo.shell("sleep 1000", Map.of()))
-                        .executor(Optional.of(
-                                ExecutorInfo.builtIn(new ExecutorId(id + "-executor"), Resources.of(0.1, 32, 0))))
-                        .group(List.of(new TaskId(id)))
-                        .build());
+                group.stream()
+                        .map(id -> TaskInfo.builder(id, FakeMaster.AGENT)
+                                .name(id.value())
+                                .resources(Resources.of(0.1, 32, 0))
+                                .command(CommandInfo.shell("sleep 1000", Map.of()))
+                                .executor(Optional.of(executor))
+                                .group(group)
+                                .build())
+                        .toList());
     }
 
-    private ContainerConfig launch(FrameworkId framework, TaskInfo task) throws Exception {
+    /** Sends a message as the master. */
+    void receive(ToAgent message) {
+        master.say(message);
+    }
+
+    private ContainerConfig launch(FrameworkId framework, List<TaskInfo> tasks) throws Exception {
+        var task = tasks.getFirst();
         var terms = LaunchTerms.of(
                 new Role("trace"),
                 new FrameworkInfo(
@@ -133,10 +144,10 @@ final class RunningAgent implements AutoCloseable {
         master.say(new ToAgent.Launch(
                 framework,
                 version,
-                List.of(task),
+                tasks,
                 terms,
                 task.executor().map(ExecutorInfo::executorId).stream().toList()));
-        acknowledge(TaskState.TASK_RUNNING);
+        acknowledge(TaskState.TASK_RUNNING, tasks.size());
         return containers.running.values().stream()
                 .filter(config -> config.task().taskId().equals(task.taskId()))
                 .findFirst()
@@ -146,7 +157,7 @@ final class RunningAgent implements AutoCloseable {
     /** Returns when the agent has forgotten it. */
     void end(ContainerConfig container) throws Exception {
         containers.end(container.containerId(), new ExitStatus.Exited(0));
-        acknowledge(TaskState.TASK_FINISHED);
+        acknowledge(TaskState.TASK_FINISHED, 1);
         Await.until(
                 "the agent has removed the task",
                 () -> agent.image()
@@ -154,15 +165,16 @@ final class RunningAgent implements AutoCloseable {
                 Optional::isEmpty);
     }
 
-    private void acknowledge(TaskState wanted) throws Exception {
-        while (true) {
+    private void acknowledge(TaskState wanted, int tasks) throws Exception {
+        var reached = new HashSet<TaskId>();
+        while (reached.size() < tasks) {
             for (var update : master.hear(ToMaster.StatusUpdates.class).updates()) {
                 master.say(new ToAgent.Acknowledge(
                         update.frameworkId(),
                         update.status().taskId(),
                         update.status().uuid().orElseThrow()));
                 if (update.status().state() == wanted) {
-                    return;
+                    reached.add(update.status().taskId());
                 }
             }
         }

@@ -61,6 +61,9 @@ public sealed interface AgentOutput {
     /** The cluster will never take this agent: say the sentence and end. */
     record Stop(String sentence) implements AgentOutput {}
 
+    /** Adds a terminated task to the agent's history, although no master will receive its last status. */
+    record Abandoned(HeldTask task) implements AgentOutput {}
+
     /** A line for the operator's log. */
     record Note(String sentence) implements AgentOutput {}
 

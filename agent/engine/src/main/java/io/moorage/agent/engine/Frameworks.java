@@ -28,6 +28,8 @@ final class Frameworks {
             ended.add(held.key(), turn.now());
             if (held.live()) {
                 executors.stop(turn, held.containerId(), Optional.empty());
+            } else {
+                turn.order(new AgentOutput.Abandoned(held));
             }
         }
         turn.image().heldExecutors().stream()

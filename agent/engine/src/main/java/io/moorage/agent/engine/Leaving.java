@@ -72,6 +72,10 @@ final class Leaving {
 
     private static void sayNoMoreOf(Turn turn, TaskKey task) {
         if (turn.image().task(task).isPresent() && !turn.image().abandoned(task)) {
+            turn.image()
+                    .task(task)
+                    .filter(held -> !held.live())
+                    .ifPresent(held -> turn.order(new AgentOutput.Abandoned(held)));
             turn.journal(new JournalRecord.EndTold(task.frameworkId(), task.taskId()));
         }
     }

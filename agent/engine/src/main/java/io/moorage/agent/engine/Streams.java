@@ -38,6 +38,7 @@ final class Streams {
     void queue(Turn turn, Session session, HeldTask held, TaskStatus status) {
         if (turn.image().abandoned(held.key())) {
             if (status.state().terminal()) {
+                turn.order(new AgentOutput.Abandoned(held.queued(status)));
                 turn.journal(new JournalRecord.ContainerEnded(
                         held.frameworkId(), held.taskId(), status.exit().orElseGet(ExitStatus.Unknown::new)));
             }

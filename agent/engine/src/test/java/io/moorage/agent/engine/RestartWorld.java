@@ -280,6 +280,7 @@ final class RestartWorld {
 
             case AgentOutput.SignalMain signal -> {}
             case AgentOutput.Resize resize -> {}
+            case AgentOutput.Abandoned abandoned -> {}
             case AgentOutput.UnwatchHealth unwatch -> {}
             case AgentOutput.Note note -> {}
             case AgentOutput.Stop stop -> throw new AssertionError(stop.sentence());

@@ -4,6 +4,7 @@ import static io.moorage.wire.Message.newMessage;
 
 import io.moorage.api.CommandInfo;
 import io.moorage.api.TaskInfo;
+import io.moorage.api.TaskStatus;
 import io.moorage.endpoints.AgentMessages;
 import io.moorage.endpoints.TaskDescription;
 import io.moorage.wire.DiscoveryMessages;
@@ -46,8 +47,12 @@ final class AgentAnswers {
         return READING.contains(call);
     }
 
-    /** The answer to a call that {@link #has} it. */
-    Message to(String call) {
+    /**
+     * The answer to a call that {@link #has} it.
+     *
+     * @param nested whether GET_CONTAINERS also lists the members of task groups
+     */
+    Message to(String call, boolean nested) {
         var answer = switch (call) {
             case "GET_STATE" ->
                 newMessage("agent.Response.GetState")
@@ -55,7 +60,7 @@ final class AgentAnswers {
                         .set("get_executors", executors())
                         .set("get_frameworks", frameworks())
                         .build();
-            case "GET_CONTAINERS" -> containers();
+            case "GET_CONTAINERS" -> containers(nested);
             case "GET_FRAMEWORKS" -> frameworks();
             case "GET_EXECUTORS" -> executors();
             case "GET_OPERATIONS" -> newMessage("master.Response.GetOperations").build();
@@ -101,6 +106,12 @@ final class AgentAnswers {
                 .set("agent_id", id("AgentID", ThisAgent.id(agent.image().get())))
                 .set("state", task.held().state().name())
                 .set("resources", resources(task))
+                .set(
+                        "status_update_state",
+                        task.forwarded().map(status -> status.state().name()))
+                .set(
+                        "status_update_uuid",
+                        task.forwarded().flatMap(TaskStatus::uuid).map(StatusMessages::uuid))
                 .set(
                         "statuses",
                         task.statuses().stream()
@@ -185,12 +196,14 @@ final class AgentAnswers {
                 .toList();
     }
 
-    private Message containers() {
+    private Message containers(boolean nested) {
         var statistics = containers.statistics();
         return newMessage("agent.Response.GetContainers")
                 .set(
                         "containers",
                         containers.running().stream()
+                                .flatMap(executor -> Stream.concat(
+                                        Stream.of(executor), nested ? executor.members().stream() : Stream.empty()))
                                 .map(executor -> newMessage("agent.Response.GetContainers.Container")
                                         .set(
                                                 "framework_id",
@@ -225,6 +238,11 @@ final class AgentAnswers {
         return newMessage("agent.Response.GetAgent")
                 .set("agent_info", AgentMessages.info(image.agentId(), info.with(access.visible(info.resources()))))
                 .set("drain_config", image.drain().map(AgentMessages::drain))
+                .set(
+                        "estimated_drain_start_time",
+                        image.drain()
+                                .map(drain ->
+                                        StatusMessages.time(agent.drainStarted().get())))
                 .build();
     }
 }

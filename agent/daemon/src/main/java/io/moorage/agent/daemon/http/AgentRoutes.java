@@ -263,9 +263,9 @@ public final class AgentRoutes {
     }
 
     private Message read(RoutingContext context, Call call) {
-        var response = views(context).answers().to(call.type());
         boolean nested = call.type().equals("GET_CONTAINERS")
                 && call.member().flatMap(member -> member.flag("show_nested")).orElse(false);
+        var response = views(context).answers().to(call.type(), nested);
         return nested ? containerCalls.withNested(response, Access.of(context)::sees) : response;
     }
 

@@ -67,7 +67,10 @@ final class ClassicPages {
                 out.message("domain", OfferMessages.domain(info.domain().get()));
             }
             if (image.drain().isPresent()) {
-                out.message("drain_config", AgentMessages.drain(image.drain().get()));
+                out.message("drain_config", AgentMessages.drain(image.drain().get()))
+                        .whole(
+                                "estimated_drain_start_time_seconds",
+                                agent.drainStarted().get().getEpochSecond());
             }
             resources(out, total, access.visible(image.used()));
             out.list("resource_providers", List.of(), nothing -> {})

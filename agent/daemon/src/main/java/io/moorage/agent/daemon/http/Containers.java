@@ -25,11 +25,11 @@ final class Containers {
         this.usage = usage;
     }
 
-    /** Sorted by framework and task. */
+    /** Returns the executors that have a process, or whose task group has one. */
     List<ExecutorView> running() {
         return ExecutorView.all(agent, agent.image().get()).stream()
-                .flatMap(ExecutorView::containers)
-                .filter(executor -> executor.pid().isPresent())
+                .filter(executor ->
+                        executor.pid().isPresent() || !executor.members().isEmpty())
                 .toList();
     }
 
@@ -41,7 +41,11 @@ final class Containers {
 
     private static SortedMap<String, Number> statistics(
             ExecutorView executor, LongFunction<SortedMap<String, Number>> look) {
-        var statistics = new TreeMap<String, Number>(look.apply(executor.pid().orElse(0L)));
+        var statistics = executor.members().isEmpty()
+                ? new TreeMap<String, Number>(look.apply(executor.pid().orElse(0L)))
+                : total(executor.members().stream()
+                        .map(member -> look.apply(member.pid().orElseThrow()))
+                        .toList());
         var given = executor.resources().flattened();
         double mem = given.units(Resources.MEM);
         statistics.put("cpus_soft_limit", given.units(Resources.CPUS));
@@ -49,6 +53,26 @@ final class Containers {
         statistics.put("mem_soft_limit_bytes", (long) (mem * BYTES_PER_MIB));
         statistics.put("timestamp", StatusMessages.seconds(Instant.now()));
         return statistics;
+    }
+
+    /** Adds up the members of a task group. Each reports the traffic of the network that they share. */
+    static SortedMap<String, Number> total(List<SortedMap<String, Number>> members) {
+        var total = new TreeMap<String, Number>();
+        for (var member : members) {
+            member.forEach((name, value) ->
+                    total.merge(name, value, name.startsWith("net_") ? (first, other) -> first : Containers::sum));
+        }
+        if (!members.stream().allMatch(member -> member.containsKey("cpus_limit"))) {
+            total.remove("cpus_limit");
+        }
+        return total;
+    }
+
+    private static Number sum(Number one, Number other) {
+        if (one instanceof Double || other instanceof Double) {
+            return one.doubleValue() + other.doubleValue();
+        }
+        return one.longValue() + other.longValue();
     }
 
     /** Which container it is, and its first process. */

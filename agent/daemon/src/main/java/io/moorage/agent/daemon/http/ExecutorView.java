@@ -79,11 +79,14 @@ record ExecutorView(
                 .orElse(Instant.MIN);
     }
 
-    /** Returns one entry for each container: the built-in executor has none, but each of its tasks has one. */
-    Stream<ExecutorView> containers() {
-        return info.map(ExecutorInfo::custom).orElse(true)
-                ? Stream.of(this)
-                : tasks.stream().map(task -> of(task, Optional.empty(), List.of(task), List.of()));
+    /** Returns the running containers in that of a built-in executor, which has no process itself. */
+    List<ExecutorView> members() {
+        return info.map(ExecutorInfo::custom).orElse(true) || parentId().isPresent()
+                ? List.of()
+                : tasks.stream()
+                        .map(task -> of(task, Optional.empty(), List.of(task), List.of()))
+                        .filter(member -> member.pid().isPresent())
+                        .toList();
     }
 
     /** Returns the ID of the executor's container if this entry is a member of a task group. */

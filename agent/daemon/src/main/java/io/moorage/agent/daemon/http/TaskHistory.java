@@ -65,6 +65,15 @@ public final class TaskHistory {
         }
     }
 
+    /** Records a terminated task whose remaining statuses are not sent. */
+    public synchronized void abandoned(HeldTask held) {
+        var key = new TaskKey(held.frameworkId(), held.taskId());
+        var statuses =
+                view(held).statuses().stream().map(TaskStatus::withoutPayload).toList();
+        told.remove(key);
+        completed.put(key, new TaskView(held.withoutPayload(), statuses));
+    }
+
     /** The first and the newest are those that people look for. */
     private static List<TaskStatus> append(List<TaskStatus> before, TaskStatus status) {
         var statuses = new ArrayList<>(before);

@@ -8,6 +8,7 @@ import io.moorage.api.TaskStatus;
 import io.moorage.api.containerizer.ContainerConfig;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
@@ -24,6 +25,11 @@ record TaskView(HeldTask held, List<TaskStatus> statuses) {
 
     String id() {
         return held.taskId().value();
+    }
+
+    /** Returns the update that awaits its acknowledgement, or else the last one. */
+    Optional<TaskStatus> forwarded() {
+        return held.head().or(() -> statuses.reversed().stream().findFirst());
     }
 
     String executorId() {

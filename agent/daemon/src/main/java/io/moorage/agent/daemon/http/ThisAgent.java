@@ -18,6 +18,7 @@ import java.util.function.Supplier;
  * The agent that is asked.
  *
  * @param image as of its loop's last group of inputs
+ * @param drainStarted when the current drain began, or when the agent started if that was later
  * @param workDirectory sandboxes lie below it
  * @param dataDirectory what an operator calls the agent's folder; sandboxes are found below it as well
  * @param master the host of the one that it dials first
@@ -31,6 +32,7 @@ public record ThisAgent(
         Supplier<AgentImage> image,
         TaskHistory history,
         Instant started,
+        Supplier<Instant> drainStarted,
         Path workDirectory,
         Path dataDirectory,
         String master,
@@ -57,6 +59,7 @@ public record ThisAgent(
                 image,
                 history,
                 started,
+                drainStarted,
                 workDirectory,
                 dataDirectory,
                 master,

@@ -18,26 +18,6 @@ final class ContainerListing {
     static Message withNested(Message response, AgentImage image, List<Nested> nested, Predicate<FrameworkId> visible) {
         var listing = response.message("get_containers").orElseThrow();
         var entries = new LinkedHashMap<ContainerPath, Message>();
-        for (var executor : image.heldExecutors()) {
-            if (!executor.info().custom() && visible.test(executor.key().frameworkId())) {
-                var path = new ContainerPath(List.of(executor.containerId().value()));
-                entries.put(
-                        path,
-                        entry(path, Optional.empty())
-                                .set(
-                                        "framework_id",
-                                        id(
-                                                "FrameworkID",
-                                                executor.key().frameworkId().value()))
-                                .set(
-                                        "executor_id",
-                                        id(
-                                                "ExecutorID",
-                                                executor.key().executorId().value()))
-                                .set("executor_name", executor.info().name())
-                                .build());
-            }
-        }
         for (var listed : listing.messages("containers")) {
             var path = ContainerPath.read(listed.message("container_id").orElseThrow())
                     .absolute(image);

@@ -11,6 +11,7 @@ import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.ext.web.RoutingContext;
+import java.util.Comparator;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -54,6 +55,9 @@ final class ContainerOperations {
     }
 
     Future<?> perform(Request request) {
+        if (request.call().type().startsWith("LAUNCH")) {
+            requireProcess(request.target());
+        }
         return switch (request.call().type().replace("_NESTED", "")) {
             case "LAUNCH_CONTAINER" -> launch(request);
             case "LAUNCH_CONTAINER_SESSION" -> launchSession(request);
@@ -67,6 +71,25 @@ final class ContainerOperations {
                 throw new IllegalStateException(
                         "Not a container call: " + request.call().type());
         };
+    }
+
+    /** A command runs inside its parent's process, and the built-in executor has none. */
+    private void requireProcess(Target parent) {
+        var now = image.get();
+        var executor = now.executors().get(parent.id());
+        if (executor == null || executor.info().custom()) {
+            return;
+        }
+        var example = now.containers().keySet().stream()
+                .flatMap(id -> Target.find(now, id).stream())
+                .filter(task -> task.parent().equals(Optional.of(parent.id())))
+                .map(task -> ContainerPath.of(task).toString())
+                .min(Comparator.naturalOrder());
+        throw new IllegalArgumentException(
+                "Parent container %s belongs to a DEFAULT executor, which has no process. Use the container of one of its tasks as the parent%s"
+                        .formatted(
+                                parent.id().value(),
+                                example.map(path -> ", such as " + path).orElse("")));
     }
 
     private Future<?> launch(Request request) {

@@ -52,6 +52,7 @@ class CallerGateTest {
                 () -> AgentImage.EMPTY,
                 new TaskHistory(),
                 Instant.EPOCH,
+                () -> Instant.EPOCH,
                 Path.of("/work"),
                 Path.of("/data"),
                 "master",
