@@ -8,6 +8,8 @@ import java.util.List;
  *
  * @param image the Docker image; empty for a process task that has volumes or networks
  * @param networks the named networks to join; if there are any, {@code network} is ignored
+ * @param mesosImage whether the image belongs to a container of type MESOS. Docker then runs it with the entry point,
+ *     working directory and user that Mesos' own containerizer would choose. Since 0.3.
  */
 public record ContainerInfo(
         String image,
@@ -17,12 +19,28 @@ public record ContainerInfo(
         List<Parameter> parameters,
         boolean forcePullImage,
         boolean privileged,
-        @Requires("networks") List<NamedNetwork> networks) {
+        @Requires("networks") List<NamedNetwork> networks,
+        @Requires("mesos-images") Boolean mesosImage) {
+
     public ContainerInfo {
         portMappings = List.copyOf(portMappings);
         volumes = List.copyOf(volumes);
         parameters = List.copyOf(parameters);
         networks = networks == null ? List.of() : List.copyOf(networks);
+        mesosImage = mesosImage != null && mesosImage;
+    }
+
+    /** Creates the settings of a process or of a container of type DOCKER. */
+    public ContainerInfo(
+            String image,
+            Network network,
+            List<PortMapping> portMappings,
+            List<Volume> volumes,
+            List<Parameter> parameters,
+            boolean forcePullImage,
+            boolean privileged,
+            List<NamedNetwork> networks) {
+        this(image, network, portMappings, volumes, parameters, forcePullImage, privileged, networks, false);
     }
 
     /** Creates settings without named networks. */
@@ -45,13 +63,24 @@ public record ContainerInfo(
 
     /** Returns a copy that joins the given networks. */
     public ContainerInfo withNetworks(List<NamedNetwork> others) {
-        return new ContainerInfo(image, network, portMappings, volumes, parameters, forcePullImage, privileged, others);
+        return new ContainerInfo(
+                image, network, portMappings, volumes, parameters, forcePullImage, privileged, others, mesosImage);
     }
 
     /** Returns a copy with the given volumes. */
     public ContainerInfo withVolumes(List<Volume> others) {
         return new ContainerInfo(
-                image, network, portMappings, others, parameters, forcePullImage, privileged, networks);
+                image, network, portMappings, others, parameters, forcePullImage, privileged, networks, mesosImage);
+    }
+
+    /**
+     * Returns a copy with the given Docker parameters.
+     *
+     * @since 0.3
+     */
+    public ContainerInfo withParameters(List<Parameter> others) {
+        return new ContainerInfo(
+                image, network, portMappings, volumes, others, forcePullImage, privileged, networks, mesosImage);
     }
 
     /** Returns whether the task runs in Docker. */

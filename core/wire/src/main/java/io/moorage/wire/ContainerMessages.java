@@ -4,8 +4,10 @@ import static io.moorage.wire.Message.newMessage;
 
 import io.moorage.api.ContainerInfo;
 import io.moorage.api.ContainerStatus;
+import io.moorage.api.DockerOptions;
 import io.moorage.api.NamedNetwork;
 import java.util.List;
+import java.util.Optional;
 
 /** Containers as Mesos' {@code ContainerInfo} and {@code ContainerStatus}. */
 public final class ContainerMessages {
@@ -34,10 +36,10 @@ public final class ContainerMessages {
                 : message.set("executor_pid", status.pid()).build();
     }
 
-    /** All with an image are Docker's. */
+    /** Describes a container without its secrets. */
     public static Message write(ContainerInfo container) {
         var message = newMessage("ContainerInfo")
-                .set("type", container.hasImage() ? "DOCKER" : "MESOS")
+                .set("type", isDocker(container) ? "DOCKER" : "MESOS")
                 .set(
                         "volumes",
                         container.volumes().stream()
@@ -48,12 +50,32 @@ public final class ContainerMessages {
                         container.networks().stream()
                                 .map(network -> network(container, network))
                                 .toList());
-        return container.hasImage() ? message.set("docker", docker(container)).build() : message.build();
+        if (container.mesosImage()) {
+            message.set("mesos", mesos(container))
+                    .set("hostname", DockerOptions.value(container.parameters(), "hostname"));
+        }
+        return isDocker(container) ? message.set("docker", docker(container)).build() : message.build();
+    }
+
+    private static boolean isDocker(ContainerInfo container) {
+        return container.hasImage() && !container.mesosImage();
+    }
+
+    private static Message mesos(ContainerInfo container) {
+        var image = newMessage("Image")
+                .set("type", "DOCKER")
+                .set(
+                        "docker",
+                        newMessage("Image.Docker")
+                                .set("name", container.image())
+                                .build())
+                .set("cached", Optional.of(false).filter(value -> container.forcePullImage()));
+        return newMessage("ContainerInfo.MesosInfo").set("image", image.build()).build();
     }
 
     private static Message network(ContainerInfo container, NamedNetwork network) {
         boolean publishes =
-                !container.hasImage() && network.equals(container.networks().getFirst());
+                !isDocker(container) && network.equals(container.networks().getFirst());
         return newMessage("NetworkInfo")
                 .set("name", network.name())
                 .set("labels", LabelMessages.write(network.labels()))

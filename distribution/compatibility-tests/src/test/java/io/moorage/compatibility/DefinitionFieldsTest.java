@@ -29,9 +29,11 @@ class DefinitionFieldsTest {
     void shouldListTheFieldsOfServices() throws IOException {
         var fields = compare("service", json -> AppReader.read(json, Optional.empty()));
 
-        // These ports are read as port mappings, which have further fields.
-        fields.assertUnlisted(Stream.of("containerPort", "hostPort", "networkNames", "servicePort")
-                .map("/ipAddress/discovery/ports/"::concat)
+        // These ports are read as port mappings, which have further fields. An APPC image is read only for an error.
+        fields.assertUnlisted(Stream.concat(
+                        Stream.of("containerPort", "hostPort", "networkNames", "servicePort")
+                                .map("/ipAddress/discovery/ports/"::concat),
+                        Stream.of("/container/appc"))
                 .toArray(String[]::new));
         fields.assertUnread(
                 "/storeUrls",

@@ -15,6 +15,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Both Spark versions on real processes. Starting Spark is expensive, so each application covers several features. */
@@ -102,9 +103,9 @@ class SparkTest {
 
     /** The image borrows the host's programs through volumes, so that the test needs no registry. */
     @ParameterizedTest
-    @EnumSource
+    @CsvSource({"V3, docker", "V3, mesos", "V4, docker"})
     @Tag("docker")
-    void shouldRunExecutorsInAnImage(Spark spark) throws Exception {
+    void shouldRunExecutorsInAnImage(Spark spark, String containerizer) throws Exception {
         cluster.addAgent("docker", RESOURCES);
         var image = "moorage-spark-test:" + UUID.randomUUID();
         var content = Files.createDirectories(directory.resolve("image/tmp")).getParent();
@@ -128,6 +129,7 @@ class SparkTest {
                 spark,
                 cluster,
                 directory,
+                "spark.mesos.containerizer=" + containerizer,
                 spark.dockerPrefix + "image=" + image,
                 spark.dockerPrefix + "volumes=" + volumes,
                 "spark.moorage.protect=true",

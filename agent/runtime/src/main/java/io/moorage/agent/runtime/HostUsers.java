@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
 
 /** As whom tasks run: as the users that their commands name, if their agent is root and may be somebody else; else as their agent does. */
 public final class HostUsers {
@@ -72,14 +73,22 @@ public final class HostUsers {
                 && task.command().user().flatMap(RoleUser::id).isPresent();
     }
 
-    /** Returns the user that fetches a task's files. A role's user has the same ID on the host and in a container. */
+    /**
+     * Returns the user that fetches a task's files. A role's user has the same ID on the host and in a container, and so
+     * has a user of the host in a container of type MESOS.
+     */
     public Optional<HostUser> fetching(TaskInfo task) throws IOException {
+        boolean mesosImage = task.container().filter(ContainerInfo::mesosImage).isPresent();
         var inContainer = task.container().filter(ContainerInfo::hasImage).stream()
                 .flatMap(container -> container.parameters().stream())
                 .filter(parameter -> parameter.key().equals("user"))
                 .map(ContainerInfo.Parameter::value)
                 .reduce("", (earlier, later) -> later);
-        return switching && RoleUser.id(inContainer).isPresent() ? find(inContainer) : of(task);
+        return switching
+                        && (RoleUser.id(inContainer).isPresent()
+                                || (mesosImage && entry(inContainer).isPresent()))
+                ? find(inContainer)
+                : of(task);
     }
 
     private Optional<HostUser> find(String name) throws IOException {
@@ -93,7 +102,9 @@ public final class HostUsers {
 
     private Optional<HostUser> lookUp(String name) throws IOException {
         // A role's user has no account; its name supplies the UID and GID fields.
-        var entry = RoleUser.id(name).isPresent() ? ("::" + name).split(":", -1) : entry(name);
+        var entry = RoleUser.id(name).isPresent()
+                ? ("::" + name).split(":", -1)
+                : entry(name).orElseThrow(() -> new IOException("No such user '%s' on this host".formatted(name)));
         int uid = Integer.parseInt(entry[UID]);
         if (uid == ROOT) {
             return Optional.empty();
@@ -104,13 +115,26 @@ public final class HostUsers {
     }
 
     /** Asks the host as its programs do: users may be in a directory of the network. */
-    private static String[] entry(String name) throws IOException {
-        var said = name.startsWith("-") ? "" : said("getent", "passwd", name);
-        var entry = said.lines().findFirst().orElse("").split(":", -1);
-        if (entry.length <= GID || !entry[0].equals(name)) { // it also finds users by their number
-            throw new IOException("No such user '%s' on this host".formatted(name));
-        }
-        return entry;
+    private static Optional<String[]> entry(String name) throws IOException {
+        var said = name.isEmpty() || name.startsWith("-") ? "" : said("getent", "passwd", name);
+        // It also finds users by their number.
+        return said.lines()
+                .findFirst()
+                .map(line -> line.split(":", -1))
+                .filter(entry -> entry.length > GID && entry[0].equals(name));
+    }
+
+    /** Returns a user of the host as {@code UID:GID}; empty if there is none of that name. Blocks. */
+    public static Optional<String> ids(String name) throws IOException {
+        return entry(name).map(entry -> entry[UID] + ":" + entry[GID]);
+    }
+
+    /** Returns the IDs of all groups of an existing user of the host. Blocks. */
+    public static List<String> groups(String name) throws IOException {
+        return said("id", "-G", name)
+                .lines()
+                .flatMap(line -> Stream.of(line.split(" ")))
+                .toList();
     }
 
     /** The one of BusyBox has the same name and cannot do it. */

@@ -74,15 +74,7 @@ record ProcessAccess(CommandInfo command, Optional<ContainerInfo> container, Res
         var old = container.orElseThrow();
         var parameters = new ArrayList<>(old.parameters());
         parameters.add(new ContainerInfo.Parameter(USER_PARAMETER, user));
-        var changed = new ContainerInfo(
-                old.image(),
-                old.network(),
-                old.portMappings(),
-                old.volumes(),
-                parameters,
-                old.forcePullImage(),
-                old.privileged(),
-                old.networks());
+        var changed = old.withParameters(parameters);
         return new ProcessAccess(command.as(Optional.of(user)), Optional.of(changed), resources);
     }
 

@@ -22,6 +22,18 @@ class ParameterPolicyTest {
         assertThat(violatedRules(false, "net", "bridge")).isEmpty();
     }
 
+    @Test
+    void shouldGiveAnImageOfTypeMesosTheDefaultUserAndKeepItsType() {
+        var image = new ContainerInfo(
+                "app", ContainerInfo.Network.HOST, List.of(), List.of(), List.of(), false, false, List.of(), true);
+        var process = new ProcessAccess(CommandInfo.shell("true", Map.of()), Optional.of(image), Resources.NONE);
+
+        var admitted = process.withDefault("shop");
+
+        assertThat(admitted.user()).isEqualTo("shop");
+        assertThat(admitted.container().orElseThrow().mesosImage()).isTrue();
+    }
+
     private static List<String> violatedRules(boolean privileged, String key, String value) {
         var rules = new LaunchRules(
                 Optional.empty(),

@@ -171,6 +171,17 @@ class CapabilityGateTest {
                 .isEmpty();
     }
 
+    @Test
+    void shouldKeepAnImageOfTypeMesosFromAnOlderAgent() {
+        var image = new ContainerInfo(
+                "app", ContainerInfo.Network.HOST, List.of(), List.of(), List.of(), false, false, List.of(), true);
+        UnaryOperator<TaskInfo> inImage =
+                task -> task.toBuilder().container(Optional.of(image)).build();
+
+        assertThat(launchProblem("data", Set.of(), inImage).orElseThrow()).contains("[mesos-images]");
+        assertThat(launchProblem("data", Capabilities.AGENT, inImage)).isEmpty();
+    }
+
     private static Optional<String> launchProblem(String path, Set<String> capabilities) {
         return launchProblem(path, capabilities, UnaryOperator.identity());
     }

@@ -117,6 +117,10 @@ public final class MesosArguments {
     }
 
     private void take() {
+        if (said.getOrDefault("isolation", "").contains("docker/runtime")) {
+            // With that isolator, Mesos' own containerizer runs images.
+            said.computeIfPresent("containerizers", (name, value) -> value + ",docker");
+        }
         said.forEach((name, value) -> {
             var flag = flags.find(name).orElseThrow();
             take(flag, plain(flag, value));

@@ -120,6 +120,13 @@ class MesosArgumentsTest {
     }
 
     @Test
+    void shouldUseDockerIfTheMesosContainerizerRanImages() {
+        assertThat(translated("agent", "--containerizers=mesos", "--isolation=filesystem/linux,docker/runtime"))
+                .contains("--runtime=auto");
+        assertThat(translated("agent", "--containerizers=mesos")).contains("--runtime=process");
+    }
+
+    @Test
     void shouldLeaveOurOwnFlagsAlone() {
         // when, then
         assertThat(translated("agent", "-m", "h:1", "--ip", "10.0.0.2", "--http", "127.0.0.1:0", "--data", "/d"))

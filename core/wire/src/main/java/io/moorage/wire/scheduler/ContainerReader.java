@@ -7,6 +7,7 @@ import io.moorage.api.ContainerInfo;
 import io.moorage.api.NamedNetwork;
 import io.moorage.wire.LabelMessages;
 import io.moorage.wire.Message;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -17,8 +18,12 @@ final class ContainerReader {
 
     private ContainerReader() {}
 
-    /** A Mesos container without an image is a plain process. */
-    static Optional<ContainerInfo> read(Optional<Message> described) {
+    /**
+     * Reads a container. One of type MESOS without an image is a plain process.
+     *
+     * @param user the user of the task or executor, if it has one
+     */
+    static Optional<ContainerInfo> read(Optional<Message> described, Optional<String> user) {
         if (described.isEmpty()) {
             return Optional.empty();
         }
@@ -32,8 +37,9 @@ final class ContainerReader {
         if (docker.isPresent()) {
             return Optional.of(docker(container, docker.get()));
         }
-        if (container.message("mesos").filter(mesos -> mesos.has("image")).isPresent()) {
-            throw unserved("images in MESOS containers", "Use a DOCKER container.");
+        var image = container.message("mesos").flatMap(mesos -> mesos.message("image"));
+        if (image.isPresent()) {
+            return Optional.of(mesosImage(container, image.get(), user));
         }
         var volumes = volumes(container);
         var networks = networks(container);
@@ -93,6 +99,35 @@ final class ContainerReader {
                 networks);
     }
 
+    /** The user becomes Docker's parameter, because the launch policy and the isolators read an image's user there. */
+    private static ContainerInfo mesosImage(Message container, Message image, Optional<String> user) {
+        if (!container.text("type").equals(Optional.of("MESOS"))) {
+            throw new IllegalArgumentException("DockerInfo 'docker' is not set for DOCKER typed ContainerInfo");
+        }
+        if (!image.text("type").equals(Optional.of("DOCKER"))) {
+            throw unserved("APPC images", "Use an image of type DOCKER.");
+        }
+        var name = image.message("docker")
+                .flatMap(docker -> docker.text("name"))
+                .filter(text -> !text.isBlank())
+                .orElseThrow(() -> new IllegalArgumentException(
+                        "The container's image has no name. Set 'container.mesos.image.docker.name'."));
+        var parameters = new ArrayList<ContainerInfo.Parameter>();
+        user.ifPresent(value -> parameters.add(new ContainerInfo.Parameter("user", value)));
+        container.text("hostname").ifPresent(value -> parameters.add(new ContainerInfo.Parameter("hostname", value)));
+        var networks = networks(container);
+        return new ContainerInfo(
+                name,
+                networks.isEmpty() ? ContainerInfo.Network.HOST : ContainerInfo.Network.BRIDGE,
+                portMappings(named(container)),
+                volumes(container),
+                parameters,
+                !image.flag("cached").orElse(true),
+                false,
+                networks,
+                true);
+    }
+
     private static ContainerInfo.PortMapping portMapping(Message mapping) {
         return new ContainerInfo.PortMapping(
                 port(mapping, "host_port"),
@@ -108,13 +143,32 @@ final class ContainerReader {
     }
 
     private static ContainerInfo.Volume volume(Message volume) {
-        if (volume.has("image") || volume.has("source")) {
-            throw unserved("volumes other than host volumes", "Specify a host_path.");
+        if (volume.has("image")) {
+            throw unserved("image volumes", "Specify a host_path.");
         }
         return new ContainerInfo.Volume(
-                volume.text("host_path")
+                volume.message("source")
+                        .map(ContainerReader::hostPath)
+                        .or(() -> volume.text("host_path"))
                         .orElseThrow(() -> unserved("volumes without a host_path", "Specify a host_path.")),
                 volume.text("container_path").orElseThrow(),
                 volume.text("mode").filter("RO"::equals).isPresent());
+    }
+
+    /** Returns a source as a {@code host_path}, which is in the sandbox if it is relative. */
+    private static String hostPath(Message source) {
+        var host = source.message("host_path");
+        if (host.filter(path -> path.has("mount_propagation")).isPresent()) {
+            throw unserved("'mount_propagation'", "Remove the field.");
+        }
+        var path = host.or(() -> source.message("sandbox_path"))
+                .flatMap(given -> given.text("path"))
+                .orElseThrow(() -> unserved("volumes other than host volumes", "Specify a host_path."));
+        if (path.startsWith("/") != host.isPresent()) {
+            throw new IllegalArgumentException(
+                    "Invalid volume source '%.60s'. A HOST_PATH must be absolute, and a SANDBOX_PATH relative."
+                            .formatted(path));
+        }
+        return path;
     }
 }

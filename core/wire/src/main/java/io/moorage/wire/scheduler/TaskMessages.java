@@ -3,6 +3,7 @@ package io.moorage.wire.scheduler;
 import io.moorage.api.AgentId;
 import io.moorage.api.Blob;
 import io.moorage.api.CommandInfo;
+import io.moorage.api.ContainerInfo;
 import io.moorage.api.ExecutorId;
 import io.moorage.api.ExecutorInfo;
 import io.moorage.api.FetchUri;
@@ -72,7 +73,7 @@ final class TaskMessages {
                             .filter(data -> task.has("executor"))
                             .orElse(Blob.EMPTY))
                     .terminal(terminal(task))
-                    .container(ContainerReader.read(task.message("container").map(TaskMessages::withoutShared)))
+                    .container(ContainerReader.read(task.message("container").map(TaskMessages::withoutShared), runAs))
                     .sharedDirectories(sharedDirectories(task))
                     .healthChecks(task.message("health_check").map(CheckMessages::healthCheck).stream()
                             .toList())
@@ -184,6 +185,10 @@ final class TaskMessages {
         if (builtIn == executor.has("command")) {
             throw new WireException("An executor must have either type DEFAULT or a command.");
         }
+        var container = ContainerReader.read(executor.message("container"), user);
+        if (builtIn && container.filter(ContainerInfo::mesosImage).isPresent()) {
+            throw new WireException("'ExecutorInfo.container.mesos.image' must not be set for 'DEFAULT' executor");
+        }
         executor.messages("resources").forEach(TaskMessages::requireRepresentable);
         return new ExecutorInfo(
                 builtIn ? ExecutorInfo.Type.DEFAULT : ExecutorInfo.Type.CUSTOM,
@@ -195,7 +200,7 @@ final class TaskMessages {
                         ? CommandInfo.shell("", Map.of())
                         : withoutSecrets(executor.message("command").orElseThrow())
                                 .as(user),
-                ContainerReader.read(executor.message("container")),
+                container,
                 executor.bytes("data").orElse(Blob.EMPTY),
                 executor.message("shutdown_grace_period").map(TaskMessages::nanoseconds),
                 LabelMessages.read(executor.message("labels")));

@@ -19,6 +19,7 @@ import io.moorage.api.TaskInfo;
 import io.moorage.api.TaskLimits;
 import io.moorage.wire.ContainerMessages;
 import io.moorage.wire.Encoding;
+import io.moorage.wire.Message;
 import io.moorage.wire.Schema;
 import io.moorage.wire.WireCodec;
 import io.moorage.wire.WireException;
@@ -106,7 +107,7 @@ class TaskMessagesTest {
         assertThat(info.networks()).containsExactly(new NamedNetwork("blue", new TreeMap<>(Map.of("k", "v"))));
         assertThat(info.portMappings()).containsExactly(new ContainerInfo.PortMapping(31000, 80, "tcp"));
         assertThat(info.volumes()).containsExactly(new ContainerInfo.Volume("/srv", "in", true));
-        assertThat(ContainerReader.read(Optional.of(ContainerMessages.write(info))))
+        assertThat(ContainerReader.read(Optional.of(ContainerMessages.write(info)), Optional.empty()))
                 .contains(info);
     }
 
@@ -119,6 +120,61 @@ class TaskMessagesTest {
     void shouldRejectInvalidNetworks(String part, String message) {
         assertThatThrownBy(() -> read("'container':{'type':'DOCKER'," + part + "}"))
                 .hasMessageContaining(message);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", ",'cached':false"})
+    void shouldReadBackAnImageInAMesosContainerAsItWasSent(String cached) throws Exception {
+        var sent = "{'type':'MESOS','volumes':[{'mode':'RO','container_path':'in','host_path':'/srv'}],'hostname':'h',"
+                + "'mesos':{'image':{'type':'DOCKER','docker':{'name':'app'}" + cached + "}},"
+                + "'network_infos':[{'name':'blue','port_mappings':[{'host_port':31000,'container_port':80,'protocol':'udp'}]}]}";
+
+        var info = read("'container':" + sent, "ann").container().orElseThrow();
+
+        assertThat(info.forcePullImage()).isEqualTo(!cached.isEmpty());
+        assertThat(info.parameters()).contains(new ContainerInfo.Parameter("user", "ann"));
+        assertThat(ContainerMessages.write(info))
+                .isEqualTo(parse(TASK.formatted("'container':" + sent))
+                        .message("container")
+                        .orElseThrow());
+    }
+
+    @Test
+    void shouldReadVolumeSourcesAndThePullSecretOfAMesosImage() throws Exception {
+        var task = read("""
+                'container':{'type':'MESOS',
+                 'mesos':{'image':{'type':'DOCKER','docker':{'name':'i','config':{'reference':{'name':'login'}}}}},
+                 'volumes':[{'mode':'RO','container_path':'/a','source':{'type':'HOST_PATH','host_path':{'path':'/srv'}}},
+                  {'mode':'RW','container_path':'/b','source':{'sandbox_path':{'type':'SELF','path':'own'}}}]}""");
+
+        assertThat(task.pullSecret().map(SecretReference::name)).contains("login");
+        assertThat(SecretRules.problem(task)).isEmpty();
+        assertThat(task.container().orElseThrow().volumes())
+                .containsExactly(
+                        new ContainerInfo.Volume("/srv", "/a", true), new ContainerInfo.Volume("own", "/b", false));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+            'type':'MESOS','mesos':{'image':{'type':'APPC','appc':{'name':'a'}}} | does not support APPC images
+            'type':'MESOS','mesos':{'image':{'type':'DOCKER'}} | image has no name
+            'type':'MESOS','mesos':{'image':{'type':'DOCKER','docker':{'name':''}}} | image has no name
+            'type':'DOCKER','mesos':{'image':{'type':'DOCKER','docker':{'name':'i'}}} | 'docker' is not set
+            'type':'MESOS','volumes':[{'mode':'RW','container_path':'d','source':{'sandbox_path':{'path':'/etc'}}}] | relative
+            'type':'MESOS','volumes':[{'mode':'RW','container_path':'d','source':{'host_path':{'path':'x'}}}] | absolute
+            'type':'MESOS','volumes':[{'mode':'RW','container_path':'d','source':{'docker_volume':{'name':'x'}}}] | host volumes
+            """)
+    void shouldRejectInvalidImagesAndVolumeSources(String part, String message) {
+        assertThatThrownBy(() -> read("'container':{" + part + "}")).hasMessageContaining(message);
+    }
+
+    @Test
+    void shouldRejectAnImageOnTheDefaultExecutor() {
+        var json = TASK.formatted("'data':''").replace("'command':{'value':'run'}", """
+                'executor':{'type':'DEFAULT','executor_id':{'value':'e'},
+                 'container':{'type':'MESOS','mesos':{'image':{'type':'DOCKER','docker':{'name':'i'}}}}}""");
+
+        assertThatThrownBy(() -> task(json, "")).hasMessageContaining("must not be set for 'DEFAULT' executor");
     }
 
     @Test
@@ -219,9 +275,12 @@ class TaskMessagesTest {
     }
 
     private static TaskInfo task(String json, String user) throws WireException {
+        return TaskMessages.read(new TaskId("t"), new AgentId("a"), parse(json), user, false);
+    }
+
+    private static Message parse(String json) throws WireException {
         var text = json.replace('\'', '"').getBytes(StandardCharsets.UTF_8);
-        var message = new WireCodec(WireLimits.DEFAULT)
+        return new WireCodec(WireLimits.DEFAULT)
                 .decode(Encoding.JSON, text, Schema.mesosV1().message("TaskInfo"));
-        return TaskMessages.read(new TaskId("t"), new AgentId("a"), message, user, false);
     }
 }

@@ -201,7 +201,11 @@ public final class AppReader {
         if (!app.has("cmd")
                 && spec.command().arguments().isEmpty()
                 && spec.image().isEmpty()) {
-            app.invalid("AppDefinition must either contain one of 'cmd' or 'args', and/or a 'container'.");
+            if (app.get("container").hasNonNull("appc")) {
+                app.invalidAt("container/appc", "APPC images are not supported. Use container.docker.image.");
+            } else {
+                app.invalid("AppDefinition must either contain one of 'cmd' or 'args', and/or a 'container'.");
+            }
         }
         if (spec.executor().isPresent() && app.get("healthChecks").size() > 1) {
             app.invalidAt("healthChecks", "A custom executor can run only one health check.");

@@ -92,7 +92,7 @@ final class PodContainerReader {
 
     private void image(Cursor image) {
         if (!image.get("kind").asText().equalsIgnoreCase("DOCKER")) {
-            image.invalidAt("kind", "Must be DOCKER.");
+            image.invalidAt("kind", "Must be DOCKER. APPC images are not supported.");
         }
         app.object(DOCKER, image);
         app.rename(image, "id", DOCKER, "image");

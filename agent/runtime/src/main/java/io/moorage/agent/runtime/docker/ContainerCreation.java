@@ -19,6 +19,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -41,9 +42,15 @@ final class ContainerCreation {
     /**
      * Fills in what to create.
      *
+     * @param mesos present for a container of type MESOS
      * @throws IllegalArgumentException with the reason, as part of a sentence, if the task asks for what cannot or must not be
      */
-    void describe(ContainerConfig container, Isolation isolation, LogDrivers logs, CreateContainerCmd create)
+    void describe(
+            ContainerConfig container,
+            Isolation isolation,
+            LogDrivers logs,
+            Optional<MesosImage> mesos,
+            CreateContainerCmd create)
             throws IOException {
         if (!isolation.execPrefix().isEmpty()) {
             throw new IllegalArgumentException(
@@ -55,7 +62,8 @@ final class ContainerCreation {
                 .withRestartPolicy(RestartPolicy.noRestart())
                 .withPrivileged(info.privileged())
                 .withMounts(ContainerMounts.of(container, info.volumes(), isolation));
-        command(container.task().command(), create);
+        var command = container.task().command();
+        mesos.ifPresentOrElse(image -> image.describe(command, create), () -> command(command, create));
         container.task().terminal().ifPresent(size -> create.withTty(true).withStdinOpen(true));
         GroupNetworks.holder(config, container)
                 .ifPresentOrElse(

@@ -4,6 +4,7 @@ import com.github.dockerjava.api.command.CreateContainerCmd;
 import com.github.dockerjava.api.command.InspectImageResponse;
 import com.github.dockerjava.api.model.HostConfig;
 import com.github.dockerjava.api.model.Mount;
+import io.moorage.agent.runtime.HostUsers;
 import io.moorage.agent.runtime.account.AccountFiles;
 import io.moorage.agent.runtime.account.RoleAccount;
 import io.moorage.agent.runtime.account.UserIds;
@@ -26,6 +27,7 @@ import org.slf4j.LoggerFactory;
 /** The user of a container, which comes from its image or the Docker parameter {@code user}. Blocks; thread-safe. */
 final class ContainerUser {
     private static final Logger LOG = LoggerFactory.getLogger(ContainerUser.class);
+    private static final String ROOT_IDS = "0:0";
 
     private final DockerEngine engine;
     private final ImageAccounts accounts;
@@ -48,14 +50,36 @@ final class ContainerUser {
         return files.resolve(user).map(UserIds::uid);
     }
 
-    /** Returns the task's parameter {@code user}, or an empty string. */
-    static String requested(ContainerConfig container) {
-        return DockerOptions.value(container.task().container().orElseThrow().parameters(), "user")
-                .orElse("");
+    /** Returns the user that replaces the image's, or an empty string. */
+    static String requested(ContainerConfig container) throws IOException {
+        var info = container.task().container().orElseThrow();
+        var user = DockerOptions.value(info.parameters(), "user").orElse("");
+        return info.mesosImage() ? onHost(user) : user;
+    }
+
+    /** Replaces the user of a container of type MESOS with the IDs and groups that it has on the host. */
+    static void useHostAccount(CreateContainerCmd create) throws IOException {
+        var name = Objects.requireNonNullElse(create.getUser(), "");
+        var ids = onHost(name);
+        create.withUser(ids);
+        if (!ids.equals(name) && !ids.equals(ROOT_IDS)) {
+            var host = Objects.requireNonNull(create.getHostConfig());
+            var groups = new ArrayList<>(HostUsers.groups(name));
+            groups.addAll(Objects.requireNonNullElse(host.getGroupAdd(), List.of()));
+            host.withGroupAdd(groups);
+        }
+    }
+
+    /** Mesos ignores the image's user. A name that the host lacks is left to the image, where Mesos would fail. */
+    private static String onHost(String user) throws IOException {
+        if (user.isEmpty() || user.equals("root")) {
+            return ROOT_IDS;
+        }
+        return AccountFiles.isNumeric(user) ? user : HostUsers.ids(user).orElse(user);
     }
 
     /** Returns the user that a container will have. Its image must be present. */
-    Optional<UserIds> resolve(ContainerConfig container) throws EngineUnavailableException {
+    Optional<UserIds> resolve(ContainerConfig container) throws IOException, EngineUnavailableException {
         var image = inspect(container);
         var user = Optional.of(requested(container))
                 .filter(text -> !text.isEmpty())

@@ -114,9 +114,12 @@ final class DockerStart {
     /** The engine takes a name once: one that is there is an earlier try whose answer was lost. */
     private boolean create(ContainerConfig container, Isolation isolation)
             throws IOException, EngineUnavailableException {
-        var create = engine.streams()
-                .createContainerCmd(container.task().container().orElseThrow().image());
-        creation.describe(container, isolation, LogDrivers.of(engine.info()), create);
+        var info = container.task().container().orElseThrow();
+        var create = engine.streams().createContainerCmd(info.image());
+        creation.describe(container, isolation, LogDrivers.of(engine.info()), MesosImage.inspect(engine, info), create);
+        if (info.mesosImage()) {
+            ContainerUser.useHostAccount(create);
+        }
         user.addAccount(container, create);
         names.describe(container, Objects.requireNonNull(create.getHostConfig()));
         idle.apply(container, Objects.requireNonNull(create.getHostConfig()));

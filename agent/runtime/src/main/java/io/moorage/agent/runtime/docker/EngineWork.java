@@ -114,8 +114,9 @@ final class EngineWork implements AutoCloseable {
     /** Implements {@link ImageUsers#userOf} on the caller's thread. */
     Optional<UserIds> userOf(ContainerConfig container, Consumer<String> progress)
             throws IOException, InterruptedException {
-        if (AccountFiles.isNumeric(ContainerUser.requested(container))) {
-            return AccountFiles.NONE.resolve(ContainerUser.requested(container));
+        var requested = ContainerUser.requested(container);
+        if (AccountFiles.isNumeric(requested)) {
+            return AccountFiles.NONE.resolve(requested);
         }
         var id = container.containerId();
         var info = container.task().container().orElseThrow();

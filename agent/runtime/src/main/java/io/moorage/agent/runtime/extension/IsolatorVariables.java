@@ -71,17 +71,9 @@ record IsolatorVariables(Set<String> names) {
     }
 
     private ContainerInfo removeFrom(ContainerInfo info) {
-        return new ContainerInfo(
-                info.image(),
-                info.network(),
-                info.portMappings(),
-                info.volumes(),
-                info.parameters().stream()
-                        .filter(parameter -> !(parameter.key().equals(ENV) && covers(parameter.value())))
-                        .toList(),
-                info.forcePullImage(),
-                info.privileged(),
-                info.networks());
+        return info.withParameters(info.parameters().stream()
+                .filter(parameter -> !(parameter.key().equals(ENV) && covers(parameter.value())))
+                .toList());
     }
 
     boolean anyIn(Map<String, String> environment) {

@@ -129,6 +129,37 @@ class ContainerUserTest {
                 .containsExactly("own");
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "init=false, 0 0",
+        "user=root, 0 0",
+        "user=daemon, 1 1",
+        "user=web, 70 80",
+        ROLE + ", 1900000007 1900000007"
+    })
+    void shouldPreferTheHostsAccountInAContainerOfTypeMesos(String parameter, String ids) throws Exception {
+        agent.put(
+                "test",
+                launch -> launch.unchanged()
+                        .withVariable(
+                                "IDS",
+                                launch.uid().orElseThrow() + " " + launch.gid().orElseThrow()));
+        var image = new ContainerInfo(
+                withAccounts,
+                ContainerInfo.Network.NONE,
+                List.of(),
+                List.of(),
+                DockerParametersTest.parse(parameter),
+                false,
+                false,
+                List.of(),
+                true);
+
+        assertThat(agent.output(shell("echo $IDS; echo $(id -u) $(id -g); touch file && echo $LOGNAME")
+                        .container(Optional.of(image))))
+                .containsExactly(ids, ids, "image");
+    }
+
     private static TaskInfoBuilder task(String image, String command, String... parameters) {
         return shell(command)
                 .container(Optional.of(new ContainerInfo(
