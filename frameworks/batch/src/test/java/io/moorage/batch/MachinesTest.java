@@ -13,6 +13,7 @@ import io.moorage.api.machine.KeptAgent;
 import io.moorage.api.machine.MachineAttributes;
 import io.moorage.api.scheduler.SchedulerCall;
 import io.moorage.testkit.SchedulerHost;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -178,6 +179,17 @@ class MachinesTest {
         assertThat(keptSinceLastCall()).containsExactly(kept);
 
         host.runAll();
+        assertThat(keptSinceLastCall()).containsExactly(List.of());
+    }
+
+    @Test
+    void shouldKeepTheAgentsOfFinalOutputsUntilTheWorkflowIsDeleted() {
+        var agent = rented("a", 1);
+        host.submit("{'id':'flow','forgetAfterSeconds':600,'steps':[{'name':'make','command':'x','outputs':['out']}]}");
+        host.runAll();
+        assertThat(keptSinceLastCall().getLast()).containsExactly(new KeptAgent(agent, "outputs of workflow 'flow'"));
+
+        world.advance(Duration.ofSeconds(601));
         assertThat(keptSinceLastCall()).containsExactly(List.of());
     }
 

@@ -13,7 +13,7 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/** Reports the agents with outputs that an unfinished step needs, so that a node pool does not return their machines. */
+/** Reports the agents with outputs that an unfinished step needs or that no step receives, so that a node pool does not return their machines. */
 final class KeptOutputs {
     private final BatchState state;
     private final Map<String, Set<AgentId>> byWorkflow = new TreeMap<>();
@@ -56,10 +56,13 @@ final class KeptOutputs {
 
     /** Includes running producers, because the master sees an agent become idle before this framework does. */
     private static Set<AgentId> agents(Workflow workflow) {
-        return workflow.steps().stream()
-                .filter(step -> !step.over() && !step.removing())
-                .flatMap(step -> workflow.producers(step).stream())
-                .distinct()
+        var steps = workflow.steps().stream().filter(step -> !step.removing()).toList();
+        var unread = steps.stream()
+                .filter(step -> !step.step().outputs().isEmpty())
+                .collect(Collectors.toCollection(HashSet::new));
+        steps.forEach(step -> workflow.producers(step).forEach(unread::remove));
+        steps.stream().filter(step -> !step.over()).forEach(step -> unread.addAll(workflow.producers(step)));
+        return unread.stream()
                 .flatMap(producer -> IntStream.range(0, producer.tasks())
                         .filter(ordinal -> producer.kind(ordinal) != Outcome.Kind.NONE
                                 || producer.live(ordinal).isPresent())

@@ -69,7 +69,10 @@ final class Steering implements EventDispatcher.Planner {
             forgetting.set(id.get(), Optional.empty());
             state.workflow(id.get())
                     .filter(Workflow::over)
-                    .ifPresent(workflow -> workflow.steps().forEach(state::erase));
+                    .ifPresent(workflow -> workflow.steps().forEach(step -> {
+                        outputs.update(step);
+                        state.erase(step);
+                    }));
             if (job.isPresent()
                     && (job.get().succeeded() || state.waitingFor(id.get()).isEmpty())) {
                 state.erase(job.get());
