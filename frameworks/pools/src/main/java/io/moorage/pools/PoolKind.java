@@ -87,9 +87,9 @@ record PoolKind(Fleet fleet, Controller controller, boolean mastersHaveDomain) i
                     "Cannot change the provider of pool '%s': it may have machines at '%s'. Create a pool with another ID."
                             .formatted(spec.id(), old.provider()));
         }
-        if (!force && !old.settings().equals(spec.account().settings())) {
+        if (!force && !old.equals(spec.account())) {
             return Optional.of(
-                    "Cannot change the settings of pool '%s': it may have machines that the provider would no longer find. Create a pool with another ID, or use --force if the account and region stay the same."
+                    "Cannot change the settings, secrets or role of pool '%s': it may have machines that the provider would no longer find. Create a pool with another ID, or use --force if the account and region stay the same."
                             .formatted(spec.id()));
         }
         return Optional.empty();

@@ -9,6 +9,7 @@ import io.moorage.workload.kind.ListEntry;
 import io.moorage.workload.kind.Workload;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
@@ -46,7 +47,7 @@ final class PoolReport {
     }
 
     ListEntry listEntry() {
-        boolean unhealthy = watch.health().problem().isPresent() && state() != Workload.State.FAILED;
+        boolean unhealthy = problem().isPresent() && state() != Workload.State.FAILED;
         return new ListEntry(pool.id(), pool.spec().account().role(), ready, desired)
                 .status(unhealthy ? ListEntry.Status.UNHEALTHY : ListEntry.Status.valueOf(state().name()), message())
                 .column("provider", pool.spec().account().provider())
@@ -65,8 +66,17 @@ final class PoolReport {
         return watch.ready() && ready >= pool.spec().min() ? Workload.State.READY : Workload.State.STARTING;
     }
 
+    private Optional<String> problem() {
+        return watch.health()
+                .problem()
+                .or(() -> fleet.unlisted(pool)
+                        .map(rental ->
+                                "The provider does not list '%s', whose agent is active, and so cannot terminate it. Check the pool's account and the machine's tags."
+                                        .formatted(rental.id())));
+    }
+
     private String message() {
-        return watch.health().problem().orElseGet(() -> {
+        return problem().orElseGet(() -> {
             if (paused) {
                 return "No machine is rented or returned until the agents have reregistered and any restore is confirmed.";
             }
@@ -84,7 +94,7 @@ final class PoolReport {
                 .filter(agent -> !agent.keptBy().isEmpty())
                 .findFirst()
                 .map(agent -> "Machine '%s' is kept by %s. Terminate it and lose that data with 'moor rm %s --purge'."
-                        .formatted(agent.machineId(), agent.keptBy().getFirst(), pool.id()))
+                        .formatted(agent.machineId(), String.join(" and ", agent.keptBy()), pool.id()))
                 .orElse(machines.isEmpty() ? "Waiting until the provider lists no machine." : size());
     }
 

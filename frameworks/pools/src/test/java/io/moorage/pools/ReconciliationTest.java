@@ -2,12 +2,20 @@ package io.moorage.pools;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.moorage.api.AgentId;
+import io.moorage.api.Resources;
+import io.moorage.api.Role;
+import io.moorage.api.Value;
+import io.moorage.api.machine.CapacitySurvey;
 import io.moorage.api.machine.Machine;
+import io.moorage.api.machine.MachineTemplate;
 import io.moorage.api.machine.NodeProvider;
 import io.moorage.api.machine.ProviderCall;
 import io.moorage.api.machine.ProviderException;
 import io.moorage.api.machine.RentedAgent;
 import io.moorage.api.machine.Retirement;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
@@ -113,6 +121,58 @@ final class ReconciliationTest {
         pools.cloud.put(id, Machine.State.TERMINATED);
         pools.run(12);
         assertThat(pools.retirements()).containsExactly(Retirement.GONE);
+    }
+
+    @Test
+    void shouldDrainAnInterruptedMachineWhileOtherAgentsAreMissing() {
+        var id = pools.startWithMachine();
+        pools.complete = false;
+        pools.cloud.put(id, Machine.State.INTERRUPTED);
+        pools.run(36);
+        assertThat(pools.retirements()).containsExactly(Retirement.DRAIN);
+    }
+
+    @Test
+    void shouldWarnOfMachinesThatAnotherAccountWouldLeak() {
+        var id = pools.startWithMachine();
+        var changed = pools.submit("p", PoolHost.SMALL, "'max': 3, 'role': 'cloud', 'secrets': {'key': 'other'}");
+        assertThat(changed.status()).isEqualTo(409);
+        pools.cloud.clear();
+        pools.run(400);
+        assertThat(pools.field("message")).contains("does not list '%s'".formatted(id));
+    }
+
+    @Test
+    void shouldRentALargerTypeOnceEveryAgentServicesLeaveTooLittle() {
+        pools.waiting = 1;
+        pools.submit("p", PoolHost.SMALL + "," + PoolHost.LARGE, "'max': 3");
+        pools.run(2);
+        var id = pools.creates.getFirst().machineId();
+        var shipper = new RentedAgent.RoleAllocation(Role.DEFAULT, Resources.of(0.1, 32, 0));
+        pools.agents.put(
+                id,
+                new RentedAgent(
+                        new AgentId(id),
+                        id,
+                        "p",
+                        RentedAgent.State.ACTIVE,
+                        Optional.of(pools.host.now()),
+                        List.of(),
+                        List.of(shipper)));
+        pools.run(10);
+        assertThat(pools.creates).extracting(create -> create.type().name()).containsExactly("small", "large");
+        assertThat(pools.creates.getLast().type().resources().units("cpus")).isEqualTo(4);
+    }
+
+    @Test
+    void shouldDescribeAttributesAsTheTextThatTheAgentGets() {
+        var seen = new ArrayList<MachineTemplate>();
+        pools.host.capacity().respondWith(templates -> {
+            seen.addAll(templates);
+            return new CapacitySurvey(true, List.of(), List.of());
+        });
+        pools.start("'max': 1, 'attributes': {'version': '1.10'}");
+        assertThat(seen.getLast().agent().attributes()).containsEntry("version", new Value.Text("1.10"));
     }
 
     @Test

@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 
-/** The control loop. It polls the master and the providers, and changes machines only in response to a complete survey. */
+/** The control loop. It polls the master and the providers, and rents or terminates machines only in response to a complete survey. */
 public final class Controller {
     private static final Duration SURVEY_SOON = Duration.ofSeconds(2);
     private static final Duration SURVEY_STEADY = Duration.ofSeconds(5);
@@ -55,11 +55,14 @@ public final class Controller {
     public void surveyed(Turn turn, CapacitySurvey survey) {
         paused = !survey.complete();
         eventful = paused || !survey.shortages().isEmpty();
+        var agents = survey.agents().stream().collect(Collectors.groupingBy(RentedAgent::pool));
         if (paused) {
+            for (var pool : fleet.pools()) {
+                new Reconciler(fleet, calls, turn, pool).drainInterrupted(agents.getOrDefault(pool.id(), List.of()));
+            }
             return;
         }
         fleet.charge(turn.now());
-        var agents = survey.agents().stream().collect(Collectors.groupingBy(RentedAgent::pool));
         for (var pool : fleet.pools()) {
             new Reconciler(fleet, calls, turn, pool).reconcile(agents.getOrDefault(pool.id(), List.of()));
         }
@@ -87,7 +90,8 @@ public final class Controller {
             pools.forEach(pool -> calls.poll(turn, pool, changing(pool) || interruptible(pool)));
             turn.call(new SchedulerCall.SurveyCapacity(pools.stream()
                     .filter(Pool::active)
-                    .flatMap(pool -> pool.spec().types().stream().map(pool.spec()::template))
+                    .map(fleet::usable)
+                    .flatMap(spec -> spec.types().stream().map(spec::template))
                     .toList()));
         }
         timer.wakeAt(turn, polledAt.plus(interval));

@@ -78,6 +78,22 @@ public final class Fleet {
         return poolWatches.computeIfAbsent(pool.id(), id -> new PoolWatch());
     }
 
+    /** Returns the pool's definition with the resources that waiting work can use. */
+    PoolSpec usable(Pool pool) {
+        return pool.spec().less(watch(pool).overhead.amounts());
+    }
+
+    /** Returns a machine whose agent is active although the provider's lists have lacked it for too long. */
+    public Optional<Rental> unlisted(Pool pool) {
+        return machines(pool).stream()
+                .filter(rental -> watch(rental).is(RentedAgent.State.ACTIVE))
+                .filter(rental -> watch(rental)
+                        .missingSince
+                        .filter(since -> watch(pool).listing.notBefore(since.plus(Reconciler.LIST_LAG_MAX)))
+                        .isPresent())
+                .findFirst();
+    }
+
     public CostLedger costs() {
         return costs;
     }

@@ -13,6 +13,7 @@ public final class PoolWatch {
     private static final Duration FIRST_RESPONSE_WAIT = Duration.ofSeconds(10);
 
     final ProviderHealth health = new ProviderHealth();
+    final Overhead overhead = new Overhead();
     Listing listing = Listing.NONE;
     boolean checked;
     Optional<Instant> firstCallAt = Optional.empty();

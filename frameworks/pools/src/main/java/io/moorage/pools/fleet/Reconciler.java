@@ -30,7 +30,18 @@ record Reconciler(Fleet fleet, ProviderCalls calls, Turn turn, Pool pool) {
     private static final Duration INTERRUPTION_GRACE = Duration.ofSeconds(60);
     private static final Duration REMOVAL_GRACE = Duration.ofMinutes(10);
 
+    /** The one step that cannot wait for a complete survey. The master ignores it until a restore is confirmed. */
+    void drainInterrupted(List<RentedAgent> agents) {
+        for (var agent : agents) {
+            if (agent.state() == RentedAgent.State.ACTIVE
+                    && listing().shows(agent.machineId(), Machine.State.INTERRUPTED)) {
+                turn.call(new SchedulerCall.RetireAgent(agent.id(), Retirement.DRAIN, Optional.of(INTERRUPTION_GRACE)));
+            }
+        }
+    }
+
     void reconcile(List<RentedAgent> agents) {
+        fleet.watch(pool).overhead.observe(agents, turn.now());
         var byMachine = new HashMap<String, RentedAgent>();
         // A machine that registered twice is represented by its connected agent.
         agents.forEach(agent -> byMachine.merge(

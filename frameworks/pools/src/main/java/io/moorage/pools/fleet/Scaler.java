@@ -73,7 +73,7 @@ final class Scaler {
                 .filter(rental -> rental.countsAt(now))
                 .toList();
         return new Supply(
-                pool.spec(),
+                fleet.usable(pool),
                 counted.size(),
                 (int) machines.stream()
                         .filter(rental -> !fleet.state(rental).leaving())
@@ -93,11 +93,13 @@ final class Scaler {
     private void rent(Turn turn, List<Plan.Order> orders) {
         long sequence = orders.isEmpty() ? 0 : fleet.nextSequence();
         for (var order : orders) {
-            var id = order.pool().newMachineId(order.type(), turn.entropy());
-            var rental = fleet.put(Rental.requested(id, order.pool(), order.type(), sequence++, turn.now()));
+            var pool = fleet.pool(order.pool().id()).orElseThrow();
+            var type = pool.spec().type(order.type().name()).orElseThrow();
+            var id = pool.spec().newMachineId(type, turn.entropy());
+            var rental = fleet.put(Rental.requested(id, pool.spec(), type, sequence++, turn.now()));
             fleet.watch(rental).certainlyAbsent = true;
             fleet.watch(rental).demands = order.demands();
-            calls.create(turn, fleet.pool(rental.pool()).orElseThrow(), rental);
+            calls.create(turn, pool, rental);
         }
     }
 

@@ -146,11 +146,6 @@ public final class PoolReader {
                         "attributes",
                         "Names that start with 'moorage.' are reserved. Rename '%s'.",
                         Cursor.shorten(name));
-            } else if (PoolSpec.NUMBER.matcher(value).matches() && Math.abs(Double.parseDouble(value)) > AMOUNT_MAX) {
-                pool.invalidAt(
-                        "attributes",
-                        "'%s' is too large for a number. Start the value with a letter.",
-                        Cursor.shorten(name));
             }
         });
         return attributes;

@@ -15,7 +15,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.regex.Pattern;
 
 /** The validated definition of a pool. */
 public record PoolSpec(
@@ -30,9 +29,6 @@ public record PoolSpec(
         Duration joinTimeout,
         Optional<Double> budgetPerHour) {
     static final List<String> RUNTIMES = List.of(RuntimeStatus.PROCESS, RuntimeStatus.DOCKER);
-
-    /** An agent reads such an attribute as a scalar. */
-    static final Pattern NUMBER = Pattern.compile("[+-]?(\\d+\\.?\\d*|\\.\\d+)([eE][+-]?\\d+)?");
 
     private static final Value DEFAULT_PORTS = Value.Ranges.of(31_000, 32_000);
     private static final int ID_PREFIX_LENGTH_MAX = 24;
@@ -52,6 +48,12 @@ public record PoolSpec(
         return types.stream().filter(type -> type.name().equals(name)).findFirst();
     }
 
+    /** Returns a copy whose types have only what is left after these amounts. */
+    public PoolSpec less(Resources taken) {
+        var smaller = types.stream().map(type -> type.less(taken)).toList();
+        return new PoolSpec(account, smaller, attributes, domain, runtimes, min, max, idle, joinTimeout, budgetPerHour);
+    }
+
     public String templateId(String type) {
         return id() + "/" + type;
     }
@@ -59,12 +61,7 @@ public record PoolSpec(
     /** Describes the agent that a machine of this type would run. */
     public MachineTemplate template(PoolType type) {
         var values = new TreeMap<String, Value>();
-        agentAttributes(type, "new")
-                .forEach((name, text) -> values.put(
-                        name,
-                        NUMBER.matcher(text).matches()
-                                ? Value.Scalar.of(Double.parseDouble(text))
-                                : new Value.Text(text)));
+        agentAttributes(type, "new").forEach((name, text) -> values.put(name, new Value.Text(text)));
         var resources = type.machineType().resources().with(Resources.PORTS, DEFAULT_PORTS);
         var agent = new AgentInfo(idPrefix(type) + "new", "0.0.0.0", 0, resources, values, "", domain)
                 .withRuntimes(RUNTIMES.stream()
