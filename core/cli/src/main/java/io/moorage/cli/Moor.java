@@ -16,6 +16,7 @@ import io.moorage.cli.login.LogoutVerb;
 import io.moorage.cli.maintenance.MaintenanceVerb;
 import io.moorage.cli.membership.ClusterVerb;
 import io.moorage.cli.membership.MastersVerb;
+import io.moorage.cli.migration.ImportVerb;
 import io.moorage.cli.roles.PriorityVerb;
 import io.moorage.cli.roles.QuotaVerb;
 import io.moorage.cli.roles.ReserveVerb;
@@ -234,6 +235,7 @@ public final class Moor {
         verbs.put("cluster", ClusterVerb::new);
         verbs.put("backup", new ExternalCommand("io.moorage.server.backup.BackupVerb"));
         verbs.put("restore", new ExternalCommand("io.moorage.server.backup.RestoreVerb"));
+        verbs.put("import", ImportVerb::new);
         verbs.put("doctor", new ExternalCommand("io.moorage.server.doctor.DoctorVerb"));
         verbs.put("up", new ExternalCommand("io.moorage.server.up.UpVerb"));
         verbs.put("down", new ExternalCommand("io.moorage.server.up.DownVerb"));

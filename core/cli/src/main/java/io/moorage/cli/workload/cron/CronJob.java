@@ -6,6 +6,7 @@ import io.moorage.cli.client.Json;
 import io.moorage.cli.command.Verb;
 import io.moorage.cli.explain.causes.Causes;
 import io.moorage.cli.explain.causes.PlacementPrinter;
+import io.moorage.cli.migration.plan.Origin;
 import io.moorage.cli.tasks.client.PlacedTask;
 import io.moorage.cli.tasks.client.Sandbox;
 import io.moorage.cli.text.TaskResources;
@@ -39,6 +40,7 @@ record CronJob(CronJobs jobs, JsonNode json) implements Workload {
     public void describe(Verb verb) {
         printStatus(verb);
         verb.say("Resources per run: " + TaskResources.of(json).summary());
+        Origin.of(json).ifPresent(origin -> verb.say("Imported from " + origin.source()));
     }
 
     @Override

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.moorage.cli.client.Json;
 import io.moorage.cli.command.Verb;
 import io.moorage.cli.explain.causes.Causes;
+import io.moorage.cli.migration.plan.Origin;
 import io.moorage.cli.tasks.client.Task;
 import io.moorage.cli.text.Table;
 import io.moorage.cli.text.TaskResources;
@@ -69,6 +70,7 @@ record AppDescription(Verb verb, Services services, App app) {
                                 .formatted(volume.path("containerPath").asText(), size));
             }
         }
+        Origin.of(app.json()).ifPresent(origin -> field("imported", "from " + origin.source()));
         var replaced = Words.relative(app.configVersion(), verb.now());
         field("changed", "%s; instances replaced %s".formatted(Words.relative(app.version(), verb.now()), replaced));
     }

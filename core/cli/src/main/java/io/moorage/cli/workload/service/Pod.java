@@ -4,6 +4,7 @@ import io.moorage.cli.client.Answer;
 import io.moorage.cli.client.Json;
 import io.moorage.cli.client.MasterClient;
 import io.moorage.cli.command.Verb;
+import io.moorage.cli.migration.plan.Origin;
 import io.moorage.cli.tasks.client.Sandbox;
 import io.moorage.cli.text.Words;
 import io.moorage.cli.workload.kind.ChangeOptions;
@@ -44,6 +45,8 @@ public final class Pod extends WorkloadReport implements Deployable {
     public void describe(Verb verb) {
         super.describe(verb);
         BiConsumer<String, String> field = (name, value) -> verb.say("%s: %s".formatted(name, value));
+        Origin.of(client().master().get(MasterClient.path("/v2/pods", id())).json())
+                .ifPresent(origin -> verb.say("Imported from " + origin.source()));
         services().discovery(id()).ifPresent(found -> {
             PublishedAddresses.print(found, field);
             ProxyRoutes.print(client().master(), found, field);
