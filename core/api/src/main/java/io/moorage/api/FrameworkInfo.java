@@ -17,8 +17,8 @@ import java.util.TreeMap;
  * @param roles the roles, without duplicates; may be empty only with MULTI_ROLE, in which case the framework receives
  *     no offers
  * @param failoverTimeout how long tasks keep running after the framework disconnects; zero kills them immediately
- * @param hostname the scheduler's hostname; may be empty
- * @param webuiUrl the URL of the scheduler's web UI; may be empty
+ * @param hostname the scheduler's hostname; may be empty, which for a plugin means the leading master's
+ * @param webuiUrl the URL of the scheduler's web UI; may be empty, which for a plugin means the leading master's
  * @param offerTerms the offer requirements per role; an omitted role has none
  * @param principal the authenticated identity used for authorization, if authentication is enabled
  * @param profile additional descriptive information
@@ -125,6 +125,25 @@ public record FrameworkInfo(
     public FrameworkInfo with(FrameworkProfile other) {
         return new FrameworkInfo(
                 name, user, roles, failoverTimeout, capabilities, hostname, webuiUrl, offerTerms, principal, other);
+    }
+
+    /**
+     * Returns a copy that has the given hostname and URL in place of empty ones.
+     *
+     * @since 0.3
+     */
+    public FrameworkInfo withDefaultAddress(String defaultHostname, String defaultWebuiUrl) {
+        return new FrameworkInfo(
+                name,
+                user,
+                roles,
+                failoverTimeout,
+                capabilities,
+                hostname.isEmpty() ? defaultHostname : hostname,
+                webuiUrl.isEmpty() ? defaultWebuiUrl : webuiUrl,
+                offerTerms,
+                principal,
+                profile);
     }
 
     public boolean partitionAware() {

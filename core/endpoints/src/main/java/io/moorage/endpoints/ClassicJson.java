@@ -143,14 +143,6 @@ public final class ClassicJson implements AutoCloseable {
     }
 
     /** Scalars by name; what is not there is left out. */
-    public ClassicJson quantities(String name, Resources some) throws IOException {
-        return object(name, () -> {
-            for (var scalar : some.scalars().byName().entrySet()) {
-                value(scalar.getKey(), scalar.getValue());
-            }
-        });
-    }
-
     public ClassicJson values(String name, Map<String, ? extends Value> values) throws IOException {
         return object(name, () -> {
             for (var entry : values.entrySet()) {

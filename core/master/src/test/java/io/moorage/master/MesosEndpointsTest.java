@@ -361,4 +361,14 @@ class MesosEndpointsTest {
             assertThat(lines.filter(line -> line.contains("\"/machine/down\""))).hasSize(1);
         }
     }
+
+    @Test
+    void shouldGiveAPluginTheMastersAddress() {
+        var framework = new JsonObject(master.get("/frameworks").body())
+                .getJsonArray("frameworks")
+                .getJsonObject(0);
+
+        assertThat(framework.getString("hostname")).isEqualTo("127.0.0.1");
+        assertThat(framework.getString("webui_url")).isEqualTo("http://127.0.0.1:" + master.port());
+    }
 }

@@ -10,6 +10,8 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The plain-text task list and the routes about the leader. */
 class LegacyRoutesTest {
@@ -64,6 +66,35 @@ class LegacyRoutesTest {
         assertThat(response.status()).isEqualTo(501);
         assertThat(response.body().toUtf8()).contains("'m1:5050'", "Restart that master");
         assertThat(host.request("GET", "/v2/apps", "").headers()).containsEntry("X-Marathon-Leader", "https://m1:5050");
+    }
+
+    @Test
+    void shouldDescribeMarathonAndTheLeadingMaster() {
+        var info = host.get("/v2/info");
+
+        assertThat(info.get("version").asText()).isEqualTo("1.10.26");
+        assertThat(info.at("/marathon_config/mesos_leader_ui_url").asText()).isEqualTo("https://m1:5050/");
+        assertThat(info.at("/marathon_config/master").asText()).isEqualTo("m1:5050");
+        assertThat(info.at("/marathon_config/features/2").asText()).isEqualTo("secrets");
+        assertThat(info.get("http_config")).hasToString("{\"http_port\":5050,\"https_port\":5050}");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            ''                                           | 200 text/plain
+            */*                                          | 200 text/plain
+            text/html, image/gif, *; q=.2                | 200 text/html
+            application/xml, */*;q=0.1                   | 200 text/plain
+            text/plain;q=0.5, Application/JSON           | 200 application/json
+            */*, application/json                        | 200 application/json
+            application/xml                              | 204 none
+            text/plain;q=0                               | 204 none
+            """)
+    void shouldAnswerAPingInATypeThatTheClientAccepts(String accept, String expected) {
+        var response = host.requestExactly("GET", "/ping", Map.of("accept", accept), "");
+
+        assertThat(response.status() + " " + response.headers().getOrDefault("Content-Type", "none"))
+                .startsWith(expected);
     }
 
     private String get(String path, String accept) {

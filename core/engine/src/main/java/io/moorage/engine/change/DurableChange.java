@@ -94,9 +94,23 @@ public sealed interface DurableChange extends Change {
     @TypeName("AgentDrained")
     record AgentDrained(AgentId agentId) implements DurableChange {}
 
-    /** By an operator's word the agent never comes back. */
+    /** The agent never comes back. Releases before 0.3 stored no cause. */
     @TypeName("AgentMarkedGone")
-    record AgentMarkedGone(AgentId agentId, Instant at) implements DurableChange {}
+    record AgentMarkedGone(
+            AgentId agentId,
+            Instant at,
+
+            @Compatible("An older master treats every gone agent as marked gone.")
+            Optional<GoneCause> cause)
+            implements DurableChange {
+        public AgentMarkedGone {
+            cause = cause == null ? Optional.empty() : cause;
+        }
+
+        public AgentMarkedGone(AgentId agentId, Instant at, GoneCause cause) {
+            this(agentId, at, Optional.of(cause));
+        }
+    }
 
     /** The agent may be offered again. */
     @TypeName("AgentReactivated")

@@ -8,6 +8,7 @@ import io.moorage.api.machine.RentedAgent;
 import io.moorage.api.machine.Retirement;
 import io.moorage.api.scheduler.SchedulerCall;
 import io.moorage.api.scheduler.SchedulerEvent;
+import io.moorage.engine.change.GoneCause;
 import io.moorage.engine.command.Outbox;
 import io.moorage.engine.command.Result;
 import io.moorage.engine.command.View;
@@ -58,7 +59,7 @@ public final class MachineCalls {
         }
         var actor = "Plugin '%s'".formatted(plugin.value());
         if (call.retirement() == Retirement.GONE) {
-            MarkAgentGoneHandler.markGone(view, draft, call.agentId(), now);
+            MarkAgentGoneHandler.markGone(view, draft, call.agentId(), GoneCause.RETIRED, now);
             return draft.effect(new Effect.Note("%s marked agent '%s' gone, because its machine no longer exists."
                     .formatted(actor, call.agentId().value())));
         }

@@ -3,6 +3,7 @@ package io.moorage.engine.state;
 import io.moorage.api.AgentId;
 import io.moorage.api.Resources;
 import io.moorage.api.TaskKey;
+import io.moorage.engine.change.GoneCause;
 import io.moorage.engine.change.RentedMachine;
 import java.time.Instant;
 import java.util.List;
@@ -21,6 +22,7 @@ import java.util.Optional;
  * @param resources the unreserved resources with which it first registered
  * @param nonce from its first registration; identifies the agent until it has learned its ID
  * @param machine present if it was rented when it first registered
+ * @param goneCause present if it is gone, unless an older release removed it
  */
 public record AdmittedAgent(
         AgentId id,
@@ -35,7 +37,8 @@ public record AdmittedAgent(
         List<TaskKey> told,
         Resources resources,
         Optional<Long> nonce,
-        Optional<RentedMachine> machine) {
+        Optional<RentedMachine> machine,
+        Optional<GoneCause> goneCause) {
     public AdmittedAgent {
         // A page of a master that knows nothing of these leaves them out, and a codec then gives null.
         converted = converted == null ? Resources.NONE : converted;
@@ -45,6 +48,7 @@ public record AdmittedAgent(
         resources = resources == null ? Resources.NONE : resources;
         nonce = nonce == null ? Optional.empty() : nonce;
         machine = machine == null ? Optional.empty() : machine;
+        goneCause = goneCause == null ? Optional.empty() : goneCause;
         told = told == null ? List.of() : List.copyOf(told);
     }
 
@@ -69,7 +73,8 @@ public record AdmittedAgent(
                 List.of(),
                 resources,
                 nonce,
-                machine);
+                machine,
+                Optional.empty());
     }
 
     AdmittedAgent with(Standing other, Instant at) {
@@ -90,7 +95,8 @@ public record AdmittedAgent(
                 ended,
                 resources,
                 nonce,
-                machine);
+                machine,
+                goneCause);
     }
 
     AdmittedAgent takenDown(Instant at, List<TaskKey> ended) {
@@ -111,7 +117,8 @@ public record AdmittedAgent(
                 told,
                 resources,
                 nonce,
-                machine);
+                machine,
+                goneCause);
     }
 
     AdmittedAgent identified(String name) {
@@ -128,7 +135,8 @@ public record AdmittedAgent(
                 told,
                 resources,
                 nonce,
-                machine);
+                machine,
+                goneCause);
     }
 
     private AdmittedAgent with(Optional<Instant> deactivated, Optional<DrainInfo> drained) {
@@ -145,7 +153,8 @@ public record AdmittedAgent(
                 told,
                 resources,
                 nonce,
-                machine);
+                machine,
+                goneCause);
     }
 
     AdmittedAgent deactivated(Instant at) {
@@ -165,10 +174,27 @@ public record AdmittedAgent(
     }
 
     /** What was made of it is forgotten with it; whose it was is not. */
-    AdmittedAgent gone(Instant at) {
-        var gone = admitted(id, slot, hostname, at, Resources.NONE, Optional.empty(), Optional.empty())
-                .with(Standing.GONE, at);
-        return identity.map(gone::identified).orElse(gone);
+    AdmittedAgent gone(Instant at, Optional<GoneCause> cause) {
+        return new AdmittedAgent(
+                id,
+                slot,
+                hostname,
+                Standing.GONE,
+                at,
+                Resources.NONE,
+                Optional.empty(),
+                Optional.empty(),
+                identity,
+                List.of(),
+                Resources.NONE,
+                Optional.empty(),
+                Optional.empty(),
+                cause);
+    }
+
+    /** Returns whether it is gone in Mesos' sense, which excludes an agent that unregistered or stayed unreachable. */
+    public boolean markedGone() {
+        return gone() && goneCause.map(GoneCause::markedGone).orElse(true);
     }
 
     public boolean gone() {
@@ -211,7 +237,7 @@ public record AdmittedAgent(
         UNREACHABLE,
         /** Its machine was taken down, and it has not come back since. */
         DOWN,
-        /** By an operator's word, for ever. */
+        /** Permanently removed. */
         GONE
     }
 }

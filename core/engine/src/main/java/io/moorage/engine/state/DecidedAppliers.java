@@ -73,7 +73,7 @@ public final class DecidedAppliers {
                                 DrainInfo.State.DRAINING, started.config(), started.at(), started.moveUntil())));
             case AgentDrained drained -> agent(decided, drained.agentId(), AdmittedAgent::drained);
             case AgentMarkedGone marked ->
-                agent(decided, marked.agentId(), agent -> agent.gone(marked.at()))
+                agent(decided, marked.agentId(), agent -> agent.gone(marked.at(), marked.cause()))
                         .withFewerGone();
             case AgentReactivated reactivated -> agent(decided, reactivated.agentId(), AdmittedAgent::reactivated);
             case FrameworkSubscribed subscribed -> frameworkSubscribed(decided, subscribed);

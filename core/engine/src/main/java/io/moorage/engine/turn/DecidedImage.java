@@ -109,7 +109,7 @@ public final class DecidedImage implements CommittedImage {
             });
             agent.identity().ifPresent(name -> changes.add(new DurableChange.AgentIdentified(agent.id(), name)));
             if (agent.gone()) {
-                changes.add(new DurableChange.AgentMarkedGone(agent.id(), agent.since()));
+                changes.add(new DurableChange.AgentMarkedGone(agent.id(), agent.since(), agent.goneCause()));
             }
             if (!agent.converted().isEmpty()) {
                 changes.add(new DurableChange.ResourcesConverted(agent.id(), agent.converted()));

@@ -7,6 +7,7 @@ import io.moorage.api.Reservation;
 import io.moorage.api.ResourceOperation;
 import io.moorage.api.Resources;
 import io.moorage.api.Role;
+import io.moorage.api.TaskId;
 import io.moorage.api.TaskInfo;
 import io.moorage.api.TaskState;
 import io.moorage.api.machine.KeptAgent;
@@ -164,5 +165,19 @@ class RentedAgentsTest {
 
         assertThat(pools.isGone(agent)).isTrue();
         assertThat(pools.survey().complete()).isTrue();
+    }
+
+    @Test
+    void shouldNotBlameAnOperatorForAMachineThatVanished() {
+        framework.runs("t1", agent);
+
+        pools.retire(agent, Retirement.GONE);
+        framework.call(new SchedulerCall.Reconcile(
+                List.of(new SchedulerCall.TaskReference(new TaskId("t1"), Optional.of(agent.id())))));
+
+        assertThat(framework.statuses("t1"))
+                .filteredOn(status -> status.state() == TaskState.TASK_GONE_BY_OPERATOR)
+                .hasSize(2)
+                .allMatch(status -> status.message().endsWith("because its rented machine no longer exists."));
     }
 }

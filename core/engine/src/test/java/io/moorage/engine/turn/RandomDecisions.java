@@ -63,6 +63,7 @@ import io.moorage.engine.change.DurableChange.RoleQuotaSet;
 import io.moorage.engine.change.DurableChange.RoleWeightSet;
 import io.moorage.engine.change.DurableChange.TokenIssued;
 import io.moorage.engine.change.DurableChange.TokenRevoked;
+import io.moorage.engine.change.GoneCause;
 import io.moorage.engine.change.IssuedToken;
 import io.moorage.engine.change.PolicyExemption;
 import io.moorage.engine.change.Preemption;
@@ -164,7 +165,9 @@ final class RandomDecisions {
             case 19 -> new AgentReactivated(agent());
             case 20 -> new AgentDrainStarted(agent(), new DrainConfig(grace(), chance()), instant());
             case 21 -> new AgentDrained(agent());
-            case 22 -> new AgentMarkedGone(agent(), instant());
+            case 22 ->
+                new AgentMarkedGone(
+                        agent(), instant(), List.of(GoneCause.values()).get(random.nextInt(GoneCause.values().length)));
             case 23 ->
                 chance()
                         ? new AgentTakenDown(agent(), instant(), chance() ? List.of() : List.of(task(decided)))

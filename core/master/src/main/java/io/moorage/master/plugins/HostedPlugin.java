@@ -227,7 +227,8 @@ final class HostedPlugin {
             conversation.begin(incarnation);
         }
         first.ifPresent(command -> host.submit(incarnation.epoch(), command));
-        host.submit(incarnation.epoch(), new Command.SubscribePlugin(id, incarnation, told.framework()));
+        host.submit(
+                incarnation.epoch(), new Command.SubscribePlugin(id, incarnation, host.withAddress(told.framework())));
         host.paths().keep(this, told.servedPaths());
         synchronized (this) {
             if (stage.isCurrent(incarnation) && stage.subscribed()) {

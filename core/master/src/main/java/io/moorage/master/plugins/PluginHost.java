@@ -3,6 +3,7 @@ package io.moorage.master.plugins;
 import io.moorage.api.Epoch;
 import io.moorage.api.FaultDomain;
 import io.moorage.api.FrameworkId;
+import io.moorage.api.FrameworkInfo;
 import io.moorage.api.PluginId;
 import io.moorage.api.scheduler.Incarnation;
 import io.moorage.api.scheduler.IoCall;
@@ -468,6 +469,12 @@ public final class PluginHost implements AutoCloseable {
             domain.ifPresent(own -> config.put("master_region", own.region()));
             return config;
         };
+    }
+
+    /** Gives a plugin's framework this master's address, from which Mesos-DNS derives the framework's record. */
+    FrameworkInfo withAddress(FrameworkInfo framework) {
+        var own = address.get();
+        return framework.withDefaultAddress(own.getOrDefault("hostname", ""), own.getOrDefault("leader_url", ""));
     }
 
     /** Sets the source of the capabilities that every master has. Call it before {@link #load}. */

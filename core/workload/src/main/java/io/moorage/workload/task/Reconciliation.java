@@ -124,7 +124,7 @@ public final class Reconciliation<I extends LaunchedTask> {
                 TaskState.TASK_GONE_BY_OPERATOR,
                 StatusSource.MASTER,
                 Optional.of(StatusReason.AGENT_REMOVED_BY_OPERATOR),
-                "Agent '%s' was marked gone by an operator."
+                "Agent '%s' was permanently removed from the cluster."
                         .formatted(instance.agentId().value()),
                 Optional.of(instance.agentId()),
                 turn.now(),

@@ -12,7 +12,6 @@ import io.moorage.engine.command.Result;
 import io.moorage.engine.command.View;
 import io.moorage.engine.command.agents.Departures.Farewell;
 import io.moorage.engine.command.tasks.LostTasks;
-import io.moorage.engine.command.tasks.Reconciliation;
 import io.moorage.engine.effect.Effect.CloseAgentLink;
 import io.moorage.engine.effect.Effect.Note;
 import io.moorage.engine.effect.Effect.SendToAgent;
@@ -31,7 +30,7 @@ import java.util.Set;
  * is to be said of them.
  */
 public final class DownMachines {
-    /** Who was not told of the end of a task hears from its agent what {@link Reconciliation} answers meanwhile: it is gone. */
+    /** Who was not told of the end of a task hears from its agent that it is gone. */
     private static final DrainConfig GONE = new DrainConfig(Optional.empty(), true);
 
     private DownMachines() {}

@@ -2,6 +2,7 @@ package io.moorage.engine.command.agents;
 
 import io.moorage.api.AgentId;
 import io.moorage.engine.change.DurableChange.AgentDrained;
+import io.moorage.engine.change.GoneCause;
 import io.moorage.engine.command.Result;
 import io.moorage.engine.command.View;
 import io.moorage.engine.effect.Effect.Note;
@@ -26,7 +27,7 @@ public final class Drains {
         }
         var draft = new Result.Draft();
         if (drain.get().config().markGone()) {
-            MarkAgentGoneHandler.markGone(view, draft, id, now);
+            MarkAgentGoneHandler.markGone(view, draft, id, GoneCause.DRAINED, now);
         } else {
             draft.change(new AgentDrained(id));
         }

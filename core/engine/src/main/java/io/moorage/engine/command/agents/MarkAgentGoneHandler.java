@@ -4,6 +4,7 @@ import io.moorage.api.AgentId;
 import io.moorage.api.StatusReason;
 import io.moorage.api.scheduler.AgentFate;
 import io.moorage.engine.change.DurableChange.AgentMarkedGone;
+import io.moorage.engine.change.GoneCause;
 import io.moorage.engine.command.Command.MarkAgentGone;
 import io.moorage.engine.command.Handler;
 import io.moorage.engine.command.Result;
@@ -29,27 +30,27 @@ public final class MarkAgentGoneHandler implements Handler<MarkAgentGone> {
         }
         return NamedAgent.handle(view, id, "decommission", agent -> {
             var draft = new Result.Draft();
-            markGone(view, draft, id, now);
+            markGone(view, draft, id, GoneCause.OPERATOR, now);
             return draft.effect(new Note(
                             "An operator marked agent '%s' (%s) gone.".formatted(id.value(), agent.hostname())))
                     .build();
         });
     }
 
-    public static void markGone(View view, Result.Draft draft, AgentId id, Instant now) {
+    public static void markGone(View view, Result.Draft draft, AgentId id, GoneCause cause, Instant now) {
         var host = view.agent(id).map(agent -> agent.info().hostname()).orElse("");
         var farewell = new Farewell(
                 List.of(new ToAgent.MarkedGone(sentence(id))),
                 sentence(id),
-                "Agent '%s' was marked gone by an operator.".formatted(host),
+                "Agent '%s' %s.".formatted(host, cause.description()),
                 StatusReason.AGENT_REMOVED_BY_OPERATOR,
                 AgentFate.GONE);
-        draft.change(new AgentMarkedGone(id, now));
+        draft.change(new AgentMarkedGone(id, now, cause));
         Departures.leave(view, draft, id, farewell, now);
     }
 
     static String sentence(AgentId id) {
-        return "Agent '%s' was permanently marked gone, either by an operator or because it unregistered or was unreachable for too long. Start it with an empty data directory to join as a new agent."
+        return "Agent '%s' was permanently marked gone, either by an operator or a node pool, or because it unregistered or was unreachable for too long. Start it with an empty data directory to join as a new agent."
                 .formatted(id.value());
     }
 

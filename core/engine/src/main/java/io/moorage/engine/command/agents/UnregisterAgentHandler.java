@@ -3,6 +3,7 @@ package io.moorage.engine.command.agents;
 import io.moorage.api.StatusReason;
 import io.moorage.api.scheduler.AgentFate;
 import io.moorage.engine.change.DurableChange.AgentMarkedGone;
+import io.moorage.engine.change.GoneCause;
 import io.moorage.engine.command.Command;
 import io.moorage.engine.command.Handler;
 import io.moorage.engine.command.Result;
@@ -22,7 +23,7 @@ public final class UnregisterAgentHandler implements Handler<Command.UnregisterA
         }
         var message = "Agent '%s' unregistered.".formatted(id.value());
         var draft = new Result.Draft();
-        draft.change(new AgentMarkedGone(id, now));
+        draft.change(new AgentMarkedGone(id, now, GoneCause.UNREGISTERED));
         var farewell = new Departures.Farewell(
                 List.of(new ToAgent.MarkedGone(message)), message, message, StatusReason.AGENT_REMOVED, AgentFate.GONE);
         Departures.leave(view, draft, id, farewell, now);

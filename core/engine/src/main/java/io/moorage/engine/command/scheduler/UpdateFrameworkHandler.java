@@ -1,6 +1,7 @@
 package io.moorage.engine.command.scheduler;
 
 import io.moorage.api.FrameworkId;
+import io.moorage.api.FrameworkInfo;
 import io.moorage.api.MinAllocatable;
 import io.moorage.api.OfferSlice;
 import io.moorage.api.OfferTerms;
@@ -17,10 +18,9 @@ import io.moorage.engine.command.View;
 import io.moorage.engine.effect.Effect.Note;
 import io.moorage.engine.rule.LegalConstraints;
 import io.moorage.engine.rule.OfferRules;
-import io.moorage.engine.state.LiveAgent;
 import java.util.Optional;
 
-/** A framework says anew who it is. What it was offered and would not be offered now is rescinded. */
+/** A framework says anew who it is. Offers that a plugin would not get now are rescinded. As in Mesos, other frameworks keep offers that only fail their new filters. */
 final class UpdateFrameworkHandler {
     Result.Outcome handle(View view, FrameworkId id, UpdateFramework call) {
         var draft = new Result.Draft();
@@ -30,14 +30,24 @@ final class UpdateFrameworkHandler {
             Outbox.send(view, draft, id, new SchedulerEvent.UpdateRefused(problem.get()));
             return draft.build();
         }
-        var plugin = view.framework(id).flatMap(framework -> framework.plugin());
-        draft.change(new FrameworkSubscribed(id, call.info(), plugin));
+        var before = view.framework(id);
+        var plugin = before.flatMap(framework -> framework.plugin());
+        // A plugin does not know the address that the master gave it when it subscribed.
+        var info = before.filter(framework -> plugin.isPresent())
+                .map(framework -> call.info()
+                        .withDefaultAddress(
+                                framework.info().hostname(), framework.info().webuiUrl()))
+                .orElse(call.info());
+        draft.change(new FrameworkSubscribed(id, info, plugin));
         var over = view.live().offers().offeredTo(id).stream()
-                .filter(offer ->
-                        !wouldBeMade(view, call, offer, offer.roleOf(id).orElseThrow()))
+                .filter(offer -> {
+                    var role = offer.roleOf(id).orElseThrow();
+                    return !isUsable(view, info, offer, role)
+                            || (!view.usesMesosApi(id) && !passesFilters(view, info, offer, role));
+                })
                 .toList();
         Rescinds.from(view, draft, id, over);
-        return draft.change(new FrameworkUpdated(id, call.info())).build();
+        return draft.change(new FrameworkUpdated(id, info)).build();
     }
 
     private static MinAllocatable minimum(View view, OfferTerms terms) {
@@ -51,18 +61,21 @@ final class UpdateFrameworkHandler {
                 .flatMap(framework -> framework.info().offerTerms(offer.role()).slice());
     }
 
-    private static boolean wouldBeMade(View view, UpdateFramework call, MadeOffer offer, Role role) {
-        var terms = call.info().offerTerms(role);
-        var rules = OfferRules.of(view.config().allocation());
-        Optional<LiveAgent> agent = view.agent(offer.agentId());
+    private static boolean isUsable(View view, FrameworkInfo info, MadeOffer offer, Role role) {
+        var terms = info.offerTerms(role);
         // Offer terms ask for revocable resources without the capability.
         var resources = terms.revocable().isPresent() ? offer.resources().nonRevocable() : offer.resources();
-        return call.info().roles().contains(role)
+        return info.roles().contains(role)
                 && terms.slice().equals(sliceOf(view, offer))
                 && (offer.sharers().isEmpty() || terms.optimistic())
-                && resources.knownTo(call.info().capabilities()).equals(resources)
-                && minimum(view, terms).reachedBy(offer.resources())
-                && agent.filter(of -> rules.mayBeOffered(call.info(), role, of.info()))
+                && resources.knownTo(info.capabilities()).equals(resources);
+    }
+
+    private static boolean passesFilters(View view, FrameworkInfo info, MadeOffer offer, Role role) {
+        var rules = OfferRules.of(view.config().allocation());
+        return minimum(view, info.offerTerms(role)).reachedBy(offer.resources())
+                && view.agent(offer.agentId())
+                        .filter(agent -> rules.mayBeOffered(info, role, agent.info()))
                         .isPresent();
     }
 }

@@ -18,7 +18,6 @@ import io.moorage.engine.command.Outbox;
 import io.moorage.engine.command.Result;
 import io.moorage.engine.command.View;
 import io.moorage.engine.effect.Effect.OperationJudged;
-import io.moorage.engine.state.AdmittedAgent;
 import io.moorage.engine.state.DecidedFramework;
 import io.moorage.engine.state.FinishedOperation;
 import java.nio.charset.StandardCharsets;
@@ -131,14 +130,14 @@ public final class OperationStatuses {
             var status = framework
                     .flatMap(known -> known.operation(asked.operationId()))
                     .map(operation -> operation.status().withoutUuid())
-                    .orElseGet(() -> unknown(view, asked));
+                    .orElseGet(() -> unknown(view, frameworkId, asked));
             Outbox.send(view, draft, frameworkId, new UpdateOperationStatus(status));
         }
         return draft.build();
     }
 
-    private static OperationStatus unknown(View view, OperationReference asked) {
-        var state = asked.agentId().map(id -> fate(view, id)).orElse(OperationState.OPERATION_UNKNOWN);
+    private static OperationStatus unknown(View view, FrameworkId frameworkId, OperationReference asked) {
+        var state = asked.agentId().map(id -> fate(view, frameworkId, id)).orElse(OperationState.OPERATION_UNKNOWN);
         var message = switch (state) {
             case OPERATION_RECOVERING -> "Reconciliation: The agent has not re-registered with this master yet";
             case OPERATION_UNREACHABLE -> "Reconciliation: The agent is unreachable";
@@ -148,17 +147,19 @@ public final class OperationStatuses {
         return new OperationStatus(asked.operationId(), state, message, Resources.NONE, asked.agentId());
     }
 
-    private static OperationState fate(View view, AgentId id) {
+    private static OperationState fate(View view, FrameworkId frameworkId, AgentId id) {
         if (view.live().awaited().containsKey(id)) {
             return OperationState.OPERATION_RECOVERING;
         }
         return view.decided()
                 .agent(id)
-                .map(AdmittedAgent::standing)
-                .map(standing -> switch (standing) {
+                .map(agent -> switch (agent.standing()) {
                     case ADMITTED -> OperationState.OPERATION_UNKNOWN;
                     case UNREACHABLE, DOWN -> OperationState.OPERATION_UNREACHABLE;
-                    case GONE -> OperationState.OPERATION_GONE_BY_OPERATOR;
+                    case GONE ->
+                        agent.markedGone() || !view.usesMesosApi(frameworkId)
+                                ? OperationState.OPERATION_GONE_BY_OPERATOR
+                                : OperationState.OPERATION_UNKNOWN;
                 })
                 .orElse(OperationState.OPERATION_UNKNOWN);
     }

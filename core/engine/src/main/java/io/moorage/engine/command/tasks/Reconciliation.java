@@ -5,7 +5,9 @@ import io.moorage.api.StatusReason;
 import io.moorage.api.TaskKey;
 import io.moorage.api.TaskState;
 import io.moorage.api.TaskStatus;
+import io.moorage.engine.change.GoneCause;
 import io.moorage.engine.command.View;
+import io.moorage.engine.state.AdmittedAgent;
 import io.moorage.engine.state.AdmittedAgent.Standing;
 import io.moorage.engine.state.LiveTask;
 import java.time.Instant;
@@ -25,18 +27,21 @@ public final class Reconciliation {
         if (agentId.isEmpty() ? !awaited.isEmpty() : awaited.containsKey(agentId.get())) {
             return Optional.empty();
         }
-        var standing = agentId.flatMap(id -> view.decided().agent(id)).map(agent -> agent.standing());
+        var agent = agentId.flatMap(id -> view.decided().agent(id));
+        var standing = agent.map(AdmittedAgent::standing);
         if (standing.filter(s -> s == Standing.UNREACHABLE).isPresent()) {
             return Optional.of(
                     made(key, TaskState.TASK_UNREACHABLE, aware, "The task's agent is unreachable.", agentId, now));
         }
-        if (standing.filter(s -> s == Standing.GONE).isPresent()) {
-            var sentence = "The task's agent was marked gone by an operator.";
-            return Optional.of(made(key, TaskState.TASK_GONE_BY_OPERATOR, aware, sentence, agentId, now));
-        }
-        if (standing.filter(s -> s == Standing.DOWN).isPresent()) {
-            var sentence = "The task's agent was taken down for maintenance.";
-            return Optional.of(made(key, TaskState.TASK_GONE_BY_OPERATOR, aware, sentence, agentId, now));
+        if (agent.filter(AdmittedAgent::leftByOrder).isPresent()) {
+            // Mesos forgets a removed agent unless it was marked gone. Plugins rely on a state that is always final.
+            var state = agent.get().markedGone() || !view.usesMesosApi(key.frameworkId())
+                    ? TaskState.TASK_GONE_BY_OPERATOR
+                    : TaskState.TASK_UNKNOWN;
+            var cause = agent.get().gone()
+                    ? agent.get().goneCause().map(GoneCause::description).orElse("was permanently removed")
+                    : "was taken down for maintenance";
+            return Optional.of(made(key, state, aware, "The task's agent %s.".formatted(cause), agentId, now));
         }
         if (standing.isPresent()) {
             return Optional.of(made(

@@ -8,6 +8,7 @@ import io.moorage.api.TaskState;
 import io.moorage.api.scheduler.AgentFate;
 import io.moorage.api.scheduler.SchedulerEvent;
 import io.moorage.engine.change.DurableChange.AgentMarkedUnreachable;
+import io.moorage.engine.change.GoneCause;
 import io.moorage.engine.change.LiveChange.AgentRemoved;
 import io.moorage.engine.change.LiveChange.FiltersExpired;
 import io.moorage.engine.change.LiveChange.OffersUnanswered;
@@ -108,7 +109,7 @@ public final class PassTimeHandler {
                 .filter(agent -> agent.standing() == Standing.UNREACHABLE
                         && agent.converted().isEmpty())
                 .ifPresent(agent -> {
-                    MarkAgentGoneHandler.markGone(view, draft, id, now);
+                    MarkAgentGoneHandler.markGone(view, draft, id, GoneCause.UNREACHABLE, now);
                     draft.effect(new Note("Agent '%s' (%s) has been unreachable since %s; marking it gone."
                             .formatted(id.value(), agent.hostname(), agent.since())));
                 });

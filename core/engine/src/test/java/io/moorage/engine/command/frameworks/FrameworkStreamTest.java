@@ -297,4 +297,21 @@ class FrameworkStreamTest {
             assertThat(update.status().reason()).contains(StatusReason.RECONCILIATION);
         });
     }
+
+    @Test
+    void shouldKeepOffersThatNewConstraintsExclude() {
+        var info = info(Duration.ZERO);
+        var stream = subscribe(Optional.of(ID), info);
+        var offers = scene.state().live().offers().offeredTo(ID);
+        var elsewhere = OfferConstraints.all(new OfferConstraints.Constraint(
+                new OfferConstraints.Hostname(), new OfferConstraints.TextEquals("host2")));
+
+        call(
+                stream,
+                Optional.empty(),
+                new SchedulerCall.UpdateFramework(info.with(Map.of(ROLE, OfferTerms.NONE.with(elsewhere)))));
+
+        assertThat(scene.state().live().offers().offeredTo(ID)).hasSize(1).isEqualTo(offers);
+        assertThat(heard(stream)).noneMatch(SchedulerEvent.Rescind.class::isInstance);
+    }
 }

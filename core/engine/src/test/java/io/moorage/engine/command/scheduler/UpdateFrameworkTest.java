@@ -10,6 +10,7 @@ import io.moorage.api.OfferConstraints.TextEquals;
 import io.moorage.api.OfferConstraints.TextMatches;
 import io.moorage.api.Role;
 import io.moorage.api.Value;
+import io.moorage.api.scheduler.SchedulerCall;
 import io.moorage.api.scheduler.SchedulerEvent;
 import io.moorage.engine.AllocationConfig;
 import io.moorage.engine.allocation.DrfAllocator;
@@ -141,5 +142,23 @@ class UpdateFrameworkTest {
 
         // then
         assertThat(framework.offerOf(agent).domain()).contains(domain);
+    }
+
+    @Test
+    void shouldKeepThePluginsAddressIfAnUpdateHasNone() {
+        var framework = scene.framework("web");
+        var info =
+                scene.state().decided().framework(framework.id()).orElseThrow().info();
+        var located = info.withDefaultAddress("m1", "https://m1:5050");
+
+        framework.call(new SchedulerCall.UpdateFramework(located)).call(new SchedulerCall.UpdateFramework(info));
+
+        assertThat(scene.state()
+                        .decided()
+                        .framework(framework.id())
+                        .orElseThrow()
+                        .info())
+                .isEqualTo(located)
+                .isNotEqualTo(info);
     }
 }

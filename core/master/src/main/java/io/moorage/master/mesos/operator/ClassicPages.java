@@ -216,11 +216,11 @@ final class ClassicPages {
                         () -> out.text("role", role.role().value())
                                 .values("guarantee", quota.guarantees())
                                 .values("limit", quota.limits())
-                                .quantities("consumed", role.consumed()))
-                .quantities("resources", role.used().plus(role.offered()))
-                .quantities("allocated", role.used())
-                .quantities("offered", role.offered())
-                .quantities("reserved", role.reserved())
+                                .values("consumed", role.totals().consumed))
+                .values("resources", role.totals().allocatedOrOffered)
+                .values("allocated", role.totals().allocated)
+                .values("offered", role.totals().offered)
+                .values("reserved", role.totals().reserved)
                 .texts(
                         "frameworks",
                         role.frameworks().stream().map(id -> id.value()).toList()));

@@ -11,7 +11,6 @@ import io.moorage.engine.state.AdmittedAgent;
 import io.moorage.engine.state.ClusterState;
 import io.moorage.engine.state.DecidedFramework;
 import io.moorage.engine.state.DecidedRole;
-import io.moorage.engine.state.Holdings;
 import io.moorage.engine.state.LiveAgent;
 import io.moorage.engine.state.LiveFramework;
 import io.moorage.engine.state.LiveTask;
@@ -250,15 +249,9 @@ final class Cluster {
      *
      * @param frameworks that are in it, by id
      */
-    record RoleStanding(
-            DecidedRole decided, Resources used, Resources offered, Resources reserved, List<FrameworkId> frameworks) {
+    record RoleStanding(DecidedRole decided, RoleTotals totals, List<FrameworkId> frameworks) {
         Role role() {
             return decided.role();
-        }
-
-        /** What counts against its quota. */
-        Resources consumed() {
-            return used.plus(reserved);
         }
     }
 
@@ -321,7 +314,6 @@ final class Cluster {
     }
 
     List<RoleStanding> roles() {
-        var holdings = Holdings.of(state);
         var members = new TreeMap<Role, List<FrameworkId>>(Role.BY_TREE);
         for (var framework : frameworks()) {
             for (var role : framework.decided().info().roles()) {
@@ -329,17 +321,12 @@ final class Cluster {
                         .add(framework.decided().id());
             }
         }
-        Stream.of(state.decided().roles(), holdings.used(), holdings.offered(), holdings.reserved())
-                .flatMap(known -> known.keySet().stream())
-                .forEach(role -> members.computeIfAbsent(role, any -> new ArrayList<>()));
-        return members.entrySet().stream()
-                .filter(role -> published.sight().role(role.getKey()))
+        state.decided().roles().keySet().forEach(role -> members.putIfAbsent(role, List.of()));
+        return RoleTotals.of(state, members.keySet(), published.sight()::role).entrySet().stream()
                 .map(role -> new RoleStanding(
                         state.decided().role(role.getKey()),
-                        holdings.used().getOrDefault(role.getKey(), Resources.NONE),
-                        holdings.offered().getOrDefault(role.getKey(), Resources.NONE),
-                        holdings.reserved().getOrDefault(role.getKey(), Resources.NONE),
-                        List.copyOf(role.getValue())))
+                        role.getValue(),
+                        List.copyOf(members.getOrDefault(role.getKey(), List.of()))))
                 .toList();
     }
 

@@ -3,6 +3,7 @@ package io.moorage.master.mesos.operator;
 import io.moorage.api.Quota;
 import io.moorage.api.Resources;
 import io.moorage.api.TaskState;
+import io.moorage.api.Value.Scalar;
 import io.moorage.endpoints.HostMetrics;
 import io.moorage.engine.state.LiveAgent;
 import io.moorage.master.history.Chronicle;
@@ -192,10 +193,11 @@ final class MetricsSnapshot {
                 quota.guarantees().forEach((name, amount) -> put(prefix + name + "/guarantee", amount.units()));
                 quota.limits().forEach((name, amount) -> put(prefix + name + "/limit", amount.units()));
             }
-            var held = role.consumed().plus(role.offered());
-            held.byName().keySet().forEach(name -> {
-                put(prefix + name + "/consumed", role.consumed().units(name));
-                put(prefix + name + "/offered_or_allocated", held.units(name));
+            RoleTotals.withoutPorts(role.totals().consumedOrOffered).forEach((name, held) -> {
+                put(
+                        prefix + name + "/consumed",
+                        role.totals().consumed.getOrDefault(name, Scalar.of(0)).units());
+                put(prefix + name + "/offered_or_allocated", held.units());
             });
         }
     }

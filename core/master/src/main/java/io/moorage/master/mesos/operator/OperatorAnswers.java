@@ -6,6 +6,7 @@ import static io.moorage.wire.StatusMessages.id;
 
 import io.moorage.api.FrameworkId;
 import io.moorage.api.OperationStatus;
+import io.moorage.api.Resources;
 import io.moorage.engine.state.AdmittedAgent;
 import io.moorage.master.history.Chronicle;
 import io.moorage.master.history.TaskStory;
@@ -222,7 +223,10 @@ final class OperatorAnswers {
                                                 role.frameworks().stream()
                                                         .map(framework -> id("FrameworkID", framework))
                                                         .toList())
-                                        .set("resources", bare(role.used().plus(role.offered())))
+                                        .set(
+                                                "resources",
+                                                bare(Resources.of(
+                                                        RoleTotals.withoutPorts(role.totals().allocatedOrOffered))))
                                         .build())
                                 .toList())
                 .build();
