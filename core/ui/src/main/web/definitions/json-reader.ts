@@ -1,5 +1,6 @@
 /** Reads JSON, which may have comments and trailing commas. */
 import { type Node, type ParseError, parseTree, printParseErrorCode } from 'jsonc-parser';
+import { checkPasted } from './pasted';
 import { DEPTH_MAX, type Entry, InvalidText, type Span, type Tree, type Warn, addEntry } from './syntax';
 
 export const looksLikeJson = (text: string): boolean => /^(\s|(\/\/|#).*\n)*(\{|\[|\/\*)/.test(text);
@@ -10,6 +11,7 @@ export function readJson(text: string, warn: Warn): Tree | undefined {
   const errors: ParseError[] = [];
   const root = parseTree(text.replace(/(?<=^|\n)[ \t]*#[^\n]*/g, (comment) => ' '.repeat(comment.length)), errors, { allowTrailingComma: true });
   if (errors[0]) {
+    checkPasted(text, [], errors[0].offset);
     const words = printParseErrorCode(errors[0].error).replace(/\B[A-Z]/g, ' $&');
     throw new InvalidText(spanOf(errors[0]), `Invalid JSON: ${words.toLowerCase()}.`);
   }

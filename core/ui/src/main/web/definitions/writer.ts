@@ -2,6 +2,7 @@
 import { Document, Scalar, type ScalarTag, isPair, isScalar, visit } from 'yaml';
 import { ExactNumber } from '../data/exact-number';
 import { type Format, NUMBER } from './fields';
+import { looksPasted } from './pasted';
 import { readText } from './reader';
 
 /** Characters that are invisible, or that a YAML parser rejects or takes for a line break. */
@@ -30,7 +31,7 @@ export function toYaml(value: unknown): string {
   visit(document, {
     Scalar(position, node, path) {
       if (typeof node.value !== 'string') return;
-      if (needsQuotes(node.value) || (position === 'key' && node.value.includes('\n'))) node.type = Scalar.QUOTE_DOUBLE;
+      if (needsQuotes(node.value) || (!node.value.includes('\n') && looksPasted(node.value)) || (position === 'key' && node.value.includes('\n'))) node.type = Scalar.QUOTE_DOUBLE;
       else if (position === 'value' && (isFileText(path) || node.value.includes('\n'))) node.type = Scalar.BLOCK_LITERAL;
     },
   });

@@ -1,5 +1,6 @@
 /** Reads YAML by the rules of the CLI's YamlReader. The library only parses; it does not guess types. */
 import { type Alias, type Document, type Node, type Pair, type Scalar, isAlias, isMap, isScalar, isSeq, parseAllDocuments, visit } from 'yaml';
+import { checkPasted } from './pasted';
 import { DEPTH_MAX, type Entry, InvalidText, type Span, type Tree, type Warn, addEntry } from './syntax';
 
 /** Limits how many values aliases may add. It is lower than the CLI's limit because the text is read while it is typed. */
@@ -10,9 +11,17 @@ const ADVICE = "Check the indentation, and quote values that contain ': ' or sta
 
 const spanOf = ({ range }: Node): Span => ({ from: range![0], to: range![1] });
 
+function quotedValues(documents: Document[]): Span[] {
+  const spans: Span[] = [];
+  documents.forEach((document) => visit(document, { Scalar: (_, node) => void (node.type !== 'PLAIN' && node.range && spans.push(spanOf(node))) }));
+  return spans;
+}
+
 export function readYaml(text: string, warn: Warn): Tree | undefined {
   const options = { schema: 'failsafe', merge: false, resolveKnownTags: false, uniqueKeys: false, prettyErrors: false };
-  const trees = parseAllDocuments(text, options).flatMap((document) => {
+  const documents = parseAllDocuments(text, options);
+  checkPasted(text, quotedValues(documents), documents.flatMap(({ errors }) => errors)[0]?.pos[1] ?? text.length);
+  const trees = documents.flatMap((document) => {
     const [error] = document.errors;
     if (error) throw new InvalidText({ from: error.pos[0], to: error.pos[1] }, `Invalid YAML: ${error.message}. ${ADVICE}`);
     const tree = new Reader(text, document, warn).value(document.contents, { from: 0, to: 0 }, 0);

@@ -112,8 +112,17 @@ class YamlEditorTest extends DetailPageTest {
     @Test
     void shouldRejectWhatTheCliRejectsAtTheSameLine() {
         visit("/create");
-        for (var line :
-                List.of("cmd: a: b", "cmd: *none", "cmd: !env x", "cmd: {{X}}", "<<: 1", "cmd: &a [*a]", "\tcmd: a")) {
+        for (var line : List.of(
+                "cmd: a: b",
+                "cmd: *none",
+                "cmd: !env x",
+                "cmd: {{X}}",
+                "<<: 1",
+                "cmd: &a [*a]",
+                "\tcmd: a",
+                "cmd:\u00a0a\n\nmem: 1",
+                "\u00a0cmd: a",
+                "```")) {
             var text = "id: a\n" + line + "\n";
             assertThatThrownBy(() -> DefinitionFile.parse("-", text, warning -> {}), line)
                     .isInstanceOf(InvalidTextException.class)

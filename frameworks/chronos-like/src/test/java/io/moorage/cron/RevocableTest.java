@@ -23,13 +23,8 @@ class RevocableTest extends CronScenario {
     }
 
     @Test
-    void shouldRejectInvalidValuesAndPersistentVolumes() {
+    void shouldRejectInvalidValues() {
         assertThat(refusal("iso8601", "'name':'j','revocable':'maybe'")).contains("revocable", "true or false");
-        assertThat(
-                        refusal(
-                                "iso8601",
-                                "'name':'j','revocable':true,'container':{'image':'i','volumes':[{'containerPath':'d','persistent':{'size':1}}]}"))
-                .contains("persistent", "Only host volumes are supported");
     }
 
     @Test

@@ -40,6 +40,7 @@ public final class UserJson {
             Map.entry("end-of-input", "the file ends too early; a closing bracket or quote is missing"),
             Map.entry("0x201", "found a typographic quote or dash; use plain \" and -"),
             Map.entry("code 160", "found a no-break space; use a plain space"),
+            Map.entry("code 96)", "found a backtick; remove the Markdown fence, or use plain quotes"),
             Map.entry("close marker", "the closing bracket does not match an opening bracket"),
             Map.entry("expecting comma", "expected a comma or a closing bracket"),
             Map.entry("a colon", "expected a colon after the key"),

@@ -147,7 +147,8 @@ public final class Cursor {
         if (dialect() == Dialect.MARATHON && (inRange || !node.isNumber())) {
             problems.type(path, inRange ? "error.expected.int" : "error.expected.jsnumber");
         } else {
-            invalid("%s", dialect().outOfRange(whole ? "an integer" : "a number", shown(), plain(min), plain(max)));
+            var message = dialect().outOfRange(whole ? "an integer" : "a number", shown(), plain(min), plain(max));
+            invalid("%s%s", message, quotingAdvice("jsnumber"));
         }
         return Optional.empty();
     }
@@ -259,9 +260,22 @@ public final class Cursor {
 
     private boolean expect(boolean holds, String code, String expected) {
         if (!holds) {
-            problems.type(path, dialect().wrongType(code, expected, shown()));
+            problems.type(path, dialect().wrongType(code, expected, shown()) + quotingAdvice(code));
         }
         return holds;
+    }
+
+    /** Marathon's errors are codes, which the CLI explains, and Chronos converts such values. */
+    private String quotingAdvice(String code) {
+        if (dialect() != Dialect.NATIVE) {
+            return "";
+        }
+        return switch (code) {
+            case "jsnumber" -> node.isTextual() ? " Write it without quotes, units or leading zeros." : "";
+            case "jsboolean" -> node.isTextual() ? " Write it without quotes." : "";
+            case "jsstring" -> node.isNumber() || node.isBoolean() ? " Put the value in quotes." : "";
+            default -> "";
+        };
     }
 
     /** Returns a field that is not expected to be a string. Chronos treats a blank string there as absent. */

@@ -124,7 +124,10 @@ public final class ContainerReader {
         try {
             return new NamedNetwork(name, new TreeMap<>(labels));
         } catch (IllegalArgumentException e) {
-            parent.invalidAt(field, "%s", name.isEmpty() ? "Must name the network." : String.valueOf(e.getMessage()));
+            var unnamed = parent.dialect() == Dialect.MARATHON
+                    ? "Must name the network. Add a name, use a bridge network, or ask an operator to set service.default_network_name."
+                    : "Must name the network.";
+            parent.invalidAt(field, "%s", name.isEmpty() ? unnamed : String.valueOf(e.getMessage()));
             return NamedNetwork.of("invalid");
         }
     }

@@ -3,6 +3,7 @@ package io.moorage.workload.spec;
 import static io.moorage.workload.json.Cursor.NAME_LENGTH_MAX;
 import static io.moorage.workload.json.Cursor.VALUE_LENGTH_MAX;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.moorage.api.Experimental;
 import io.moorage.api.FetchUri;
 import io.moorage.api.NamedNetwork;
@@ -36,6 +37,9 @@ public abstract class SpecReader {
 
     /** Reads the specification of a workload. The result is meaningful only if no problem was reported. */
     public final TaskSpec read(Cursor workload) {
+        if (workload.node().get("env") instanceof ObjectNode env) {
+            env.remove(""); // Forms leave such a row, and no process could read the variable.
+        }
         var sizes = sizes(workload);
         var container = container(workload);
         boolean hasImage = container.filter(given -> !given.image().isEmpty()).isPresent();

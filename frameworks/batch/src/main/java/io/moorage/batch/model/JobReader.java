@@ -95,8 +95,11 @@ public final class JobReader {
     }
 
     static String readId(Cursor fields) {
-        var id = fields.text("id", JobLimits.NAME_LENGTH_MAX).orElse("");
-        if (!JobDefinition.legalId(id)) {
+        var given = fields.text("id", JobLimits.NAME_LENGTH_MAX);
+        var id = given.orElse("");
+        if (!fields.has("id")) {
+            fields.invalidAt("id", "Is missing. Give the job an ID, such as 'nightly'.");
+        } else if (given.isPresent() && !JobDefinition.legalId(id)) {
             fields.invalidAt(
                     "id",
                     "Invalid job ID '%s': use 1 to %d ASCII letters, digits, dashes and underscores, starting with a letter or digit.",

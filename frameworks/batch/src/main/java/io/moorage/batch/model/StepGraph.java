@@ -27,7 +27,9 @@ final class StepGraph {
 
     private void add(Node node) {
         var name = node.step().name();
-        if (!JobDefinition.legalId(name)) {
+        if (!node.fields().has("name")) {
+            node.fields().invalidAt("name", "Is missing. Give the step a name, such as 'build'.");
+        } else if (!JobDefinition.legalId(name)) {
             node.fields()
                     .invalidAt(
                             "name",

@@ -85,7 +85,10 @@ class JobReaderTest {
             'id':'läuft'                   | /id Invalid job ID 'läuft'
             'id':''                        | /id Invalid job ID ''
             'id':'..'                      | /id Invalid job ID '..'
-            'id':7                         | /id Must be a string.
+            'id':7                         | /id Must be a string. Put the value in quotes.
+            'id':null                      | /id Is missing.
+            'cpus':'0.1'                   | Write it without quotes
+            'gang':'true'                  | /gang Must be true or false. Write it without quotes.
             'command':' '                  | /command Must not be empty.
             'command':'a\\u0000b'           | /command Must not contain a NUL character
             'tasks':['a']                  | /command Cannot be combined with 'tasks'

@@ -4,6 +4,7 @@ import static io.moorage.workload.json.Cursor.NAME_LENGTH_MAX;
 import static io.moorage.workload.json.Cursor.VALUE_LENGTH_MAX;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.moorage.api.FetchUri;
 import io.moorage.api.NamedNetwork;
 import io.moorage.workload.json.Cursor;
@@ -70,12 +71,13 @@ final class CronSpecReader extends SpecReader {
         var env = new HashMap<String, String>();
         for (var variable : job.objects("environmentVariables", SpecLimits.ENV_MAX)) {
             var name = variable.text("name", "", VALUE_LENGTH_MAX);
-            if (name.isEmpty() || name.contains("=")) {
-                job.invalid(
-                        "Invalid environment variable name '%.60s': must not be empty or contain an equals sign.",
-                        name);
+            if (name.contains("=")) {
+                job.invalid("Invalid environment variable name '%.60s': must not contain an equals sign.", name);
             }
-            if (!variable.has("secret")) {
+            // Forms leave a row with an empty name, and no process could read the variable.
+            if (name.isEmpty() && (!variable.has("name") || variable.has("secret"))) {
+                variable.invalidAt("name", "Must not be empty.");
+            } else if (!name.isEmpty() && !variable.has("secret")) {
                 env.put(name, variable.text("value", "", VALUE_LENGTH_MAX));
             }
         }
@@ -146,10 +148,7 @@ final class CronSpecReader extends SpecReader {
         var name = container.text("networkName", "", NAME_LENGTH_MAX);
         var named = new ArrayList<NamedNetwork>();
         container.objects("networkInfos", SpecLimits.NETWORKS_MAX).forEach(info -> named.add(networkInfo(info)));
-        boolean needsName = mode == NetworkMode.USER && named.isEmpty();
-        if (needsName
-                || (!name.isEmpty()
-                        && named.stream().noneMatch(info -> info.name().equals(name)))) {
+        if (!name.isEmpty() && named.stream().noneMatch(info -> info.name().equals(name))) {
             named.addFirst(ContainerReader.namedNetwork(container, "networkName", Map.of()));
         }
         if (named.size() > SpecLimits.NETWORKS_MAX) {
@@ -158,7 +157,10 @@ final class CronSpecReader extends SpecReader {
         if (!named.isEmpty()) {
             return NetworkSpec.of(named);
         }
-        return mode == NetworkMode.HOST ? NetworkSpec.HOST : NetworkSpec.BRIDGE;
+        // Chronos accepts USER without a name, and passes the mode on only for Docker containers.
+        boolean ignored =
+                mode == NetworkMode.USER && container.get("type").asText().equalsIgnoreCase("MESOS");
+        return mode == NetworkMode.HOST || ignored ? NetworkSpec.HOST : NetworkSpec.BRIDGE;
     }
 
     private static NamedNetwork networkInfo(Cursor info) {
@@ -173,6 +175,11 @@ final class CronSpecReader extends SpecReader {
     /** A volume without a source lasts as long as its container, so the container's own file system serves instead. */
     private static void dropAnonymousVolumes(Cursor container) {
         if (container.get("volumes") instanceof ArrayNode volumes) {
+            for (var volume : volumes) {
+                if (volume instanceof ObjectNode fields) {
+                    fields.remove("persistent"); // Chronos ignores this field of Marathon.
+                }
+            }
             volumes.removeIf(volume -> volume.hasNonNull("containerPath")
                     && volume.propertyStream()
                             .allMatch(field -> field.getValue().isNull()

@@ -94,6 +94,10 @@ public final class JobReader {
     }
 
     private static Optional<JobName> name(Cursor job, String text) {
+        if (text.isEmpty() && !job.has("name")) {
+            job.invalid("The job name is missing. Specify one, such as 'nightly'.");
+            return Optional.empty();
+        }
         return JobName.parse(text).orElseReport(refusal -> job.invalid("%s", refusal.message()));
     }
 

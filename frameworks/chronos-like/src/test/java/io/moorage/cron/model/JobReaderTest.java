@@ -8,6 +8,7 @@ import io.moorage.framework.model.Result;
 import io.moorage.workload.json.JsonText;
 import io.moorage.workload.json.Parsed;
 import io.moorage.workload.offer.Sizes;
+import io.moorage.workload.spec.NetworkSpec;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
@@ -29,6 +30,27 @@ class JobReaderTest {
         assertThat(job.policy().retries()).isEqualTo(2);
         assertThat(job.policy().concurrent()).isFalse();
         assertThat(((Trigger.Scheduled) job.trigger()).epsilon()).isEqualTo(Duration.ofSeconds(60));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"DOCKER, BRIDGE", "MESOS, HOST"})
+    void shouldAcceptWhatChronosIgnores(String type, NetworkSpec.Mode network) {
+        var spec = ok("""
+                {'name':'a','command':'true','schedule':'R//P1D','environmentVariables':[{'name':'','value':''}],
+                 'container':{'type':'%s','image':'i','network':'USER','volumes':[
+                   {'containerPath':'/d','mode':'RW','persistent':{'size':1}},
+                   {'containerPath':'/c','hostPath':'/h','persistent':{'size':1}}]}}
+                """.formatted(type)).spec();
+
+        assertThat(spec.env()).isEmpty();
+        assertThat(spec.network().mode()).isEqualTo(network);
+        assertThat(spec.container().orElseThrow().volumes())
+                .containsExactly(new ContainerInfo.Volume("/h", "/c", false));
+    }
+
+    @Test
+    void shouldSayThatTheNameIsMissing() {
+        assertThat(refusal("{'command':'true'}")).contains("The job name is missing");
     }
 
     @Test
@@ -126,10 +148,10 @@ class JobReaderTest {
                 "'epsilon':'-PT1S' | Field 'epsilon' is '-PT1S'",
                 "'scheduleTimeZone':'Mars/Olympus' | Unknown time zone 'Mars/Olympus'",
                 "'schedule':'R/2026-01-01T00:00:00Z/PT0.000000001S' | shorter than PT1S",
-                "'environmentVariables':[{'name':'A=B'}] | must not be empty or contain an equals sign",
+                "'environmentVariables':[{'name':'A=B'}] | must not contain an equals sign",
+                "'environmentVariables':[{'key':'A'}] | (at /environmentVariables/0/name) must not be empty",
                 "'environmentVariables':['A'] | (at /environmentVariables/0) must be an object",
                 "'container':{'type':'DOCKER'} | A container needs an image",
-                "'container':{'image':'x','network':'USER'} | (at /container/networkName) must name the network",
                 "'container':{'image':'x','networkInfos':[{}]} | (at /container/networkInfos/0/name) must name the network",
                 "'container':{'image':'x','volumes':[{'containerPath':'/c','hostpath':'/h'}]} | (at /container/volumes/0/hostPath) must not be empty",
                 "'container':'x' | must be an object",

@@ -102,7 +102,9 @@ record GroupRoutes(ServiceEngine engine) {
                     .filter(app -> app.definition().isPod())
                     .forEach(pod -> pods.add(AppJson.definition(pod)));
         }
-        tree.settings().map(Group::dependencies).orElse(List.of()).forEach(json.putArray("dependencies")::add);
+        tree.path()
+                .withAbsoluteSiblings(tree.settings().map(Group::dependencies).orElse(List.of()))
+                .forEach(json.putArray("dependencies")::add);
         tree.settings().filter(Group::enforceRole).ifPresent(group -> json.put("enforceRole", true));
         tree.version().ifPresent(version -> json.put("version", Timestamps.print(version)));
         return json;

@@ -105,7 +105,7 @@ public record AppDefinition(
                 labels,
                 roles,
                 dependencies,
-                options.withoutVisibility());
+                options.withoutDescriptions());
     }
 
     public Optional<Autoscale> autoscale() {

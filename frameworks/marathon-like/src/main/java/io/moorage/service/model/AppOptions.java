@@ -7,6 +7,7 @@ import io.moorage.workload.json.Cursor;
 import io.moorage.workload.spec.TaskSpec;
 import io.moorage.workload.volume.VolumeSpec;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -14,6 +15,7 @@ import java.util.stream.Stream;
  * The settings that most definitions do not use.
  *
  * @param pod present if the definition is a pod, whose specification then has the total resources of an instance
+ * @param volumeNames the {@code persistent.name} of volumes by their path; only shown
  */
 public record AppOptions(
         Optional<PodDefinition> pod,
@@ -22,8 +24,10 @@ public record AppOptions(
         List<ExternalVolume> externalVolumes,
         List<VolumeSpec> persistentVolumes,
         boolean everyAgent,
-        List<Role> visibleTo) {
+        List<Role> visibleTo,
+        Map<String, String> volumeNames) {
     public AppOptions {
+        volumeNames = Map.copyOf(volumeNames);
         visibleTo = List.copyOf(visibleTo);
         externalVolumes = List.copyOf(externalVolumes);
         persistentVolumes = List.copyOf(persistentVolumes);
@@ -39,25 +43,34 @@ public record AppOptions(
                 ExternalVolume.readAll(app, spec),
                 PersistentVolumeJson.readAll(app, spec.image().isPresent()),
                 app.bool(EveryAgent.FIELD, false),
-                VisibleTo.read(app));
+                VisibleTo.read(app),
+                PersistentVolumeJson.readNames(app));
     }
 
     void write(ObjectNode json) {
         check.ifPresent(given -> CheckJson.write(json.putObject("check"), given));
         process.write(json);
         VisibleTo.write(json, visibleTo);
-        PersistentVolumeJson.write(json, persistentVolumes);
+        PersistentVolumeJson.write(json, persistentVolumes, volumeNames);
         externalVolumes.forEach(
                 volume -> volume.write(json.withArray("/container/volumes").addObject()));
     }
 
     AppOptions withPod(PodDefinition definition) {
         return new AppOptions(
-                Optional.of(definition), check, process, externalVolumes, persistentVolumes, everyAgent, visibleTo);
+                Optional.of(definition),
+                check,
+                process,
+                externalVolumes,
+                persistentVolumes,
+                everyAgent,
+                visibleTo,
+                volumeNames);
     }
 
-    AppOptions withoutVisibility() {
-        return new AppOptions(pod, check, process, externalVolumes, persistentVolumes, everyAgent, List.of());
+    /** Drops the settings whose change restarts no instance. */
+    AppOptions withoutDescriptions() {
+        return new AppOptions(pod, check, process, externalVolumes, persistentVolumes, everyAgent, List.of(), Map.of());
     }
 
     /** Adds the settings that agents receive as Docker parameters. */

@@ -114,7 +114,7 @@ public final class AppReader {
                         lifecycle,
                         labels,
                         roles,
-                        dependencies,
+                        new GroupPath(id.orElseThrow().value()).withAbsoluteSiblings(dependencies),
                         options));
     }
 

@@ -21,6 +21,21 @@ public record GroupPath(String value) {
                 : AppId.parse(whole).map(id -> new GroupPath(id.value()));
     }
 
+    /**
+     * Returns the dependencies of the app or group at this path with siblings as absolute paths, as Marathon shows them.
+     * A name with {@code ..} stays, because its meaning depends on which apps exist.
+     */
+    public List<String> withAbsoluteSiblings(List<String> dependencies) {
+        return dependencies.stream()
+                .map(name -> name.startsWith("/") || name.contains("..")
+                        ? name
+                        : resolve("../" + name)
+                                .filter(sibling -> !sibling.equals(ROOT) && !sibling.value.startsWith(prefix()))
+                                .map(GroupPath::value)
+                                .orElse(name))
+                .toList();
+    }
+
     String absolute(String path) {
         return path.startsWith("/") ? path : prefix() + path;
     }

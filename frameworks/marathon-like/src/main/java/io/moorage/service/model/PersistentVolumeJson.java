@@ -10,6 +10,7 @@ import io.moorage.workload.volume.VolumeSpec;
 import io.moorage.workload.volume.VolumeSpec.DiskType;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
@@ -28,9 +29,7 @@ final class PersistentVolumeJson {
     /** Returns the volumes sorted by path, so that reordering them is no change. */
     static List<VolumeSpec> readAll(Cursor app, boolean hasImage) {
         var volumes = new TreeMap<String, VolumeSpec>();
-        for (var entry : app.object("container")
-                .map(at -> at.objects("volumes", SpecLimits.VOLUMES_MAX))
-                .orElse(List.of())) {
+        for (var entry : entries(app)) {
             entry.object("persistent")
                     .flatMap(persistent -> read(entry, persistent))
                     .ifPresent(volume -> {
@@ -48,6 +47,24 @@ final class PersistentVolumeJson {
                     });
         }
         return List.copyOf(volumes.values());
+    }
+
+    /** Returns the names of volumes by their path. Marathon ignores such a name, so one that is not short text is dropped. */
+    static Map<String, String> readNames(Cursor app) {
+        var names = new TreeMap<String, String>();
+        for (var entry : entries(app)) {
+            var name = entry.get("persistent").path("name");
+            if (name.isTextual() && name.textValue().length() <= AppLimits.NAME_LENGTH_MAX) {
+                names.put(entry.get("containerPath").asText(), name.textValue());
+            }
+        }
+        return names;
+    }
+
+    private static List<Cursor> entries(Cursor app) {
+        return app.object("container")
+                .map(at -> at.objects("volumes", SpecLimits.VOLUMES_MAX))
+                .orElse(List.of());
     }
 
     private static Optional<VolumeSpec> read(Cursor entry, Cursor persistent) {
@@ -124,7 +141,7 @@ final class PersistentVolumeJson {
         }
     }
 
-    static void write(ObjectNode app, List<VolumeSpec> volumes) {
+    static void write(ObjectNode app, List<VolumeSpec> volumes, Map<String, String> names) {
         for (var volume : volumes) {
             var json = app.withArray("/container/volumes")
                     .addObject()
@@ -133,6 +150,7 @@ final class PersistentVolumeJson {
                     .putObject("persistent")
                     .put("type", volume.type().name().toLowerCase(Locale.ROOT))
                     .put("size", volume.sizeMib());
+            Optional.ofNullable(names.get(volume.containerPath())).ifPresent(name -> json.put("name", name));
             volume.sizeMaxMib().ifPresent(size -> json.put("maxSize", size));
             volume.profile().ifPresent(name -> json.put("profileName", name));
             var constraints = json.putArray("constraints");

@@ -136,6 +136,7 @@ public final class DefinitionFile {
             json.remove("revocable");
         }
         catalog.apply(kind, json);
+        IgnoredSettings.report(definition, this::warn);
         if (kind == Definition.Kind.POD && !enclosingGroups.isEmpty()) {
             warn(
                     definition.line(),

@@ -59,8 +59,10 @@ final class YamlReader {
             reader.scan(text);
         } catch (MarkedYamlEngineException malformed) {
             var at = malformed.getProblemMark();
+            int line = at.map(Mark::getLine).orElse(0) + 1;
+            reader.checkPasted(text, line);
             throw new InvalidTextException(
-                    at.map(Mark::getLine).orElse(0) + 1,
+                    line,
                     at.map(Mark::getColumn).orElse(0) + 1,
                     "invalid YAML (%s); check the indentation, and quote values that contain ': ' or start with a symbol"
                             .formatted(malformed.getProblem()));
@@ -71,7 +73,14 @@ final class YamlReader {
                     .count();
             throw new InvalidTextException((int) line + 1, "invalid YAML (%s)".formatted(malformed.getMessage()));
         }
+        reader.checkPasted(text, Integer.MAX_VALUE);
         return reader.documents();
+    }
+
+    private void checkPasted(String text, int lastLine) {
+        PastedText.find(text, events, lastLine).ifPresent(error -> {
+            throw error;
+        });
     }
 
     private void scan(String text) {

@@ -3,6 +3,7 @@ package io.moorage.cli.workload.definition;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.TextNode;
 import io.moorage.codec.text.InvalidTextException;
 import java.util.ArrayList;
@@ -12,6 +13,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class DefinitionFileTest {
@@ -159,5 +161,55 @@ class DefinitionFileTest {
 
     private List<Definition> parse(String text) {
         return DefinitionFile.parse("f", text, warnings::add);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '@', textBlock = """
+            x-a: 1;;id:_web;cmd: x;;mem: 1 @ Line 3, column 4: found a no-break space (U+00A0)
+            id: a;env:;__A: b          @ Line 3, column 1: found a no-break space
+            id: a;args:;  -_b          @ Line 3, column 4: found a no-break space
+            id: a;cmd: |;  x;_mem: 1   @ Line 4, column 1: found a no-break space
+            ```yaml;id: a;```          @ Line 1: found a Markdown fence
+            id: a;cmd: x;```           @ Line 3: found a Markdown fence
+            ~~~json;{id: 1};~~~        @ Line 1: found a Markdown fence
+            {id: 1};```                @ remove the Markdown fence
+            id: [a;b: c: d;e:_f        @ invalid YAML
+            """)
+    void shouldNameWhatPastingLeftBehind(String text, String message) {
+        assertThatThrownBy(() -> parse(text.replace(';', '\n').replace('_', '\u00A0')))
+                .hasMessageContaining(message);
+    }
+
+    @Test
+    void shouldKeepFencesAndNoBreakSpacesInValues() {
+        var json = parse("id: a\ncmd: |\n  ```\n  a:\u00A0b\nargs:\n- x\u00A0y\n- 'p:\u00A0\n  \u00A0q'")
+                .getFirst()
+                .json();
+
+        assertThat(json.get("cmd").asText()).isEqualTo("```\na:\u00A0b\n");
+        assertThat(json.get("args")).extracting(JsonNode::asText).containsExactly("x\u00A0y", "p:\u00A0 \u00A0q");
+    }
+
+    @Test
+    void shouldWarnAboutSettingsThatAreIgnored() {
+        parse("""
+                id: a
+                env: {'': x}
+                ---
+                name: j
+                schedule: R//PT1H
+                environmentVariables: [{name: '', value: ''}]
+                container:
+                  volumes: [{containerPath: /d, persistent: {size: 1}}]
+                  network: USER
+                """);
+
+        assertThat(warnings)
+                .map(warning -> warning.substring(0, 23))
+                .containsExactly(
+                        "f, line 2: A variable w",
+                        "f, line 6: A variable w",
+                        "f, line 8: 'persistent'",
+                        "f, line 9: Network USER");
     }
 }
