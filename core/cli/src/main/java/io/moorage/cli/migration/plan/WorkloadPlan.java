@@ -48,8 +48,23 @@ public record WorkloadPlan(Inventory old, Inventory here) {
         return definition.hasNonNull("role") || role.equals("*") ? definition : definition.put("role", role);
     }
 
+    /** Apps, pods and jobs run such an image by Docker's rules, as they have since the first release. */
+    private static List<String> imageCautions(JsonNode definition) {
+        var container = definition.path("container");
+        boolean mesosImage = (container.path("type").asText().equalsIgnoreCase("MESOS")
+                        && (container.hasNonNull("docker") || container.hasNonNull("image")))
+                || definition.path("containers").valueStream().anyMatch(member -> member.hasNonNull("image"));
+        if (container.hasNonNull("appc")) {
+            return List.of("Its APPC image cannot be used here. Replace it with a Docker image.");
+        }
+        return mesosImage
+                ? List.of(
+                        "Docker runs its image here. Check its user and working directory; see docs/reference/task-fields.md#images-of-type-mesos.")
+                : List.of();
+    }
+
     private static List<String> cautions(ServiceSpec spec) {
-        var notes = new ArrayList<String>();
+        var notes = new ArrayList<>(imageCautions(spec.json()));
         if (spec.hasStoredVolumes()) {
             notes.add("It has persistent or external volumes, so move it and its data by hand.");
         }
@@ -101,7 +116,7 @@ public record WorkloadPlan(Inventory old, Inventory here) {
 
     private static Item job(String source, JobSpec job, Optional<JobSpec> existing) {
         var item = Item.create("job", job.name(), new Change.Job(job.imported(source)));
-        var notes = new ArrayList<String>();
+        var notes = new ArrayList<>(imageCautions(job.json()));
         if (!job.enabled() && existing.isEmpty()) {
             notes.add("It is disabled there, so a cutover leaves it suspended.");
         }

@@ -58,6 +58,15 @@ class PlanTest {
                 .isEqualTo(expected == Status.UPDATE ? Optional.of(2) : Optional.empty());
     }
 
+    @ParameterizedTest
+    @CsvSource({"MESOS, docker, 1", "MESOS, appc, 1", "DOCKER, docker, 0"})
+    void shouldWarnOfAnImageThatMesosRanByOtherRules(String type, String field, int warnings) {
+        var web = (ObjectNode) old.get(Inventory.APPS).at("/apps/0");
+        web.putObject("container").put("type", type).putObject(field).put("image", "web");
+
+        assertThat(web().notes()).filteredOn(note -> note.contains("image")).hasSize(warnings);
+    }
+
     @Test
     void shouldLeaveAppsAndGroupsThatWereNotImported() {
         here.get(Inventory.APPS)
