@@ -39,13 +39,24 @@ public record WorkloadPlan(Inventory old, Inventory here) {
         var item = Item.create(spec.kind(), spec.id(), new Change.Service(withRole(spec.imported(source, count))));
         return existing.map(found -> revisit(item, source, found.origin(), found.matches(spec), found.instances() > 0))
                 .orElse(item)
-                .noting(cautions(spec));
+                .noting(cautions(spec))
+                .noting(userCautions(spec.json()));
     }
 
     /** Before 1.9, all apps had Marathon's own role. */
     private ObjectNode withRole(ObjectNode definition) {
         var role = old.get(Inventory.INFO).at("/marathon_config/mesos_role").asText("*");
         return definition.hasNonNull("role") || role.equals("*") ? definition : definition.put("role", role);
+    }
+
+    /** Marathon's own user may not exist on the new hosts, so it is not copied. Docker containers never had it. */
+    private List<String> userCautions(JsonNode definition) {
+        var user = old.get(Inventory.INFO).at("/marathon_config/mesos_user").asText("");
+        boolean inherits = !definition.hasNonNull("user")
+                && !definition.at("/container/type").asText().equals("DOCKER");
+        return inherits && !user.isEmpty() && !user.equals("root")
+                ? List.of("Its default user is '%s' there, but may be root here. Set 'user'.".formatted(user))
+                : List.of();
     }
 
     /** Apps, pods and jobs run such an image by Docker's rules, as they have since the first release. */

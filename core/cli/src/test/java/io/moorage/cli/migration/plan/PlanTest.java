@@ -79,6 +79,25 @@ class PlanTest {
                 .contains("skipped app /shop/web", "skipped group /shop", "create app /shop/db");
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "marathon, , MESOS, true",
+        "root, , MESOS, false",
+        "marathon, www, MESOS, false",
+        "marathon, , DOCKER, false"
+    })
+    void shouldWarnOfAnAppThatLosesMarathonsUser(String marathon, String own, String type, boolean warns) {
+        old.get(Inventory.INFO).withObject("/marathon_config").put("mesos_user", marathon);
+        old.get(Inventory.APPS)
+                .withObject("/apps/0")
+                .put("user", own)
+                .putObject("container")
+                .put("type", type);
+
+        assertThat(web().notes().stream().anyMatch(note -> note.contains("Set 'user'")))
+                .isEqualTo(warns);
+    }
+
     @Test
     void shouldNoticeEditsOfAJobButNotItsRuns() {
         var job = (ObjectNode) old.get(Inventory.JOBS).get(1);
