@@ -49,11 +49,11 @@ configure_agent() {
     cap-cpus=true master-silence=3000 'resources=cpus:4;mem:1024' >/etc/moor/agent.properties
 }
 
-# Starts a task with 0.1 CPUs and 32 MiB. It runs the commands that "instruct" sends.
+# Starts a task with 0.1 CPUs and 32 MiB. It runs the commands that "instruct" sends. $2 has entries of "env".
 start_task() {
   local pipe=/data/$agent-$1
   mkfifo -m 666 "$pipe"
-  post /v2/apps "{\"id\": \"$agent-$1\", \"cpus\": 0.1, \"mem\": 32,
+  post /v2/apps "{\"id\": \"$agent-$1\", \"cpus\": 0.1, \"mem\": 32, \"env\": {${2:-}},
     \"cmd\": \"exec sh -s $agent-$1 0<>$pipe\", \"constraints\": [[\"hostname\", \"CLUSTER\", \"$agent\"]]}"
   await pid_of "$1"
   await reports "/v2/apps/$agent-$1" '"tasksRunning":1'

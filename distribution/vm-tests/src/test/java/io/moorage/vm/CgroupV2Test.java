@@ -48,6 +48,11 @@ class CgroupV2Test {
     }
 
     @Test
+    void shouldLetATaskMonitorItsMemory() throws Exception {
+        assertThat(GUEST.run("/opt/guest/cgroups monitor")).endsWith("PASSED");
+    }
+
+    @Test
     void shouldProtectRegularTasksFromRevocableOnes() throws Exception {
         assertThat(GUEST.run("/opt/guest/revocable")).endsWith("PASSED");
     }

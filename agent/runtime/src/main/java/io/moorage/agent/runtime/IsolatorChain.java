@@ -5,8 +5,10 @@ import io.moorage.api.containerizer.ContainerConfig;
 import io.moorage.api.isolation.Isolator;
 import io.moorage.api.isolation.Limitation;
 import io.moorage.api.isolation.Limits;
+import io.moorage.api.isolation.Mount;
 import io.moorage.api.isolation.Preparation;
 import io.moorage.api.isolation.Preparation.Isolation;
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -22,6 +24,12 @@ public final class IsolatorChain {
     public interface KillCounter {
         /** Returns whether the kernel killed a process of the container although the container was within its limit. */
         boolean killedForOthers(ContainerId containerId);
+    }
+
+    /** An isolator that can show a process task its own memory limit and usage. */
+    public interface MemoryView {
+        /** Returns the mount for a container that asks for it. Its source must exist before {@link Isolator#prepare}. */
+        Optional<Mount> memoryView(ContainerConfig config, Limits limits) throws IOException;
     }
 
     private final List<Isolator> inOrder;
@@ -94,6 +102,15 @@ public final class IsolatorChain {
     public boolean killedForOthers(ContainerId containerId) {
         return inOrder.stream()
                 .anyMatch(isolator -> isolator instanceof KillCounter cgroups && cgroups.killedForOthers(containerId));
+    }
+
+    public Optional<Mount> memoryView(ContainerConfig config, Limits limits) throws IOException {
+        for (var isolator : inOrder) {
+            if (isolator instanceof MemoryView cgroups) {
+                return cgroups.memoryView(config, limits);
+            }
+        }
+        return Optional.empty();
     }
 
     public void cleanup(ContainerId containerId) {

@@ -9,6 +9,7 @@ import io.moorage.api.containerizer.ContainerConfig;
 import io.moorage.api.isolation.Isolator;
 import io.moorage.api.isolation.Limitation;
 import io.moorage.api.isolation.Limits;
+import io.moorage.api.isolation.Mount;
 import io.moorage.api.isolation.Preparation;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -28,7 +29,7 @@ import org.slf4j.LoggerFactory;
  * out, and find each of its processes, whatever session or parent it took. To be asked last, when all limits are known. Where
  * the host gives no cgroups it does nothing, and {@link #shortfall} says so.
  */
-public final class CgroupIsolator implements Isolator, IsolatorChain.KillCounter {
+public final class CgroupIsolator implements Isolator, IsolatorChain.KillCounter, IsolatorChain.MemoryView {
     private static final Logger LOG = LoggerFactory.getLogger(CgroupIsolator.class);
     private static final Duration KILLING_MAX = Duration.ofSeconds(1);
     private static final Duration PASS_PAUSE = Duration.ofMillis(1);
@@ -162,11 +163,10 @@ public final class CgroupIsolator implements Isolator, IsolatorChain.KillCounter
         var containerId = config.containerId();
         var idle = cgroups.get().idle();
         try {
-            if (revocable && idle.isPresent()) {
-                cgroups.get().requireBase();
-                idle.get().add(containerId);
+            create(cgroups.get(), config, limits);
+            if (monitorsOwnMemory(config)) {
+                cgroups.get().killSingleProcesses(containerId);
             }
-            cgroups.get().create(containerId, limits);
         } catch (IOException e) {
             cleanup(containerId);
             return new Preparation.Refused(
@@ -179,6 +179,27 @@ public final class CgroupIsolator implements Isolator, IsolatorChain.KillCounter
                         ? EntryScript.revocablePrefix(entrances, config.environment(), idle.isEmpty())
                         : EntryScript.prefix(entrances, config.environment()),
                 limits);
+    }
+
+    private static void create(Cgroups cgroups, ContainerConfig config, Limits limits) throws IOException {
+        if (RevocableContainers.includes(config) && cgroups.idle().isPresent()) {
+            cgroups.requireBase();
+            cgroups.idle().get().add(config.containerId());
+        }
+        cgroups.create(config.containerId(), limits);
+    }
+
+    private static boolean monitorsOwnMemory(ContainerConfig config) {
+        return "true".equals(config.task().command().environment().get("MOORAGE_MEMORY_MONITOR"));
+    }
+
+    @Override
+    public Optional<Mount> memoryView(ContainerConfig config, Limits limits) throws IOException {
+        if (!monitorsOwnMemory(config) || memoryCgroup().isEmpty()) {
+            return Optional.empty();
+        }
+        create(cgroups.orElseThrow(), config, limits);
+        return Optional.of(cgroups.orElseThrow().memoryView(config.containerId()));
     }
 
     @Override

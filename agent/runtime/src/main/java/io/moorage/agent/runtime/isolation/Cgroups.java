@@ -2,6 +2,7 @@ package io.moorage.agent.runtime.isolation;
 
 import io.moorage.api.ContainerId;
 import io.moorage.api.isolation.Limits;
+import io.moorage.api.isolation.Mount;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -39,6 +40,12 @@ sealed interface Cgroups permits CgroupsV1, CgroupsV2 {
     /** Makes the container's cgroups, or finds them made, and sets its limits. */
     void create(ContainerId containerId, Limits limits) throws IOException;
 
+    /** Makes the kernel kill one process instead of the container when memory runs out, as version 1 always does. */
+    default void killSingleProcesses(ContainerId containerId) throws IOException {}
+
+    /** Returns a read-only mount of the container's memory cgroup at the place where Docker's containers have theirs. */
+    Mount memoryView(ContainerId containerId);
+
     /** Where a process writes 0 to enter the container's cgroups. */
     List<Path> entrances(ContainerId containerId);
 
@@ -61,7 +68,5 @@ sealed interface Cgroups permits CgroupsV1, CgroupsV2 {
     void removeIfEmpty();
 
     /** Raises the limits of existing cgroups. */
-    default void grow(ContainerId containerId, Limits limits) throws IOException {
-        create(containerId, limits);
-    }
+    void grow(ContainerId containerId, Limits limits) throws IOException;
 }

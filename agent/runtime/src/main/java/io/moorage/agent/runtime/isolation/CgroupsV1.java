@@ -2,6 +2,7 @@ package io.moorage.agent.runtime.isolation;
 
 import io.moorage.api.ContainerId;
 import io.moorage.api.isolation.Limits;
+import io.moorage.api.isolation.Mount;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -87,6 +88,12 @@ final class CgroupsV1 implements Cgroups {
         set(containerId, "cpu", "cpu.shares", limits.cpuShares());
         set(containerId, "cpu", "cpu.cfs_quota_us", Cgroups.quotaMicros(limits));
         set(containerId, "pids", "pids.max", limits.pidsMax());
+    }
+
+    @Override
+    public Mount memoryView(ContainerId containerId) {
+        var cgroup = cgroup(byController.getOrDefault("memory", leading), containerId);
+        return new Mount(cgroup.toString(), "/sys/fs/cgroup/memory", true);
     }
 
     /** A file that this kernel does not have (swap accounting is optional) is left out. */

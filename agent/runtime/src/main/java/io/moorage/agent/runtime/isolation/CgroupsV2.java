@@ -2,6 +2,7 @@ package io.moorage.agent.runtime.isolation;
 
 import io.moorage.api.ContainerId;
 import io.moorage.api.isolation.Limits;
+import io.moorage.api.isolation.Mount;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -60,14 +61,31 @@ final class CgroupsV2 implements Cgroups {
 
     @Override
     public void create(ContainerId containerId, Limits limits) throws IOException {
+        grow(containerId, limits);
+        if (limits.memBytes().isPresent()) {
+            // Out of memory, the container ends as a whole: a half-dead one helps nobody.
+            set(directory(containerId).of(containerId).resolve("memory.oom.group"), OptionalLong.of(1));
+        }
+    }
+
+    @Override
+    public void killSingleProcesses(ContainerId containerId) throws IOException {
+        set(directory(containerId).of(containerId).resolve("memory.oom.group"), OptionalLong.of(0));
+    }
+
+    @Override
+    public Mount memoryView(ContainerId containerId) {
+        return new Mount(directory(containerId).of(containerId).toString(), "/sys/fs/cgroup", true);
+    }
+
+    @Override
+    public void grow(ContainerId containerId, Limits limits) throws IOException {
         requireBase();
         Path cgroup = directory(containerId).of(containerId);
         Files.createDirectories(cgroup);
         set(cgroup.resolve("memory.max"), limits.memBytes());
         if (limits.memBytes().isPresent()) {
             set(cgroup.resolve("memory.swap.max"), OptionalLong.of(0));
-            // Out of memory, the container ends as a whole: a half-dead one helps nobody.
-            set(cgroup.resolve("memory.oom.group"), OptionalLong.of(1));
         }
         if (limits.cpuShares().isPresent()) {
             set(

@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -76,8 +77,13 @@ final class StartRequests {
             inner = inner.plus(Isolation.execPrefix(
                     List.of(user.orElseThrow().setpriv().toString(), "--no-new-privs", "--"), limits));
         }
+        var strictest = inner.limits();
         inner = inner.plus(ProcessNames.mounting(
-                config.names().of(container), user, inner, mounts, all -> mount(container, user, all, limits)));
+                config.names().of(container),
+                user,
+                inner,
+                mounts,
+                all -> mountWithMemoryView(container, user, all, strictest)));
         boolean wrapped = !inner.execPrefix().isEmpty();
         // Exec prefixes have more privileges than the task, so variables such as LD_PRELOAD must not reach them.
         boolean handedOver = user.isPresent() || wrapped;
@@ -88,6 +94,27 @@ final class StartRequests {
         var outer =
                 accepted(builtIn.prepare(handedOver ? rest.withEnvironment(new TreeMap<>()) : rest, inner.limits()));
         return request(rest, delayed.restoreAfter(inner.plus(outer)), user, wrapped);
+    }
+
+    /** A task that asks to see its memory cgroup still starts on an agent that cannot mount it. */
+    private Isolation mountWithMemoryView(
+            ContainerConfig container, Optional<HostUser> user, List<Mount> mounts, Limits limits) throws IOException {
+        try {
+            var view = builtIn.memoryView(container, limits);
+            if (view.isPresent()) {
+                return mount(
+                        container,
+                        user,
+                        Stream.concat(mounts.stream(), view.stream()).toList(),
+                        limits);
+            }
+        } catch (IOException e) {
+            LOG.warn(
+                    "Container '{}' cannot see its own memory limit: {}.",
+                    container.containerId().value(),
+                    e.getMessage());
+        }
+        return mount(container, user, mounts, limits);
     }
 
     /** A task that needs nothing but its account still starts on an agent that cannot mount. */

@@ -156,6 +156,11 @@ class CgroupSearchTest {
         assertThat(cgroup.resolve("cpu.weight")).hasContent("50");
         assertThat(cgroup.resolve("pids.max")).hasContent("100");
         assertThat(cgroups.outOfMemoryKills(ID)).isEqualTo(2);
+
+        // and growth keeps a task's choice of single kills
+        cgroups.killSingleProcesses(ID);
+        cgroups.grow(ID, LIMITS);
+        assertThat(cgroup.resolve("memory.oom.group")).hasContent("0");
     }
 
     @Test

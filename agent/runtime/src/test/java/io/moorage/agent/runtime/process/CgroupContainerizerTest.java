@@ -79,6 +79,27 @@ class CgroupContainerizerTest extends ProcessContainerizerTest {
     }
 
     @Test
+    void shouldShowItsMemoryLimitOnlyToATaskThatAsks() {
+        // given
+        var line = """
+                for file in /sys/fs/cgroup/memory.max /sys/fs/cgroup/memory/memory.limit_in_bytes; do
+                  if grep -qsx 33554432 $file && ! echo 67108864 >$file; then exit 0; fi
+                done
+                exit 3""";
+        var resources = Resources.of(0.1, 32, 0);
+        var asking = config(CommandInfo.shell(line, Map.of("MOORAGE_MEMORY_MONITOR", "true")), path(), resources);
+        var other = config(CommandInfo.shell(line, Map.of()), path(), resources);
+
+        // when
+        containerizer.launch(asking);
+        containerizer.launch(other);
+
+        // then
+        assertThat(events.exited(asking.containerId()).exit()).isEqualTo(new ExitStatus.Exited(0));
+        assertThat(events.exited(other.containerId()).exit()).isEqualTo(new ExitStatus.Exited(3));
+    }
+
+    @Test
     void shouldTellOutOfMemoryFromSignal9() {
         // given
         var hungry = config(
