@@ -33,9 +33,13 @@ record Example(ObjectNode json) {
         return Files.writeString(directory.resolve(id() + ".json"), json.toString());
     }
 
+    Path installation() {
+        return Shell.CACHE.resolve(id() + "-" + json.path("version").asText());
+    }
+
     /** Has a cluster with network access install the engine, without starting it. */
     void install(Shell shell) throws Exception {
-        if (Files.exists(Shell.CACHE.resolve(id() + "-" + json.path("version").asText() + "/.installed"))) {
+        if (Files.exists(installation().resolve(".installed"))) {
             return;
         }
         // The test's garbage collector would conflict with the one that the build sets in MAVEN_OPTS.

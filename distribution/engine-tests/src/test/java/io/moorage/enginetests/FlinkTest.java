@@ -14,12 +14,16 @@ class FlinkTest {
 
     @Test
     void shouldKeepAStreamsStateThroughRescalingAndFaults() throws Exception {
-        try (var host = new OfflineHost("flink")) {
-            // given a stream that has state
-            var flink = host.run(Example.of("flink")
-                    .with(
-                            "{'config': {'conf/config.yaml': {'execution.checkpointing.interval': '2s', 'execution.checkpointing.dir': '%s'}}}"
-                                    .formatted(host.file("checkpoints").toUri())));
+        try (var host = new OfflineHost("flink", "hadoop")) {
+            // given a stream that has its state in S3, and a file system that only Hadoop's jars can reach
+            var store = ObjectStore.start(host);
+            var hadoop = Example.of("hadoop").installation();
+            var flink = host.run(store.configure(Example.of("flink"))
+                    .with("""
+                    {'env': {'HADOOP_CLASSPATH': '%s/lib/*'},
+                     'config': {'conf/config.yaml': {
+                       'execution.checkpointing.interval': '2s',
+                       'flink.hadoop.fs.viewfs.mounttable.host.link./saved': '%s'}}}""".formatted(hadoop, host.file("saved").toUri())));
             var brake = Files.createFile(host.file("brake"));
             var job = flink.client("jobmanager", RUNNING_SUM + " 1000000 " + brake);
             var jobs = flink.endpoint("dashboard") + "/jobs";
@@ -50,11 +54,26 @@ class FlinkTest {
                                     .at("/latest/restored/restore_timestamp")
                                     .asLong()
                             > crashedAt);
+            assertThat(host.get(stream + "/checkpoints")
+                            .at("/latest/restored/external_path")
+                            .asText())
+                    .startsWith("s3://");
+            assertThat(store.list()).contains("/_metadata");
+            job.await(
+                    "running tasks",
+                    () -> host.get(stream).at("/vertices/1/tasks/RUNNING").asInt() == 2);
+            flink.client(
+                            "jobmanager",
+                            "bin/flink savepoint %s viewfs://host/saved/points"
+                                    .formatted(host.get(stream).path("jid").asText()))
+                    .expect(0);
+            assertThat(host.file("saved")).isDirectoryRecursivelyContaining("glob:**/_metadata");
             Files.delete(brake);
 
             // then
             assertThat(job.expect(0)).contains("sum=500000500000");
             host.shell.run("moor rm flink");
+            store.stop();
             assertThat(host.foreignProcesses()).isEmpty();
         }
     }

@@ -13,6 +13,8 @@ class HadoopTest {
     static final String PUT_WORDS = "yes 'to be or not to be' | head -n 100000 | bin/hadoop fs -put - /words";
     static final String WORD_COUNT = "bin/hadoop example wordcount /words /counts; bin/hadoop fs -cat '/counts/part*'";
     static final String COUNTS = "be\t200000\nnot\t100000\nor\t100000\nto\t200000\n";
+    private static final String FAILING_JOB =
+            "bin/hadoop example wordcount -Dmapreduce.map.java.opts=-unknown -Dmapreduce.map.maxattempts=1 /words /failed";
 
     @Test
     void shouldCountWordsThroughFaults() throws Exception {
@@ -45,6 +47,19 @@ class HadoopTest {
                             .at("/FileStatus/replication")
                             .asInt())
                     .isEqualTo(2);
+
+            // and clients learn the outcome after the application masters have exited
+            hadoop.client("resourcemanager", FAILING_JOB).expect(1);
+            host.await(
+                    "the application masters to exit",
+                    () -> host.foreignProcesses().stream().noneMatch(line -> line.contains("MRAppMaster")));
+            var started = host.get(hadoop.endpoint("dashboard") + "/ws/v1/cluster/info")
+                    .at("/clusterInfo/id")
+                    .asText();
+            var status = "bin/hadoop org.apache.hadoop.mapred.JobClient -status job_%s_".formatted(started);
+            assertThat(hadoop.client("resourcemanager", status + "0001").expect(0))
+                    .contains("Job state: SUCCEEDED", "Map input records=100000");
+            assertThat(hadoop.client("nodemanager", status + "0002").expect(0)).contains("Job state: FAILED");
             var output = hadoop.sandbox(hadoop.tasks("nodemanager").getFirst()).resolve("stdout");
             host.shell.run("moor scale hadoop nodemanager=0");
             assertThat(output).content().contains("The NodeManager is decommissioned.");

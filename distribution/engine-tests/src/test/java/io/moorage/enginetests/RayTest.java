@@ -13,6 +13,7 @@ import org.junit.jupiter.api.Test;
 class RayTest {
     static final String SQUARES = "bin/run ray job submit -- python "
             + Path.of("src/test/python/squares.py").toAbsolutePath();
+    static final Path GREEDY = Path.of("src/test/python/greedy.py").toAbsolutePath();
 
     @Test
     void shouldFollowDemandAndFinishAJobThroughFaults() throws Exception {
@@ -59,6 +60,22 @@ class RayTest {
                     .contains("variable=set", "printed by the worker", "raylet reported");
             host.shell.run("moor rm ray");
             assertThat(host.foreignProcesses()).isEmpty();
+        }
+    }
+
+    @Test
+    void shouldKillAndRetryAGreedyTaskAndKeepItsNode() throws Exception {
+        try (var host = new OfflineHost("ray")) {
+            // given
+            var ray = host.run(Example.of("ray").with("{'components': {'worker': {'count': 1, 'max': 1}}}"));
+            var nodes = ray.tasks("");
+
+            // when
+            var job = ray.client("head", "bin/run python %s %s".formatted(GREEDY, host.file("attempted")));
+
+            // then
+            assertThat(job.expect(0)).contains("retried beside the actor", "always greedy: OutOfMemoryError");
+            assertThat(ray.tasks("")).isEqualTo(nodes);
         }
     }
 }

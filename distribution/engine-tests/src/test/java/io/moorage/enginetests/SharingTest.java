@@ -87,6 +87,14 @@ class SharingTest {
                     .contains(
                             "hadoop needs Java 8 or 11 or 17",
                             "(Java %d)".formatted(Runtime.version().feature()));
+            host.shell.run("""
+                    mkdir -p $HOME/trimmed/bin $HOME/trimmed/lib; cd $HOME/trimmed
+                    ln -s /bin/false bin/java; touch lib/flink-core.jar
+                    printf 'JAVA_VERSION="21"\\nMODULES="java.base java.sql"\\n' >release""");
+            var trimmed = Example.of("flink")
+                    .with("{'home': '%1$s', 'javaHome': '%1$s'}".formatted(host.file("trimmed")))
+                    .write(host.shell.home());
+            assertThat(host.shell.start("moor run " + trimmed).expect(1)).contains("Flink needs a full Java");
         }
     }
 }
