@@ -66,6 +66,33 @@ public record ExecutorInfo(
         return type == Type.CUSTOM;
     }
 
+    /**
+     * Returns whether both describe the same executor. {@link FetchUri#cache} may differ, because older masters and
+     * agents drop it.
+     *
+     * @since 0.3
+     */
+    public boolean matches(ExecutorInfo other) {
+        return withoutCache().equals(other.withoutCache());
+    }
+
+    private ExecutorInfo withoutCache() {
+        var uris = command.uris().stream()
+                .map(uri -> new FetchUri(uri.value(), uri.executable(), uri.extract(), uri.outputFile()))
+                .toList();
+        return new ExecutorInfo(
+                type,
+                executorId,
+                name,
+                source,
+                resources,
+                command.fetching(uris),
+                container,
+                data,
+                shutdownGracePeriod,
+                labels);
+    }
+
     /** What runs the tasks. */
     public enum Type {
         /** The framework's program, which receives its tasks through the executor API and runs them in its container. */

@@ -1,22 +1,49 @@
 package io.moorage.api;
 
+import io.moorage.api.format.Compatible;
 import java.util.Optional;
+import java.util.regex.Pattern;
 
 /**
  * A file to fetch into a task's sandbox before the task starts.
  *
- * @param value an {@code http}, {@code https} or {@code ftp} URL, or a file on the agent's host ({@code file:///x} or
- *     {@code /x})
+ * @param value an {@code http}, {@code https} or {@code ftp} URL, a file on the agent's host ({@code file:///x} or
+ *     {@code /x}), or a URI for the Hadoop client
  * @param executable whether to make the file executable; executable files are never extracted
  * @param extract whether to unpack the contents next to the file if it has an archive extension
  * @param outputFile the path in the sandbox, or empty to use the last segment of the URI
+ * @param cache whether the agent may keep the file for other tasks of the same role and user; since 0.3
  */
-public record FetchUri(String value, boolean executable, boolean extract, Optional<String> outputFile) {
+public record FetchUri(
+        String value,
+        boolean executable,
+        boolean extract,
+        Optional<String> outputFile,
+
+        @Compatible("An older agent downloads the file for every task.")
+        Boolean cache) {
+    private static final Pattern HADOOP = Pattern.compile("(?i)(?!(?:file|https?|ftps?):)[a-z][a-z0-9+.-]*://");
+
     public FetchUri {
         if (value.isBlank()) {
             throw new IllegalArgumentException("The URI to fetch is empty. Specify a URI or remove the entry.");
         }
         outputFile = outputFile == null ? Optional.empty() : outputFile;
+        cache = Boolean.TRUE.equals(cache);
+    }
+
+    /** Creates a file that is not cached. */
+    public FetchUri(String value, boolean executable, boolean extract, Optional<String> outputFile) {
+        this(value, executable, extract, outputFile, false);
+    }
+
+    /**
+     * Returns whether the agent passes this URI to the Hadoop client, as it does with every scheme but its own.
+     *
+     * @since 0.3
+     */
+    public boolean needsHadoop() {
+        return HADOOP.matcher(value.strip()).lookingAt();
     }
 
     /** Returns a non-executable file that is extracted if it is an archive. */

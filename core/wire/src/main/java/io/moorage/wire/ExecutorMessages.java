@@ -62,6 +62,7 @@ public final class ExecutorMessages {
                         .set("value", uri.value())
                         .set("executable", uri.executable())
                         .set("extract", uri.extract())
+                        .set("cache", Optional.of(uri.cache()).filter(Boolean::booleanValue))
                         .set("output_file", uri.outputFile())
                         .build())
                 .toList();

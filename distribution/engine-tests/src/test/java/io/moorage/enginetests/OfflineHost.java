@@ -87,7 +87,11 @@ final class OfflineHost implements AutoCloseable {
             }
             assertThat(shell.run("ip route")).isEmpty();
             cluster.inside(inside)
-                    .startMasterAndAgent("--ip=" + agentIp, "--runtime=process", "--resources=" + resources);
+                    .startMasterAndAgent(
+                            "--ip=" + agentIp,
+                            "--runtime=process",
+                            "--resources=" + resources,
+                            "--hadoop-home=" + file("hadoop-client"));
             awaitReady();
         } catch (AssertionError notStarted) {
             close();

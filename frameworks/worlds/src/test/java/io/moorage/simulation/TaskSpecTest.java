@@ -135,8 +135,11 @@ class TaskSpecTest {
     void shouldFetchUris(WorkloadApi api) {
         var fetch = "'fetch':[{'uri':'/a','executable':true,'extract':false,'cache':true,'%s':'b'}]"
                 .formatted(api.syntax("destPath", "output_file"));
-        assertThat(launch(api, fetch).command().uris())
-                .containsExactly(new FetchUri("/a", true, false, Optional.of("b")));
+        var host = run(api, 1, fetch);
+        assertThat(host.live().getFirst().info().command().uris())
+                .containsExactly(new FetchUri("/a", true, false, Optional.of("b"), true));
+        assertThat(api.definition(host).at("/fetch/0/cache").asBoolean()).isTrue();
+        assertThat(launch(api, "'uris':['s3a://b/a']").command().uris()).containsExactly(FetchUri.of("s3a://b/a"));
         assertThat(launch(api, "'uris':['/a']").command().uris()).containsExactly(FetchUri.of("/a"));
     }
 

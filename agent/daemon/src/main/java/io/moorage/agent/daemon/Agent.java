@@ -182,7 +182,12 @@ public final class Agent implements AutoCloseable {
         old = new OldSandboxes(settings.workDirectory(), settings.retention(), loop::image, InstantSource.system());
         closers.push(old);
         disk = new DiskWatch(
-                settings.workDirectory(), settings.retention().limits(), old, loop::image, this::offer, diskWarning);
+                settings.workDirectory(),
+                settings.retention().limits(),
+                new DiskRelief(settings.workDirectory(), old, host.shrinkCache()),
+                loop::image,
+                this::offer,
+                diskWarning);
         closers.push(disk);
         executors = new ExecutorApi(
                 vertx,

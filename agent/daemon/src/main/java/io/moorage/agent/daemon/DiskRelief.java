@@ -10,11 +10,13 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 import java.util.function.IntSupplier;
+import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Frees space on a nearly full disk without harming tasks: deletes old sandboxes, then trims the largest logs. Used by one thread. */
+/** Frees space on a nearly full disk without harming tasks: deletes old sandboxes and cached files, then trims the largest logs. Used by one thread. */
 public final class DiskRelief {
     private static final Logger LOG = LoggerFactory.getLogger(DiskRelief.class);
     private static final long LOG_BYTES_MIN = 1 << 20;
@@ -24,9 +26,11 @@ public final class DiskRelief {
 
     private final Path workDirectory;
     private final OldSandboxes sandboxes;
+    private final Predicate<Path> shrinkCache;
     private final Set<TaskLog> reported = new HashSet<>();
 
-    DiskRelief(Path workDirectory, OldSandboxes sandboxes) {
+    DiskRelief(Path workDirectory, OldSandboxes sandboxes, Predicate<Path> shrinkCache) {
+        this.shrinkCache = shrinkCache;
         this.workDirectory = workDirectory;
         this.sandboxes = sandboxes;
     }
@@ -42,7 +46,7 @@ public final class DiskRelief {
                 var image = Recovery.read(dataDirectory.resolve("journal")).image();
                 try (var old = new OldSandboxes(
                         workDirectory, SandboxRetention.DEFAULT, () -> image, InstantSource.system())) {
-                    new DiskRelief(workDirectory, old).free(() -> START_LAUNCHES);
+                    new DiskRelief(workDirectory, old, path -> false).free(() -> START_LAUNCHES);
                 }
             }
         } catch (IOException e) {
@@ -52,8 +56,14 @@ public final class DiskRelief {
 
     /** Frees space for the reserve and the starting tasks, and returns whether the reserve is restored. */
     boolean free(IntSupplier starting) throws IOException {
-        if (sandboxes.removeOldestUntil(() -> DiskSpace.read(workDirectory).hasRoomFor(starting.getAsInt()))) {
+        BooleanSupplier enough = () -> DiskSpace.read(workDirectory).hasRoomFor(starting.getAsInt());
+        if (sandboxes.removeOldestUntil(enough)) {
             return true;
+        }
+        while (shrinkCache.test(workDirectory)) {
+            if (enough.getAsBoolean()) {
+                return true;
+            }
         }
         return (!lacksBytes() || trimLogs()) && DiskSpace.read(workDirectory).missingInodes() <= 0;
     }

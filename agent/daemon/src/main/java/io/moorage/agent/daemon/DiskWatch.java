@@ -68,7 +68,7 @@ final class DiskWatch implements AutoCloseable {
     DiskWatch(
             Path workDirectory,
             SandboxLimits limits,
-            OldSandboxes old,
+            DiskRelief relief,
             Supplier<AgentImage> image,
             Consumer<AgentInput> agent,
             DiskWarning warning) {
@@ -77,7 +77,7 @@ final class DiskWatch implements AutoCloseable {
         this.image = image;
         this.agent = agent;
         this.warning = warning;
-        relief = new DiskRelief(workDirectory, old);
+        this.relief = relief;
         running().forEach(this::watchLogs);
     }
 

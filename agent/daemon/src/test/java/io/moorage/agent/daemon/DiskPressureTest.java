@@ -1,13 +1,17 @@
 package io.moorage.agent.daemon;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.moorage.agent.daemon.disk.DiskSpace;
+import io.moorage.agent.engine.AgentImage;
 import io.moorage.api.RuntimeStatus;
 import io.moorage.endpoints.Inodes;
 import java.nio.file.Path;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -44,6 +48,21 @@ class DiskPressureTest {
         assertThat(reports).extracting(RuntimeStatus::available).containsExactly(true, true, false, true);
         assertThat(reports.get(1).warning()).contains("few free inodes");
         assertThat(reports.getLast()).isEqualTo(healthy);
+    }
+
+    @Test
+    void shouldDeleteCachedFilesOnlyUntilThereIsRoom(@TempDir Path directory) throws Exception {
+        var space = DiskSpace.read(directory);
+        assumeTrue(space.hasRoomFor(0) && !space.hasRoomFor(50_000_000));
+        var cached = new AtomicInteger(5);
+        try (var old =
+                new OldSandboxes(directory, SandboxRetention.DEFAULT, () -> AgentImage.EMPTY, InstantSource.system())) {
+            var relief = new DiskRelief(directory, old, disk -> cached.decrementAndGet() >= 0);
+
+            assertThat(relief.free(() -> cached.get() > 3 ? 50_000_000 : 0)).isTrue();
+        }
+
+        assertThat(cached).hasValue(3);
     }
 
     private static DiskSpace withFreeInodes(long free) {

@@ -244,7 +244,7 @@ final class Launches {
                 .filter(info -> !executor(turn, launch, task)
                         .map(running -> running.killDeadline().isEmpty()
                                 && !lifecycle.isDestroying(running.containerId())
-                                && running.info().equals(info))
+                                && running.info().matches(info))
                         .orElseGet(() -> launch.newExecutors().contains(info.executorId())))
                 .map(info -> new Refusal(
                         StatusReason.EXECUTOR_TERMINATED,

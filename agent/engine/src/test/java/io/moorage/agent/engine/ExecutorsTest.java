@@ -9,6 +9,7 @@ import io.moorage.api.ExecutorId;
 import io.moorage.api.ExecutorInfo;
 import io.moorage.api.ExecutorKey;
 import io.moorage.api.ExitStatus;
+import io.moorage.api.FetchUri;
 import io.moorage.api.Resources;
 import io.moorage.api.StatusReason;
 import io.moorage.api.StatusSource;
@@ -102,6 +103,22 @@ class ExecutorsTest {
         // then
         assertThat(told(first)).isEqualTo("+Status:TASK_RUNNING >TASK_RUNNING executor:Acknowledged");
         assertThat(told(second)).isEqualTo("executor:Acknowledged");
+    }
+
+    @Test
+    void shouldReuseAnExecutorWhoseCacheFlagAnOlderReleaseDropped() {
+        var id = new ExecutorId("fetching");
+        for (boolean cache : List.of(false, true)) {
+            var command = INFO.command().fetching(List.of(new FetchUri("/a", false, true, Optional.empty(), cache)));
+            var task = task("t" + cache).toBuilder()
+                    .executor(Optional.of(ExecutorInfo.process(id, Resources.NONE, command)))
+                    .resources(Resources.of(0.1, 1, 0))
+                    .build();
+            agent.say(new ToAgent.Launch(
+                    KEY.frameworkId(), 1, List.of(task), LaunchTerms.UNSTATED, cache ? List.of() : List.of(id)));
+        }
+
+        assertThat(agent.held("ttrue").live()).isTrue();
     }
 
     @Test

@@ -1,6 +1,7 @@
 package io.moorage.agent.runtime;
 
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
@@ -45,18 +46,23 @@ public final class Sandbox {
         }
     }
 
-    /** Creates the output files of a container that never started, with the cause in stderr. Existing output stays. */
-    public static void recordFailure(Path sandbox, String message) throws IOException {
+    /**
+     * Creates the output files of a container that never started, with the cause in stderr. Existing output stays.
+     *
+     * @param notes the text that the agent has already written to stderr
+     */
+    public static void recordFailure(Path sandbox, String notes, String message) throws IOException {
         create(sandbox);
-        replaceEmpty(sandbox.resolve("stdout"), "");
-        replaceEmpty(sandbox.resolve("stderr"), message + "\n");
+        replaceEmpty(sandbox.resolve("stdout"), "", "");
+        replaceEmpty(sandbox.resolve("stderr"), notes, message + "\n");
     }
 
     /** Never opens an existing file, which may be a link from a fetched archive. */
-    private static void replaceEmpty(Path file, String text) throws IOException {
-        if (!Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS) || Files.size(file) == 0) {
+    private static void replaceEmpty(Path file, String notes, String text) throws IOException {
+        if (!Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS)
+                || Files.size(file) <= notes.getBytes(StandardCharsets.UTF_8).length) {
             Files.deleteIfExists(file);
-            Files.writeString(file, text, StandardOpenOption.CREATE_NEW);
+            Files.writeString(file, notes + text, StandardOpenOption.CREATE_NEW);
         }
     }
 }

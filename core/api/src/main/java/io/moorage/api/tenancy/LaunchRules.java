@@ -32,6 +32,8 @@ public record LaunchRules(
             List.of(),
             "file_uris",
             List.of(),
+            "hadoop_uris",
+            List.of(),
             "networks",
             List.of(),
             "webhooks",
@@ -108,8 +110,9 @@ public record LaunchRules(
         }
         process.container().ifPresent(container -> checkContainer(container, process, found));
         for (var uri : process.command().uris()) {
-            if (!allowsUri(uri.value())) {
-                found.add(new Violation("file_uris", "fetching '%s'".formatted(uri.value())));
+            if (uri.needsHadoop() ? !HadoopGrants.allow(values("hadoop_uris"), uri.value()) : !allowsUri(uri.value())) {
+                found.add(new Violation(
+                        uri.needsHadoop() ? "hadoop_uris" : "file_uris", "fetching '%s'".formatted(uri.value())));
             }
         }
         // The agent cannot become a user of the image, so it would unpack the archives as root.

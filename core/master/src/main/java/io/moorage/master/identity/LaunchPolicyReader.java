@@ -122,12 +122,16 @@ public final class LaunchPolicyReader {
 
     private List<String> values(JsonNode entry, String rule) {
         boolean paths = PATH_RULES.contains(rule);
-        Predicate<JsonNode> valid = value -> value.isTextual() && value.asText().matches(paths ? "[*]|/.*" : ".+");
+        boolean uris = rule.equals("hadoop_uris");
+        var form = paths ? "[*]|/.*" : uris ? "[*]|(?!(file|https?|ftps?):)[a-z][a-z0-9+.-]*://[^*]*" : ".+";
+        Predicate<JsonNode> valid = value -> value.isTextual() && value.asText().matches(form);
         return field(
                         entry,
                         rule,
                         node -> node.isArray() && node.valueStream().allMatch(valid),
-                        paths ? "a list of absolute paths" : "a list of names")
+                        paths
+                                ? "a list of absolute paths"
+                                : uris ? "a list of directories such as hdfs://HOST/apps" : "a list of names")
                 .valueStream()
                 .map(JsonNode::asText)
                 .toList();

@@ -121,6 +121,26 @@ class LaunchPolicyTest {
     }
 
     @Test
+    void shouldKeepHadoopUrisWithinTheirOwnGrant() {
+        assertNeeds("hadoop_uris", "['hdfs://nn/apps']", fetching("hdfs://nn/apps/a.tgz"));
+        assertNeeds("hadoop_uris", "['hdfs://']", fetching("hdfs:///a.tgz"));
+        assertNeeds("hadoop_uris", "['*']", fetching("s3a://bucket/a.tgz"));
+        assertThat(check("'file_uris':['*']", fetching(" HDFS://nn/a"))).contains("hadoop_uris");
+        for (var path : List.of("2/a", "/../a", "/..", "/%2e%2e/a", "/{..,b}/a", "/.?/a", "/.\\./a")) {
+            assertThat(check("'hadoop_uris':['hdfs://nn/apps']", fetching("hdfs://nn/apps" + path)))
+                    .as(path)
+                    .contains("hadoop_uris");
+        }
+        for (var uri : List.of("har://file-localhost/a.har/b", "viewfs:///a", "local:///a", "file:///a", "/a")) {
+            assertThat(check("'hadoop_uris':['*']", fetching(uri))).as(uri).contains("_uris");
+        }
+        for (var grant : List.of("/apps", "file:///apps", "hdfs://nn/*")) {
+            assertThatThrownBy(() -> tenant("'hadoop_uris':['%s']".formatted(grant)))
+                    .hasMessageContaining("hdfs://HOST/apps");
+        }
+    }
+
+    @Test
     void shouldNotDeriveAUserFromARoleThatTheTenantChose() {
         var child = new Role("red/any");
         assertThat(tenant("").defaultUser(child)).contains("2070075044:2070075044");

@@ -2,6 +2,7 @@ package io.moorage.server.agent;
 
 import io.moorage.agent.daemon.SandboxRetention;
 import io.moorage.agent.engine.ExecutorTimeouts;
+import io.moorage.agent.runtime.fetch.FetchSettings;
 import io.moorage.api.FaultDomain;
 import io.moorage.api.PluginId;
 import io.moorage.cli.client.MasterAddress;
@@ -10,6 +11,7 @@ import java.net.InetAddress;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 
 /**
  * What was said of an agent.
@@ -17,6 +19,7 @@ import java.util.Optional;
  * @param http where its own endpoints listen; port 0 takes a free one
  * @param clusterSecret by which it makes its certificate itself; others join by a token
  * @param authenticate whether callers at its own port are asked who they are; always where it has a certificate
+ * @param fetcher the settings of the fetcher, by the agent's data directory
  * @param taskJavaHome the {@code JAVA_HOME} of process tasks
  * @param switchUser whether processes run as the users that their commands name, where the agent is root
  * @param capCpus whether tasks have no more processors than they ask for
@@ -39,6 +42,7 @@ public record AgentFlags(
         SandboxRetention retention,
         ExecutorTimeouts executors,
         StallTimeouts stalls,
+        Function<Path, FetchSettings> fetcher,
         Path taskJavaHome,
         boolean switchUser,
         boolean capCpus,

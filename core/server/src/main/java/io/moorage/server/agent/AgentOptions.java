@@ -150,6 +150,9 @@ public final class AgentOptions {
     private Optional<Path> taskJavaHome = Optional.empty();
 
     @Mixin
+    private FetcherOptions fetcher = new FetcherOptions();
+
+    @Mixin
     private ExecutorOptions executors = new ExecutorOptions();
 
     Optional<String> ip() {
@@ -178,6 +181,7 @@ public final class AgentOptions {
                 retention(),
                 executors.timeouts(),
                 stalls(),
+                fetcher.settings(stalls().fetch()),
                 taskJavaHome.orElse(Path.of(System.getProperty("java.home"))),
                 switchUser,
                 capCpus,

@@ -83,7 +83,7 @@ public final class AgentPart {
                 flags.executors(),
                 masters.lookup());
         var users = flags.switchUser() ? HostUsers.named() : HostUsers.agentAlone();
-        var fetcher = new Fetcher(flags.stalls().fetch());
+        var fetcher = new Fetcher(flags.fetcher().apply(data), System.getenv());
         var extensions = new AgentExtensions(data, settings.ip());
         var plugins = new PluginIsolation(extensions, users);
         var addresses = new AddressBook();
@@ -114,10 +114,12 @@ public final class AgentPart {
                             host,
                             Optional.of(new AgentPlugins(
                                     data, flags.pluginSettings(), shipped, new RuntimeExtensions(extensions))),
-                            flags.reclaim() ? Optional.of(reclaim) : Optional.empty()));
+                            flags.reclaim() ? Optional.of(reclaim) : Optional.empty(),
+                            fetcher.cache()::freeSpaceOn));
             names.connect(agent);
             secrets.connect(agent::resolveSecrets, agent::secretVersions);
             fileUpdates.connect(id -> agent.image().roleOf(id), agent::filesChanged);
+            fetcher.connect(id -> agent.image().roleOf(id));
             fetcher.inputs().connect(agent::readInput);
             agent.sendAddressesTo(addresses::replace, addresses::change);
             return agent;

@@ -37,6 +37,28 @@ class AgentOptionsTest {
                 .hasMessageContainingAll("--task-java-home", directory.toString(), "no executable bin/java");
     }
 
+    @Test
+    void shouldGiveEachAgentACacheDirectoryOfItsOwn() {
+        var standard = flags("--hadoop-home=").fetcher().apply(directory);
+        var shared = flags("--fetcher-cache-dir=/cache", "--fetcher-cache-size=0B", "--hadoop-home=/opt/hadoop")
+                .fetcher();
+
+        assertThat(standard.cacheBytes()).isEqualTo(2L << 30);
+        assertThat(standard.cacheDirectory()).isEqualTo(directory.resolve("fetcher-cache"));
+        assertThat(standard.hadoopHome()).isEmpty();
+        assertThat(shared.apply(directory).cacheBytes()).isZero();
+        assertThat(shared.apply(directory).hadoopHome()).contains(Path.of("/opt/hadoop"));
+        assertThat(shared.apply(directory).cacheDirectory())
+                .hasParentRaw(Path.of("/cache"))
+                .isNotEqualTo(shared.apply(directory.resolve("other")).cacheDirectory());
+    }
+
+    @Test
+    void shouldRejectInvalidFetcherOptions() {
+        assertThatThrownBy(() -> flags("--fetcher-cache-size=-1GB")).hasMessageContaining("--fetcher-cache-size");
+        assertThatThrownBy(() -> flags("--hadoop-timeout=0")).hasMessageContaining("--hadoop-timeout");
+    }
+
     private static AgentFlags flags(String... args) {
         var options = new AgentOptions();
         var command = new CommandLine(options).setUnmatchedArgumentsAllowed(true);

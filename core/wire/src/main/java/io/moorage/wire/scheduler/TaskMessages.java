@@ -155,7 +155,8 @@ final class TaskMessages {
                                 uri.text("value").orElseThrow(),
                                 uri.flag("executable").orElse(false),
                                 uri.flag("extract").orElse(true),
-                                uri.text("output_file")))
+                                uri.text("output_file"),
+                                uri.flag("cache").orElse(false)))
                         .toList());
     }
 

@@ -54,6 +54,16 @@ class TaskMessagesTest {
     }
 
     @Test
+    void shouldReadWhichUrisToCache() throws Exception {
+        var command = "'run','uris':[{'value':'hdfs://nn/a','cache':true},{'value':'/b'}]";
+        assertThat(task(TASK.formatted("'data':''").replace("'run'", command), "")
+                        .command()
+                        .uris())
+                .extracting(uri -> uri.cache())
+                .containsExactly(true, false);
+    }
+
+    @Test
     void shouldReadSecretReferences() throws Exception {
         var command = "'run','environment':{'variables':[{'name':'P','secret':{'reference':{'name':'db'}}}]}";
         var task = task(TASK.formatted("'data':''").replace("'run'", command), "");

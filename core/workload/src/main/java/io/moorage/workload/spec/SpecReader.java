@@ -172,8 +172,8 @@ public abstract class SpecReader {
                         uri,
                         entry.bool("executable", false),
                         entry.bool("extract", true),
-                        entry.text(destinationField, VALUE_LENGTH_MAX).filter(path -> !path.isEmpty())));
-                entry.get("cache"); // Accepted, but nothing is cached.
+                        entry.text(destinationField, VALUE_LENGTH_MAX).filter(path -> !path.isEmpty()),
+                        entry.get("cache").asBoolean())); // Earlier releases accepted any value.
                 entry.rejectUnknown();
             }
         }

@@ -80,7 +80,7 @@ public final class SpecWriter {
                     .put("uri", uri.value())
                     .put("extract", uri.extract())
                     .put("executable", uri.executable())
-                    .put("cache", false);
+                    .put("cache", uri.cache());
             uri.outputFile().ifPresent(path -> entry.put("destPath", path));
         }
     }

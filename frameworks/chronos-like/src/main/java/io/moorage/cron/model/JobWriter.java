@@ -113,7 +113,7 @@ public final class JobWriter {
             var entry = fetch.addObject()
                     .put("uri", uri.value())
                     .put("executable", uri.executable())
-                    .put("cache", false)
+                    .put("cache", uri.cache())
                     .put("extract", uri.extract());
             uri.outputFile().ifPresent(path -> entry.put("output_file", path));
         }

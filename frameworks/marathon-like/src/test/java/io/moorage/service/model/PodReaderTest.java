@@ -29,7 +29,7 @@ class PodReaderTest {
              'containers':[
               {'name':'a','image':{'id':'one'},'endpoints':[{'name':'x','containerPort':80,'protocol':['udp']}]},
               {'name':'b','image':{'id':'two','pullConfig':{'secret':'s'}},'resources':{'cpus':0.5},'resourceLimits':{'cpus':2},
-               'exec':{'command':{'argv':['run','now']},'overrideEntrypoint':true},'artifacts':[{'uri':'/f'}],
+               'exec':{'command':{'argv':['run','now']},'overrideEntrypoint':true},'artifacts':[{'uri':'/f','cache':true}],
                'endpoints':[{'name':'y','containerPort':81}],'healthCheck':{'http':{'endpoint':'y'}},
                'check':{'tcp':{'endpoint':'y'}},'volumeMounts':[{'name':'key','mountPath':'k'},{'name':'tmp','mountPath':'t'}]}]}""";
 
@@ -40,6 +40,7 @@ class PodReaderTest {
         assertThat(pod.spec().sizes()).isEqualTo(new Sizes(1.6, 296, 10));
         assertThat(pod.spec().constraints()).hasToString("[hostname UNIQUE]");
         assertThat(second.healthChecks().getFirst().portIndex()).contains(1);
+        assertThat(second.spec().fetch().getFirst().cache()).isTrue();
         assertThat(second.spec().user()).contains("web");
         assertThat(second.spec().secrets())
                 .isEqualTo(new SecretSpec(Map.of("s", "db"), Map.of("P", "s"), Map.of("k", "s"), Optional.of("s")));

@@ -3,10 +3,12 @@ package io.moorage.agent.daemon.http;
 import io.moorage.agent.daemon.plugins.AgentPlugins;
 import io.moorage.agent.daemon.reclaim.ReclaimHost;
 import io.moorage.endpoints.ProcessLog;
+import java.nio.file.Path;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.LongFunction;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
@@ -18,6 +20,7 @@ import java.util.function.Supplier;
  * @param runtimes the state of the host's runtimes
  * @param plugins the host's plugins, which the agent loads and closes
  * @param reclaim empty if reclaim is disabled
+ * @param shrinkCache deletes one cached file from the disk that holds a path, and returns whether there was one
  */
 public record HostView(
         Supplier<LongFunction<SortedMap<String, Number>>> usage,
@@ -25,13 +28,14 @@ public record HostView(
         ProcessLog log,
         RuntimeReports runtimes,
         Optional<AgentPlugins> plugins,
-        Optional<ReclaimHost> reclaim) {
+        Optional<ReclaimHost> reclaim,
+        Predicate<Path> shrinkCache) {
     /** Creates a view that reports no runtimes. */
     public HostView(
             Supplier<LongFunction<SortedMap<String, Number>>> usage,
             Supplier<SortedMap<String, Double>> counted,
             ProcessLog log) {
-        this(usage, counted, log, RuntimeReports.NONE, Optional.empty(), Optional.empty());
+        this(usage, counted, log, RuntimeReports.NONE, Optional.empty(), Optional.empty(), path -> false);
     }
 
     /** Nothing is measured, and the log is no file. */

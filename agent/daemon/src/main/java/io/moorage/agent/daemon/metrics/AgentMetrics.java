@@ -11,6 +11,7 @@ import io.moorage.link.ToMaster;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.ext.web.Router;
 import java.time.Instant;
+import java.util.Map;
 import java.util.concurrent.Semaphore;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
@@ -65,6 +66,21 @@ public final class AgentMetrics {
         return new ToMaster.FileContent(request.requestId(), 0, -1, Blob.EMPTY, message);
     }
 
+    private static void collectCache(Scrape scrape, Map<String, Double> counted) {
+        var prefix = "containerizer/fetcher/cache_";
+        scrape.gauge(
+                "moorage_agent_fetch_cache_used_bytes",
+                "Size of the files in the fetcher cache.",
+                counted.getOrDefault(prefix + "size_used_bytes", 0.0));
+        Map.of("hit", "hits", "miss", "misses", "bypass", "bypasses")
+                .forEach((result, name) -> scrape.counter(
+                        "moorage_agent_fetch_cache_requests_total",
+                        "URIs that asked for the fetcher cache.",
+                        counted.getOrDefault(prefix + name, 0.0),
+                        "result",
+                        result));
+    }
+
     private Scrape collect() {
         var scrape = new Scrape();
         var image = agent.image().get();
@@ -87,6 +103,7 @@ public final class AgentMetrics {
                 "moorage_agent_fetch_errors_total",
                 "Tasks whose URIs could not be fetched.",
                 counted.getOrDefault("containerizer/fetcher/task_fetches_failed", 0.0));
+        collectCache(scrape, counted);
         image.heldTasks()
                 .filter(HeldTask::live)
                 .forEach(task -> scrape.gauge(

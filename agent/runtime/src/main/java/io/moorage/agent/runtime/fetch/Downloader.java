@@ -5,8 +5,6 @@ import java.io.InputStream;
 import java.net.URI;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Set;
 import java.util.regex.Pattern;
@@ -30,9 +28,15 @@ final class Downloader {
         this.proxies = proxies;
     }
 
-    void download(FetchUrl first, SandboxWriter writer, Path target) throws IOException, InterruptedException {
+    /** The consumer of a download. */
+    interface Receiver {
+        /** Reads the body, whose announced size is negative if unknown, and returns the number of bytes. */
+        long receive(InputStream body, long announced) throws IOException, InterruptedException;
+    }
+
+    void download(FetchUrl first, Receiver receiver) throws IOException, InterruptedException {
         if (first.scheme().equals("ftp") && proxies.proxyFor(first).isEmpty()) {
-            ftp(first, writer, target);
+            ftp(first, receiver);
             return;
         }
         var url = first;
@@ -42,7 +46,9 @@ final class Downloader {
                 var response = call.send();
                 if (response.getCode() == HttpStatus.SC_OK) {
                     var body = response.getEntity();
-                    writer.write(body == null ? InputStream.nullInputStream() : body.getContent(), target);
+                    receiver.receive(
+                            body == null ? InputStream.nullInputStream() : body.getContent(),
+                            body == null ? 0 : body.getContentLength());
                     return;
                 }
                 var location = response.getFirstHeader("Location");
@@ -69,7 +75,7 @@ final class Downloader {
         return from.resolve(location);
     }
 
-    private void ftp(FetchUrl url, SandboxWriter writer, Path target) throws IOException, InterruptedException {
+    private void ftp(FetchUrl url, Receiver receiver) throws IOException, InterruptedException {
         var login = url.userInfo().isEmpty() ? "" : escape(url.user()) + ":" + escape(url.password()) + "@";
         var path = NOT_IN_URI.matcher(url.target()).replaceAll(match -> escape(match.group()));
         var connection =
@@ -78,8 +84,7 @@ final class Downloader {
         connection.setReadTimeout(Math.toIntExact(stall.toMillis()));
         try (var in = connection.getInputStream()) {
             long expected = connection.getContentLengthLong();
-            writer.write(in, target);
-            long received = Files.size(target);
+            long received = receiver.receive(in, expected);
             if (received < expected) {
                 throw new IOException(
                         "the download was truncated: received %d of %d bytes".formatted(received, expected));

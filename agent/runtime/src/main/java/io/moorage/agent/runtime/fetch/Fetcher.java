@@ -1,45 +1,61 @@
 package io.moorage.agent.runtime.fetch;
 
 import io.moorage.agent.runtime.HostUser;
+import io.moorage.api.ContainerId;
 import io.moorage.api.FetchUri;
+import io.moorage.api.Role;
+import io.moorage.api.containerizer.ContainerConfig;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
-import java.time.Duration;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.function.Function;
 
 /** Fetches files, as Mesos' fetcher does. Blocks; an interrupt ends it, on a virtual thread also while it reads from a socket. */
 public final class Fetcher {
-    private final Downloader downloader;
+    private final FetchSources sources;
+    private final FetchCache cache;
     private final TaskInputs inputs = new TaskInputs();
+    private final CompletableFuture<Function<ContainerId, Optional<Role>>> roles = new CompletableFuture<>();
     private final LongAdder succeeded = new LongAdder();
     private final LongAdder failed = new LongAdder();
 
-    /** @param stall after which a server that sends nothing is given up */
-    public Fetcher(Duration stall) {
-        this(stall, System.getenv());
+    /** @param environment the agent's variables, for proxies and the Hadoop client */
+    public Fetcher(FetchSettings settings, Map<String, String> environment) {
+        sources = new FetchSources(
+                new Downloader(settings.stall(), new ProxyVariables(environment)),
+                new HadoopClient(settings.hadoopHome(), settings.hadoopTimeout(), environment));
+        cache = new FetchCache(settings.cacheDirectory(), settings.cacheBytes(), FetchCache.FILES_MAX);
     }
 
-    Fetcher(Duration stall, Map<String, String> environment) {
-        downloader = new Downloader(stall, new ProxyVariables(environment));
+    /** Clears the cache and opens it. Call this once the agent has locked its data, so that no running agent loses files. */
+    public void connect(Function<ContainerId, Optional<Role>> roleOf) {
+        cache.clear();
+        roles.complete(roleOf);
     }
 
     /**
-     * Fetches them one after the other. For a task that runs as another user than its agent, what that user may not read is not fetched, and what is there is its own.
+     * Fetches a container's URIs in order, with the rights of the user.
      *
-     * @param user whose the sandbox is; absent for the agent's own
-     * @throws IOException with a sentence that says which cannot be had and why
+     * @param user the owner of the sandbox; absent for the agent's user
+     * @return the lines about the cache that were written to the task's stderr
+     * @throws IOException with a message that names the URI and the cause
      */
-    public void fetch(Path sandbox, List<FetchUri> uris, Optional<HostUser> user)
-            throws IOException, InterruptedException {
-        var writer = new SandboxWriter(sandbox, user);
-        for (var uri : uris) {
+    String fetch(ContainerConfig container, Optional<HostUser> user) throws IOException, InterruptedException {
+        var writer = new SandboxWriter(Path.of(container.sandbox()), user);
+        var notes = new StringBuilder();
+        for (var uri : container.task().command().uris()) {
             try {
-                fetch(writer, uri);
+                fetch(container, writer, uri)
+                        .map(note -> "'%s' was %s".formatted(shown(uri.value()), note))
+                        .ifPresent(
+                                line -> notes.append("[moorage: %s]\n".formatted(line.replaceAll("\\p{Cntrl}", " "))));
             } catch (IOException | IllegalArgumentException e) {
                 if (Thread.interrupted()) {
                     throw new InterruptedException();
@@ -48,12 +64,18 @@ public final class Fetcher {
                 throw new IOException("failed to fetch '%s': %s".formatted(shown(uri.value()), reason(e)), e);
             }
         }
+        if (!notes.isEmpty()) {
+            writer.write(
+                    new ByteArrayInputStream(notes.toString().getBytes(StandardCharsets.UTF_8)),
+                    writer.sandbox().resolve("stderr"));
+        }
         succeeded.increment();
+        return notes.toString();
     }
 
-    /** How many tasks have got all that they asked for, and how many have not, by Mesos' names of metrics; from any thread. */
+    /** Returns the fetcher's metrics by Mesos' names; from any thread. */
     public SortedMap<String, Double> metrics() {
-        var metrics = new TreeMap<String, Double>();
+        var metrics = new TreeMap<>(cache.metrics());
         metrics.put("containerizer/fetcher/task_fetches_succeeded", succeeded.doubleValue());
         metrics.put("containerizer/fetcher/task_fetches_failed", failed.doubleValue());
         return metrics;
@@ -64,7 +86,11 @@ public final class Fetcher {
         return inputs;
     }
 
-    private static String reason(Exception e) {
+    public FetchCache cache() {
+        return cache;
+    }
+
+    static String reason(Exception e) {
         return e.getMessage() == null ? e.getClass().getSimpleName() : e.getMessage();
     }
 
@@ -75,39 +101,36 @@ public final class Fetcher {
                 .replaceFirst("(?s)\\?.*", "");
     }
 
-    private void fetch(SandboxWriter writer, FetchUri uri) throws IOException, InterruptedException {
+    /** Returns how the cache was used, if the URI asks for it. */
+    private Optional<String> fetch(ContainerConfig container, SandboxWriter writer, FetchUri uri)
+            throws IOException, InterruptedException {
         var target = target(writer.sandbox(), uri);
-        if (uri.value().startsWith("/")) {
-            writer.copy(Path.of(uri.value()), target);
-        } else {
-            var address = uri.value().strip();
-            var scheme = FetchUrl.schemeOf(address);
-            switch (scheme) {
-                case "file" -> writer.copy(Path.of(FetchUrl.decode(path(address))), target);
-                case "http", "https", "ftp" -> downloader.download(FetchUrl.parse(address), writer, target);
-                default ->
-                    throw new IOException("fetching from '%s' is not supported; use http, https, ftp or file"
-                            .formatted(scheme.isEmpty() ? "a relative path" : scheme));
-            }
+        var source = sources.of(uri, writer.user());
+        var result = Optional.<FetchCache.Result>empty();
+        if (uri.cache()) {
+            var scope = CacheScope.of(container, roles.join().apply(container.containerId()), writer.user());
+            result = Optional.of(cache.fetch(
+                    new CacheEntries.Key(scope, uri.value()), source, file -> writer.copyOfAgent(file, target)));
+        }
+        boolean cached = result.filter(FetchCache.Result::delivered).isPresent();
+        if (!cached) {
+            source.fetchTo(writer, target);
         }
         if (uri.executable()) {
             writer.makeExecutable(target);
-        } else if (uri.extract()) {
-            writer.unpack(target);
+        } else if (uri.extract() && writer.unpack(target) && cached) {
+            writer.delete(target); // Mesos extracts straight from the cache.
         }
+        return result.map(FetchCache.Result::note);
     }
 
     private static Path target(Path sandbox, FetchUri uri) throws IOException {
-        var path = path(uri.value().strip());
+        var path = FetchSources.path(uri.value().strip());
         var name = uri.outputFile().orElse(path.substring(path.lastIndexOf('/') + 1));
         var target = sandbox.resolve(name).normalize();
         if (name.isEmpty() || !target.startsWith(sandbox) || target.equals(sandbox)) {
             throw new IOException("no valid output file name; specify a path inside the sandbox");
         }
         return target;
-    }
-
-    private static String path(String address) {
-        return address.replaceFirst("[?#].*", "").replaceFirst("^[A-Za-z]+:(//[^/]*)?", "");
     }
 }

@@ -38,6 +38,9 @@ public final class FetchingContainerizer extends ForwardingContainerizer {
     private final Set<ContainerId> begun = new HashSet<>();
 
     private final Map<ContainerId, String> sandboxes = new ConcurrentHashMap<>();
+    /** The lines that the fetcher wrote to each container's stderr. */
+    private final Map<ContainerId, String> notes = new ConcurrentHashMap<>();
+
     private final Map<ContainerId, ContainerConfig> withOutputs = new ConcurrentHashMap<>();
     private ContainerListener listener = event -> {};
 
@@ -92,7 +95,8 @@ public final class FetchingContainerizer extends ForwardingContainerizer {
         var sandbox = sandboxes.get(failed.containerId());
         try {
             if (sandbox != null) {
-                Sandbox.recordFailure(Path.of(sandbox), failed.sentence());
+                Sandbox.recordFailure(
+                        Path.of(sandbox), notes.getOrDefault(failed.containerId(), ""), failed.sentence());
             }
         } catch (IOException e) {
             LOG.warn("Cannot write the launch failure to sandbox '{}': {}.", sandbox, e.toString());
@@ -107,6 +111,7 @@ public final class FetchingContainerizer extends ForwardingContainerizer {
         } else if (begun.add(config.containerId())) {
             var thread = Thread.ofVirtual().name("fetch").unstarted(() -> fetch(config));
             fetching.put(config.containerId(), thread);
+            notes.put(config.containerId(), "");
             thread.start();
         }
     }
@@ -120,7 +125,8 @@ public final class FetchingContainerizer extends ForwardingContainerizer {
             fetcher.inputs().extractAll(config, user);
             var reporter = Thread.ofVirtual().name("fetch-progress").start(() -> reportProgress(id));
             try {
-                fetcher.fetch(sandbox, config.task().command().uris(), user);
+                var written = fetcher.fetch(config, user);
+                notes.computeIfPresent(id, (same, none) -> written);
             } finally {
                 reporter.interrupt();
             }
@@ -180,6 +186,7 @@ public final class FetchingContainerizer extends ForwardingContainerizer {
     public synchronized void remove(ContainerId containerId) {
         begun.remove(containerId);
         sandboxes.remove(containerId);
+        notes.remove(containerId);
         withOutputs.remove(containerId);
         runtime.remove(containerId);
     }

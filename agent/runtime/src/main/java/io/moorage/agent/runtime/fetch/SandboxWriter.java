@@ -51,19 +51,39 @@ record SandboxWriter(Path sandbox, Optional<HostUser> user) {
         }
     }
 
-    void write(InputStream in, Path to) throws IOException, InterruptedException {
+    /** Copies a file that only the agent can open. The user's program gets it as a read-only descriptor. */
+    void copyOfAgent(Path from, Path to) throws IOException, InterruptedException {
+        if (user.isPresent()) {
+            shell("mkdir -p \"${1%/*}\" && cat >\"$1\"", from, here(to));
+        } else {
+            try (var in = Files.newInputStream(from)) {
+                write(in, to);
+            }
+        }
+    }
+
+    /** Returns the number of bytes written. */
+    long write(InputStream in, Path to) throws IOException, InterruptedException {
         if (user.isEmpty()) {
             makeFolderOf(to);
-            Files.copy(in, to, StandardCopyOption.REPLACE_EXISTING);
-            return;
+            return Files.copy(in, to, StandardCopyOption.REPLACE_EXISTING);
         }
         var passed = Files.createTempFile("moor-fetch", ".part");
         try {
-            Files.copy(in, passed, StandardCopyOption.REPLACE_EXISTING);
-            shell("mkdir -p \"${1%/*}\" && cat >\"$1\"", passed, here(to));
+            long bytes = Files.copy(in, passed, StandardCopyOption.REPLACE_EXISTING);
+            copyOfAgent(passed, to);
+            return bytes;
         } finally {
             Files.delete(passed);
         }
+    }
+
+    void move(Path from, Path to) throws IOException, InterruptedException {
+        shell("mkdir -p \"${2%/*}\" && mv -fT \"$1\" \"$2\"", NOTHING, here(from), here(to));
+    }
+
+    void delete(Path file) throws IOException, InterruptedException {
+        run("cannot delete the archive", List.of("rm", "-f", here(file)), NOTHING);
     }
 
     void makeExecutable(Path file) throws IOException, InterruptedException {
@@ -74,8 +94,8 @@ record SandboxWriter(Path sandbox, Optional<HostUser> user) {
         }
     }
 
-    /** What is no archive by its name stays as it is. */
-    void unpack(Path file) throws IOException, InterruptedException {
+    /** Extracts a file that has an archive's name, and returns whether it did. */
+    boolean unpack(Path file) throws IOException, InterruptedException {
         var name = String.valueOf(file.getFileName()).toLowerCase(Locale.ROOT);
         var ending = UNPACKING.keySet().stream().filter(name::endsWith).findFirst();
         if (ending.isPresent()) {
@@ -86,6 +106,7 @@ record SandboxWriter(Path sandbox, Optional<HostUser> user) {
             var unpacked = String.valueOf(file.getFileName()).replaceFirst("\\.[^.]*$", "");
             shell("gzip -dc \"$1\" >\"$2\"", NOTHING, here(file), here(file.resolveSibling(unpacked)));
         }
+        return ending.isPresent() || name.endsWith(".gz");
     }
 
     private static void makeFolderOf(Path file) throws IOException {

@@ -2,9 +2,11 @@ package io.moorage.agent.runtime.process;
 
 import io.moorage.agent.runtime.HostUser;
 import io.moorage.agent.runtime.Sandbox;
+import io.moorage.api.FetchUri;
 import io.moorage.api.containerizer.ContainerConfig;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
@@ -32,12 +34,20 @@ record TaskSandbox(ContainerConfig container, Optional<HostUser> user) {
             Sandbox.create(sandbox, user);
             if (user.isPresent()) {
                 Files.deleteIfExists(sandbox.resolve("stdout"));
-                Files.deleteIfExists(sandbox.resolve("stderr"));
+                if (!hasFetcherNotes(sandbox.resolve("stderr"))) {
+                    Files.deleteIfExists(sandbox.resolve("stderr"));
+                }
             }
         } catch (IOException e) {
             throw new IOException("failed to create sandbox '%s' (%s)".formatted(sandbox, e), e);
         }
         linkVolumes(sandbox);
+    }
+
+    /** The fetcher reports its use of the cache in stderr, which it writes with the user's rights. */
+    private boolean hasFetcherNotes(Path stderr) {
+        return container.task().command().uris().stream().anyMatch(FetchUri::cache)
+                && Files.isRegularFile(stderr, LinkOption.NOFOLLOW_LINKS);
     }
 
     /** A process sees its volumes through links in its sandbox, as in Mesos without file system isolation. */

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.moorage.agent.runtime.HostUsers;
 import io.moorage.agent.runtime.contract.Events;
-import io.moorage.agent.runtime.fetch.Fetcher;
+import io.moorage.agent.runtime.fetch.Fetchers;
 import io.moorage.agent.runtime.fetch.FetchingContainerizer;
 import io.moorage.api.AgentId;
 import io.moorage.api.CommandInfo;
@@ -46,7 +46,9 @@ public final class ExtendedRuntime implements AutoCloseable {
         extensions = new AgentExtensions(directory, timeout, Duration.ofMillis(10));
         plugins = new PluginIsolation(extensions, HostUsers.named());
         runtime = new FetchingContainerizer(
-                plugins.attach(inner.apply(plugins.prepared())), new Fetcher(timeout), HostUsers.named());
+                plugins.attach(inner.apply(plugins.prepared())),
+                Fetchers.withoutCache(timeout, Map.of()),
+                HostUsers.named());
     }
 
     public ExtendedRuntime recover(List<ContainerConfig> known) {

@@ -121,7 +121,8 @@ class DownloaderTest {
     }
 
     private void fetch(String url, Map<String, String> environment) throws Exception {
-        new Fetcher(Duration.ofSeconds(10), environment).fetch(sandbox, List.of(FetchUri.of(url)), Optional.empty());
+        Fetchers.withoutCache(Duration.ofSeconds(10), environment)
+                .fetch(Fetchers.container(sandbox, List.of(FetchUri.of(url))), Optional.empty());
     }
 
     private void respond(String... responses) {

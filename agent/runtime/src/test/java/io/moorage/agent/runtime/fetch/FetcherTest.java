@@ -32,7 +32,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class FetcherTest {
-    private final Fetcher fetcher = new Fetcher(Duration.ofSeconds(10), Map.of());
+    private final Fetcher fetcher = Fetchers.withoutCache(Duration.ofSeconds(10), Map.of());
 
     @TempDir
     private Path directory;
@@ -76,7 +76,7 @@ class FetcherTest {
     }
 
     private void fetch(FetchUri... uris) throws IOException, InterruptedException {
-        fetcher.fetch(sandbox, List.of(uris), Optional.empty());
+        fetcher.fetch(Fetchers.container(sandbox, List.of(uris)), Optional.empty());
     }
 
     /** Packs a file of that name below a folder. */
@@ -142,21 +142,25 @@ class FetcherTest {
 
         // when
         fetcher.fetch(
-                sandbox, List.of(new FetchUri(address("/run.sh"), true, true, Optional.of("bin/run.sh"))), nobody);
+                Fetchers.container(
+                        sandbox, List.of(new FetchUri(address("/run.sh"), true, true, Optional.of("bin/run.sh")))),
+                nobody);
 
         // then
         assertThat(sandbox.resolve("bin/run.sh")).hasContent("echo here").isExecutable();
         assertThat(Files.getOwner(sandbox.resolve("bin/run.sh")).getName()).isEqualTo("nobody");
-        assertThatThrownBy(() -> fetcher.fetch(sandbox, List.of(FetchUri.of(secret.toString())), nobody))
+        assertThatThrownBy(() ->
+                        fetcher.fetch(Fetchers.container(sandbox, List.of(FetchUri.of(secret.toString()))), nobody))
                 .hasMessageContaining("Permission denied");
         var hidden = Files.createDirectory(
                 directory.resolve("hidden"),
                 PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
-        assertThatThrownBy(() -> fetcher.fetch(sandbox, List.of(FetchUri.of(hidden + "/none")), nobody))
+        assertThatThrownBy(() ->
+                        fetcher.fetch(Fetchers.container(sandbox, List.of(FetchUri.of(hidden + "/none"))), nobody))
                 .as("what there is in a folder that it may not enter")
                 .hasMessageContaining("Permission denied");
         var through = new FetchUri(address("/run.sh"), false, false, Optional.of("link/secret.txt"));
-        assertThatThrownBy(() -> fetcher.fetch(sandbox, List.of(through), nobody))
+        assertThatThrownBy(() -> fetcher.fetch(Fetchers.container(sandbox, List.of(through)), nobody))
                 .hasMessageContaining("cannot write the file to the sandbox");
         assertThat(secret).hasContent("secret");
     }
@@ -169,7 +173,9 @@ class FetcherTest {
                 "HTTP/trap | x | redirects to scheme",
                 "HTTP/run.sh | ../../x | no valid output file name",
                 "/no/such/file          | x       | no such file on this host",
-                "hdfs://host/x | x | is not supported",
+                "hdfs://host/x | x | needs the Hadoop client",
+                "hdfs:/x | x | is not supported",
+                "ftps://host/x | x | is not supported",
                 "relative/x | x | is not supported",
                 "HTTP/run.sh?secret=1 | x.tgz | cannot extract the archive"
             })

@@ -36,7 +36,7 @@ class FetchingContainerizerTest {
     private final BlockingQueue<Object> heard = new LinkedBlockingQueue<>();
     private final FetchingContainerizer containerizer = new FetchingContainerizer(
             new RecordingContainerizer(heard::add),
-            new Fetcher(Duration.ofSeconds(30), Map.of()),
+            Fetchers.withoutCache(Duration.ofSeconds(30), Map.of()),
             HostUsers.agentAlone());
 
     @TempDir
@@ -124,7 +124,7 @@ class FetchingContainerizerTest {
         try (var silent = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
                 var eager = new FetchingContainerizer(
                         new RecordingContainerizer(heard::add),
-                        new Fetcher(Duration.ofSeconds(30), Map.of()),
+                        Fetchers.withoutCache(Duration.ofSeconds(30), Map.of()),
                         HostUsers.agentAlone(),
                         Duration.ofMillis(5))) {
             eager.recover(List.of(), heard::add);

@@ -129,7 +129,7 @@ final class ExecutorLaunches {
     private Optional<String> executorProblem(ExecutorInfo info, Resources left) {
         var known = known(info);
         if (known.isPresent()) {
-            return known.get().equals(new RunningExecutor(frameworkId, role, info))
+            return known.get().role().equals(role) && known.get().info().matches(info)
                     ? Optional.empty()
                     : Optional.of("it is running with a different ExecutorInfo or role. Use a new executor ID.");
         }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.moorage.api.CommandInfo;
 import io.moorage.api.ExecutorId;
 import io.moorage.api.ExecutorInfo;
+import io.moorage.api.FetchUri;
 import io.moorage.api.Filters;
 import io.moorage.api.GroupMemberKind;
 import io.moorage.api.Offer;
@@ -60,6 +61,21 @@ class ExecutorLaunchTest {
         // then
         assertError("large", "the executor needs");
         assertError("differs", "different ExecutorInfo");
+    }
+
+    @Test
+    void shouldReuseAnExecutorWhoseCacheFlagAnOlderReleaseDropped() {
+        for (boolean cache : List.of(false, true)) {
+            var command =
+                    EXECUTOR.command().fetching(List.of(new FetchUri("/a", false, true, Optional.empty(), cache)));
+            framework.accept(
+                    offer(),
+                    task("t" + cache, ExecutorInfo.process(EXECUTOR.executorId(), EXECUTOR.resources(), command)));
+        }
+
+        assertThat(agent.heard(ToAgent.Launch.class))
+                .extracting(launch -> launch.newExecutors().size())
+                .containsExactly(1, 0);
     }
 
     @Test

@@ -1,0 +1,30 @@
+package io.moorage.agent.runtime.fetch;
+
+import io.moorage.agent.runtime.HostUser;
+import io.moorage.api.Role;
+import io.moorage.api.containerizer.ContainerConfig;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The tasks that share cached files. Roles share none even if they have the same user.
+ *
+ * @param owner the role, or the framework if the master named no role
+ * @param users the user that fetches, and the users that the task names; an empty name is the agent's user
+ */
+record CacheScope(String owner, List<String> users) {
+    static CacheScope of(ContainerConfig container, Optional<Role> role, Optional<HostUser> fetching) {
+        var task = container.task();
+        var users = new ArrayList<>(List.of(
+                fetching.map(HostUser::name).orElse(""), task.command().user().orElse("")));
+        task.container().stream()
+                .flatMap(info -> info.parameters().stream())
+                .filter(parameter -> parameter.key().equals("user"))
+                .forEach(parameter -> users.add(parameter.value()));
+        return new CacheScope(
+                role.map(known -> "role " + known.value())
+                        .orElse("framework " + container.frameworkId().value()),
+                List.copyOf(users));
+    }
+}
