@@ -69,8 +69,9 @@ record SandboxWriter(Path sandbox, Optional<HostUser> user) {
             return Files.copy(in, to, StandardCopyOption.REPLACE_EXISTING);
         }
         var passed = Files.createTempFile("moor-fetch", ".part");
-        try {
-            long bytes = Files.copy(in, passed, StandardCopyOption.REPLACE_EXISTING);
+        // Replacing the file would drop its mode 0600, and other users could read the download.
+        try (var out = Files.newOutputStream(passed)) {
+            long bytes = in.transferTo(out);
             copyOfAgent(passed, to);
             return bytes;
         } finally {
