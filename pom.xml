@@ -110,9 +110,14 @@
     <testcontainers.version>2.0.5</testcontainers.version>
     <!-- The interfaces and messages that the driver in frameworks/mesos-driver implements. -->
     <mesos.version>1.11.0</mesos.version>
-    <!-- The scheduler classes that frameworks/spark extends, and their Scala. Neither is shipped. -->
+    <!-- The scheduler classes that frameworks/spark extends, and their Scala and Hadoop. None is shipped. -->
     <spark.version>4.3.0</spark.version>
     <scala.version>2.13.18</scala.version>
+    <spark.hadoop.version>3.5.0</spark.hadoop.version>
+    <!-- Spark's copy of ASM, which hooks cluster mode into spark-submit. Not shipped. -->
+    <xbean.version>4.30</xbean.version>
+    <!-- A Kerberos KDC for the tests of Spark's delegation tokens. -->
+    <kerby.version>2.0.3</kerby.version>
     <!-- The filter interface of Spark's web UI, at Spark 4.0's version. Not shipped. -->
     <servlet.version>5.0.0</servlet.version>
     <quartz.version>2.5.0</quartz.version>

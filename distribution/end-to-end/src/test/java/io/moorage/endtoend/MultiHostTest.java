@@ -30,8 +30,9 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("scenarios")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class MultiHostTest {
-    /** The engines suite and {@link StackExampleTest} run these. */
-    private static final Set<String> LONG_EXAMPLES = Set.of("flink.json", "hadoop.json", "ray.json", "stack.yaml");
+    /** The engines and Spark suites and {@link StackExampleTest} run these. */
+    private static final Set<String> LONG_EXAMPLES =
+            Set.of("flink.json", "hadoop.json", "ray.json", "spark-dispatcher.yaml", "stack.yaml");
 
     /** One example of each framework and runtime. The scenarios suite runs the others too. */
     private static final Set<String> DEFAULT_EXAMPLES =

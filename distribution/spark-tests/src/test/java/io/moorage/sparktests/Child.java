@@ -31,7 +31,8 @@ final class Child implements AutoCloseable {
     }
 
     static void run(Path directory, String... command) throws Exception {
-        try (var child = new Child(command[0], directory, Map.of(), List.of(command))) {
+        try (var child =
+                new Child(Path.of(command[0]).getFileName().toString(), directory, Map.of(), List.of(command))) {
             child.expectExit(0);
         }
     }
@@ -57,6 +58,17 @@ final class Child implements AutoCloseable {
                 .as("%s", output())
                 .isTrue();
         assertThat(process.exitValue()).as("%s", output()).isEqualTo(exitCode);
+    }
+
+    /** Waits for the exit code, and returns the output. */
+    String finish(int exitCode) throws Exception {
+        expectExit(exitCode);
+        return output();
+    }
+
+    /** Kills only this process. To the master, an agent whose tasks continue looks like a host that is cut off. */
+    void killAlone() {
+        process.destroyForcibly().onExit().join();
     }
 
     void killDescendant(String mainClass) {

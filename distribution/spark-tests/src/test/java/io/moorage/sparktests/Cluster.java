@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.Callable;
 
 /** A master and its agents, each in its own process. */
 final class Cluster implements AutoCloseable {
@@ -62,16 +63,35 @@ final class Cluster implements AutoCloseable {
     }
 
     Child addAgent(String runtime, String resources) throws Exception {
+        return addAgent(moorCommand(frameworks), runtime, resources);
+    }
+
+    /** Starts an agent on the release archive's Java runtime, which cannot run Spark. Java 17 is on its path. */
+    Child addTrimmedAgent(String resources) throws Exception {
+        var runtime = Path.of("../archive/target/runtime").toAbsolutePath();
+        var link = runtime.resolve("../../link-runtime.sh").normalize().toString();
+        Child.run(home, "env", "JAVA_HOME=" + System.getProperty("java.home"), link, runtime.toString());
+        var command = new ArrayList<>(moorCommand(frameworks));
+        command.set(0, runtime + "/bin/java");
+        command.addAll(0, List.of("env", "PATH=%s/bin:%s".formatted(Spark.javaHome(), System.getenv("PATH"))));
+        return addAgent(command, "process", resources);
+    }
+
+    private Child addAgent(List<String> moor, String runtime, String resources) throws Exception {
         var before = agentIds();
-        var agent = moor(
-                "agent",
-                "agent-" + processes.size(),
-                "--master=" + address,
-                "--http=127.0.0.1:0",
-                "--ip=127.0.0.1",
-                "--hostname=127.0.0.1",
-                "--runtime=" + runtime,
-                "--resources=" + resources);
+        var name = "agent-" + processes.size();
+        var agent = start(
+                name,
+                moor,
+                List.of(
+                        "agent",
+                        "--data=" + home.resolve(name),
+                        "--master=" + address,
+                        "--http=127.0.0.1:0",
+                        "--ip=127.0.0.1",
+                        "--hostname=127.0.0.1",
+                        "--runtime=" + runtime,
+                        "--resources=" + resources));
         agent.await("a registered agent", () -> !before.containsAll(agentIds()));
         return agent;
     }
@@ -90,6 +110,16 @@ final class Cluster implements AutoCloseable {
 
     Child client(String... arguments) throws IOException {
         return moor(arguments[0], List.of(arguments));
+    }
+
+    /** Runs a client command that must succeed, and returns its output. */
+    String output(String... arguments) throws Exception {
+        return client(arguments).finish(0);
+    }
+
+    /** Waits for a condition, and fails early if the master exits. */
+    void await(String description, Callable<Boolean> condition) throws Exception {
+        master.await(description, condition);
     }
 
     List<JsonNode> tasks() throws IOException {
@@ -123,7 +153,11 @@ final class Cluster implements AutoCloseable {
     }
 
     private Child moor(String name, List<String> arguments) throws IOException {
-        var command = new ArrayList<>(moorCommand(frameworks));
+        return start(name, moorCommand(frameworks), arguments);
+    }
+
+    private Child start(String name, List<String> moor, List<String> arguments) throws IOException {
+        var command = new ArrayList<>(moor);
         command.addAll(arguments);
         processes.add(new Child(name, home, Map.of("HOME", home.toString(), "MOOR_MASTER", address), command));
         return processes.getLast();

@@ -62,6 +62,13 @@ final class HttpConnection implements Closeable {
         return send("GET " + path, "Connection: close\r\n", headers, new byte[0]);
     }
 
+    /** Sends a request with a JSON body, which may be empty. */
+    Response json(String method, String path, Map<String, String> headers, byte[] body) throws IOException {
+        String content = "Connection: close\r\nContent-Type: application/json\r\nAccept: application/json\r\n"
+                + "Content-Length: " + body.length + "\r\n";
+        return send(method + " " + path, content, headers, body);
+    }
+
     private Response send(String request, String fixedHeaders, Map<String, String> headers, byte[] body)
             throws IOException {
         StringBuilder head = new StringBuilder(request + " HTTP/1.1\r\n")

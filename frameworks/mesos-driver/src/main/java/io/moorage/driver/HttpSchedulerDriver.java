@@ -93,7 +93,7 @@ public class HttpSchedulerDriver implements InverseOfferDriver {
     @Override
     public Status launchTasks(Collection<OfferID> offers, Collection<TaskInfo> tasks, Filters filters) {
         Offer.Operation.Launch.Builder launch = Offer.Operation.Launch.newBuilder();
-        tasks.forEach(task -> launch.addTaskInfos(SparkExecutorJava.applyTo(task, System.getProperty("java.home"))));
+        tasks.forEach(task -> launch.addTaskInfos(SparkCommands.applyTo(task, System.getProperty("java.home"))));
         Offer.Operation operation = Offer.Operation.newBuilder()
                 .setType(Offer.Operation.Type.LAUNCH)
                 .setLaunch(launch)

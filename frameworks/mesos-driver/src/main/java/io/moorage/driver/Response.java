@@ -53,7 +53,12 @@ final class Response {
     }
 
     String text() throws IOException {
-        return textUntil(this::bodyByte, -1);
+        return textUntil(this::bodyByte, -1, TEXT_BYTES_MAX);
+    }
+
+    /** Reads a body that may be as large as a record. */
+    String wholeText() throws IOException {
+        return textUntil(this::bodyByte, -1, RECORD_BYTES_MAX);
     }
 
     /** Reads the next RecordIO record. The end of the stream is an error. */
@@ -117,17 +122,17 @@ final class Response {
     }
 
     private static String line(ByteSource source) throws IOException {
-        return textUntil(source, '\n');
+        return textUntil(source, '\n', TEXT_BYTES_MAX);
     }
 
-    private static String textUntil(ByteSource source, int terminator) throws IOException {
+    private static String textUntil(ByteSource source, int terminator, int bytesMax) throws IOException {
         ByteArrayOutputStream text = new ByteArrayOutputStream();
         for (int next = source.next(); next != terminator; next = source.next()) {
             if (next < 0) {
                 throw new EOFException("The master closed the connection.");
             }
-            if (text.size() == TEXT_BYTES_MAX) {
-                throw new IOException("The response has text longer than " + TEXT_BYTES_MAX + " bytes.");
+            if (text.size() == bytesMax) {
+                throw new IOException("The response has text longer than " + bytesMax + " bytes.");
             }
             text.write(next);
         }

@@ -11,6 +11,7 @@ import java.security.KeyStore;
 import java.security.cert.Certificate;
 import java.security.cert.CertificateFactory;
 import java.util.ArrayList;
+import java.util.Base64;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
@@ -45,6 +46,24 @@ final class TrustedAuthorities {
         } catch (GeneralSecurityException e) {
             throw new IOException("Cannot set up TLS: " + e, e);
         }
+    }
+
+    /** Returns the CAs other than the JVM's as PEM text, without any keys that their files contain. */
+    static String addedAsPem(Map<String, String> environment) throws IOException {
+        StringBuilder pem = new StringBuilder();
+        Base64.Encoder lines = Base64.getMimeEncoder(64, new byte[] {'\n'});
+        for (Path file : files(environment)) {
+            for (Certificate authority : read(file)) {
+                try {
+                    pem.append("-----BEGIN CERTIFICATE-----\n")
+                            .append(lines.encodeToString(authority.getEncoded()))
+                            .append("\n-----END CERTIFICATE-----\n");
+                } catch (GeneralSecurityException e) {
+                    throw new IOException("Cannot read CA certificates from '" + file + "': " + e, e);
+                }
+            }
+        }
+        return pem.toString();
     }
 
     private static List<Path> files(Map<String, String> environment) throws IOException {

@@ -156,4 +156,21 @@ class CallsTest extends DriverFixture {
                 .extracting(task -> task.getCommand().getValue().contains(System.getProperty("java.home")))
                 .containsExactly(true, false, false);
     }
+
+    @Test
+    void shouldGiveTheDriversOfSparksDispatcherThisJavaAndWholeCores() throws Exception {
+        var line = "/s/bin/spark-submit --name a b --master mesos://m --driver-cores %s --driver-memory 1024M a.py 1.0";
+        var process = parse(TASK.toBuilder(), "command {value: '%s'}".formatted(line.formatted("2.0")))
+                .build();
+        var image =
+                parse(process.toBuilder(), "container {type: MESOS mesos {image {type: DOCKER docker {name: 'i'}}}}");
+
+        driver.launchTasks(OFFER, List.of(process, image.build()));
+
+        var launched = master.nextCall().getAccept().getOperations(0).getLaunch();
+        assertThat(launched.getTaskInfos(0).getCommand().getValue())
+                .contains(System.getProperty("java.home"))
+                .endsWith(line.formatted("2"));
+        assertThat(launched.getTaskInfos(1).getCommand().getValue()).isEqualTo(line.formatted("2"));
+    }
 }

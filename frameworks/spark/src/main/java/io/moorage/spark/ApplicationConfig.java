@@ -19,6 +19,9 @@ final class ApplicationConfig {
     static final String ELASTIC_LABEL = "moorage.tasks.elastic";
     static final String PROTECT = "spark.moorage.protect";
     static final String DECOMMISSION = "spark.decommission.enabled";
+    static final String DRIVER_ENV = "spark.moorage.driverEnv.";
+    /** Set only by cluster mode, to a {@link DriverAttempt}. */
+    static final String DRIVER_ATTEMPT = "spark.moorage.driver.attempt";
 
     private static final String PREFIX = "spark.moorage.";
     private static final List<String> KEYS = List.of(
@@ -34,6 +37,9 @@ final class ApplicationConfig {
             "executor.home",
             "executor.revocable",
             "executor.interruptible",
+            "executor.remoteRegions",
+            "driver.tokenSecret",
+            "driver.propertiesSecret",
             "docker.image",
             "docker.volumes",
             "docker.parameters");
@@ -44,7 +50,8 @@ final class ApplicationConfig {
     ApplicationConfig(SparkConf conf) {
         this.conf = conf;
         for (var property : conf.getAllWithPrefix(PREFIX)) {
-            if (!KEYS.contains(property._1())) {
+            var key = PREFIX + property._1();
+            if (!KEYS.contains(property._1()) && !key.startsWith(DRIVER_ENV) && !key.equals(DRIVER_ATTEMPT)) {
                 throw new IllegalArgumentException("Unknown property '%s%s'. The names under this prefix are %s."
                         .formatted(PREFIX, property._1(), KEYS));
             }
@@ -78,6 +85,10 @@ final class ApplicationConfig {
         if (flag("executor.interruptible", false)) {
             label(framework, "moorage.machines.interruptible", "true");
         }
+        if (flag("executor.remoteRegions", false)) {
+            framework.addCapabilities(Capability.newBuilder().setType(Capability.Type.REGION_AWARE));
+        }
+        get(DRIVER_ATTEMPT).ifPresent(attempt -> label(framework, DriverAttempt.LABEL, attempt));
         if (elastic()) {
             label(framework, ELASTIC_LABEL, "true");
         }
@@ -179,9 +190,6 @@ final class ApplicationConfig {
 
     /** Returns CPUs and MiB of memory, which is the sum that Spark also requests on YARN and Kubernetes. */
     Map<String, Long> executorResources() {
-        long proportional = (long) (heapMib() * conf.getDouble("spark.executor.memoryOverheadFactor", 0.1));
-        long overhead = mib(
-                "spark.executor.memoryOverhead", Math.max(proportional, mib("spark.executor.minMemoryOverhead", 384)));
         long offHeap = conf.getBoolean("spark.memory.offHeap.enabled", false)
                 ? conf.getSizeAsBytes("spark.memory.offHeap.size", 0) >> 20
                 : 0;
@@ -189,7 +197,21 @@ final class ApplicationConfig {
                 "cpus",
                 (long) cores(),
                 "mem",
-                heapMib() + overhead + offHeap + mib("spark.executor.pyspark.memory", 0));
+                withOverheadMib("spark.executor.") + offHeap + mib("spark.executor.pyspark.memory", 0));
+    }
+
+    int driverCores() {
+        return conf.getInt("spark.driver.cores", 1);
+    }
+
+    long driverMib() {
+        return withOverheadMib("spark.driver.");
+    }
+
+    private long withOverheadMib(String process) {
+        long heap = mib(process + "memory", 1024);
+        long proportional = (long) (heap * conf.getDouble(process + "memoryOverheadFactor", 0.1));
+        return heap + mib(process + "memoryOverhead", Math.max(proportional, mib(process + "minMemoryOverhead", 384)));
     }
 
     private long mib(String key, long byDefault) {

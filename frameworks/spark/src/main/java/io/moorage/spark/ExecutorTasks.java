@@ -5,7 +5,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.stream.Collectors;
 import org.apache.mesos.Protos.CommandInfo;
 import org.apache.mesos.Protos.ContainerInfo;
 import org.apache.mesos.Protos.Environment;
@@ -25,6 +24,9 @@ final class ExecutorTasks {
     /**
      * Resolves the paths that only the agent or image knows. Skipping bin/spark-class saves starting a second JVM.
      *
+     * <p>The first argument is the agent's host name. Spark cannot listen on one that does not resolve, such as that of a
+     * pool's local machine, and then uses the agent's address.
+     *
      * <p>Only the JVM may get SIGTERM: a Python worker that died before the JVM began to shut down would count as a failed
      * task. The JVM therefore runs in a session that the agent spares, and the shell forwards the signal.
      */
@@ -34,11 +36,14 @@ final class ExecutorTasks {
               echo "Cannot find Spark in '$SPARK_HOME'. Install it there or set spark.moorage.executor.home." >&2
               exit 1
             fi
+            host=$1
+            shift
+            getent ahosts "$host" >/dev/null 2>&1 || [ $? != 2 ] || host=${MOORAGE_HOST_IP:-$host}
             java=$JAVA_HOME/bin/java
             [ -x "$java" ] || java=java
             path=${SPARK_EXECUTOR_CLASSPATH:+$SPARK_EXECUTOR_CLASSPATH:}$SPARK_HOME/conf:$SPARK_HOME/jars/*
             path=$path${HADOOP_CONF_DIR:+:$HADOOP_CONF_DIR}${SPARK_DIST_CLASSPATH:+:$SPARK_DIST_CLASSPATH}
-            $(command -v setsid) "$java" -cp "$path" "$@" &
+            $(command -v setsid) "$java" -cp "$path" "$@" --hostname "$host" &
             jvm=$!
             trap 'signalled=1; kill $jvm' TERM
             trap signalled=1 USR2
@@ -72,10 +77,8 @@ final class ExecutorTasks {
     }
 
     TaskInfo.Builder task(String executorId, Offer offer) {
-        var arguments = arguments(executorId, offer).stream()
-                .map(argument -> "'" + argument.replace("'", "'\\''") + "'")
-                .collect(Collectors.joining(" "));
-        var command = CommandInfo.newBuilder().setValue("set -- " + arguments + "\n" + SCRIPT);
+        var command =
+                CommandInfo.newBuilder().setValue(ShellScript.withArguments(SCRIPT, arguments(executorId, offer)));
         environment().forEach((name, value) -> command.getEnvironmentBuilder().addVariables(variable(name, value)));
         var task = TaskInfo.newBuilder()
                 .setName(context.appName() + " " + executorId)
@@ -102,7 +105,7 @@ final class ExecutorTasks {
     private List<String> arguments(String executorId, Offer offer) {
         var conf = context.conf();
         var appId = offer.getFrameworkId().getValue();
-        var arguments = new ArrayList<>(List.of("-Xmx" + config.heapMib() + "m"));
+        var arguments = new ArrayList<>(List.of(offer.getHostname(), "-Xmx" + config.heapMib() + "m"));
         if (config.elastic()) {
             arguments.addAll(DECOMMISSION_OPTIONS);
         }
@@ -121,7 +124,7 @@ final class ExecutorTasks {
                 CoarseGrainedSchedulerBackend.ENDPOINT_NAME());
         arguments.add("org.apache.spark.executor.CoarseGrainedExecutorBackend");
         arguments.addAll(List.of("--driver-url", driver.toString(), "--app-id", appId, "--executor-id", executorId));
-        arguments.addAll(List.of("--hostname", offer.getHostname(), "--cores", Integer.toString(config.cores())));
+        arguments.addAll(List.of("--cores", Integer.toString(config.cores())));
         return arguments;
     }
 

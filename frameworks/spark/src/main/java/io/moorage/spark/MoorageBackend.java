@@ -15,6 +15,7 @@ import org.apache.mesos.Protos.Status;
 import org.apache.mesos.Protos.TaskInfo;
 import org.apache.mesos.SchedulerDriver;
 import org.apache.spark.SparkContext;
+import org.apache.spark.deploy.security.HadoopDelegationTokenManager;
 import org.apache.spark.resource.ResourceProfile;
 import org.apache.spark.rpc.RpcAddress;
 import org.apache.spark.scheduler.ExecutorDecommissionInfo;
@@ -87,6 +88,7 @@ final class MoorageBackend extends CoarseGrainedSchedulerBackend {
             Thread.currentThread().interrupt();
             throw new IllegalStateException("Interrupted while registering with the master.", e);
         }
+        config.get(ApplicationConfig.DRIVER_ATTEMPT).ifPresent(this::removeEarlierAttempts);
         reconcilePeriodically();
         var watcher = new Thread(this::failOnAbort, "moorage-driver-watcher");
         watcher.setDaemon(true);
@@ -112,6 +114,12 @@ final class MoorageBackend extends CoarseGrainedSchedulerBackend {
     @Override
     public DriverEndpoint createDriverEndpoint() {
         return new EvictionAwareEndpoint();
+    }
+
+    /** Spark calls this only if Hadoop's security is on. Without it, executors cannot read Kerberos-protected data. */
+    @Override
+    public Option<HadoopDelegationTokenManager> createTokenManager() {
+        return Option.apply(new HadoopDelegationTokenManager(conf(), context.hadoopConfiguration(), driverEndpoint()));
     }
 
     @Override
@@ -153,6 +161,17 @@ final class MoorageBackend extends CoarseGrainedSchedulerBackend {
     public Future<Object> doKillExecutors(Seq<String> ids) {
         CollectionConverters.asJava(ids).forEach(id -> executors.kill(driver, id));
         return Future.successful(true);
+    }
+
+    private void removeEarlierAttempts(String attempt) {
+        try {
+            var role = config.get("spark.moorage.role").orElse("*");
+            DriverAttempt.parse(attempt)
+                    .tearDownEarlier(new MasterApi(masters, config), role, applicationId())
+                    .forEach(id -> LOG.info("Tore down framework '{}' of an earlier attempt.", id));
+        } catch (IOException e) {
+            LOG.warn("Cannot remove the executors of earlier attempts: {}", e.getMessage());
+        }
     }
 
     /** An exception in a callback aborts the driver without calling {@code error}. */

@@ -9,7 +9,7 @@ import org.apache.spark.scheduler.TaskSchedulerImpl;
 /** The service that Spark loads for {@code --master spark+moorage://HOST:PORT}. */
 public final class MoorageCluster implements ExternalClusterManager {
     /** Begins with "spark" because spark-submit rejects masters that it does not recognize. */
-    private static final String SCHEME = "spark+moorage://";
+    static final String SCHEME = "spark+moorage://";
 
     @Override
     public boolean canCreate(String master) {
