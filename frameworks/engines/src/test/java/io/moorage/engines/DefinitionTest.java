@@ -65,6 +65,23 @@ class DefinitionTest {
     }
 
     @Test
+    void shouldKeepTheResourceManagersAddressWhenItGainsAHistoryServer() {
+        var hadoop = "{'id': 'c', 'template': 'hadoop', 'volume': 10%s}";
+        host.request("POST", PATH, hadoop.formatted("""
+                , 'config': {'conf/mapred-site.xml': null}, 'components': {'resourcemanager': {
+                  'ports': {'yarn_history': null, 'yarn_history_admin': null, 'yarn_history_http': null}}}"""));
+        engine.converge();
+        var before = host.get(PATH + "/c").path("endpoints");
+        assertThat(engine.env("resourcemanager-0")).doesNotContainKey("PORT_YARN_HISTORY");
+
+        host.request("POST", PATH, hadoop.formatted(""));
+        engine.converge();
+
+        assertThat(engine.env("resourcemanager-0")).containsKey("PORT_YARN_HISTORY");
+        assertThat(host.get(PATH + "/c").path("endpoints")).hasSize(4).isEqualTo(before);
+    }
+
+    @Test
     void shouldNameReplicationWhenADataNodeIsSlowToDecommission() {
         host.request("POST", PATH, "{'id': 'c', 'template': 'hadoop', 'volume': 10}");
         engine.converge();

@@ -17,6 +17,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * Trial placement, which changes neither offers nor volumes. The most restricted members go first. They are spread over
@@ -237,6 +238,13 @@ final class GangPlanner {
             }
             skip = Math.max(0, skip - range.count());
         }
-        return ports;
+        // A member that needs more ports than before keeps those that its clients know.
+        boolean grows = preferred.size() < count && preferred.equals(member.preferredPorts());
+        return grows
+                ? Stream.concat(preferred.stream(), ports.stream())
+                        .distinct()
+                        .limit(count)
+                        .toList()
+                : ports;
     }
 }
