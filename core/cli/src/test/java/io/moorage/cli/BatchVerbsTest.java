@@ -127,7 +127,7 @@ class BatchVerbsTest {
     @Test
     void shouldLetAJobWaitForALargerMachineIfANodePoolExists() throws IOException {
         master.answer("POST " + ROOT, 201, job("waiting", 0, 0, 0).replace("\"cpus\":0.1", "\"cpus\":64"));
-        master.answer("GET /moorage/v1/pools/status", 200, "{\"renting\":true}");
+        master.answer("GET /moorage/v1/agents", 200, "{\"agents\":[],\"renting\":true}");
 
         var result = terminal.run("run", file(DEFINITION), "--detach");
 

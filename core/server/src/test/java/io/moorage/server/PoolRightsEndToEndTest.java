@@ -35,12 +35,13 @@ class PoolRightsEndToEndTest {
             assertThat(developer.send("GET" + POOLS)).contains("burst");
             assertThat(developer.send("DELETE" + POOLS + "/burst")).startsWith("403");
             assertThat(tenant.send("GET" + POOLS)).startsWith("403");
-            assertThat(tenant.send("GET /moorage/v1/pools/status")).endsWith("{\"renting\":true}");
+            assertThat(tenant.send("GET /moorage/v1/agents")).contains("\"renting\":true");
             assertThat(tenant.send("GET /moorage/v1/pools/costs")).startsWith("403");
             assertThat(tenant.send("GET /moorage/v1/lists/problems"))
                     .startsWith("200")
                     .doesNotContain("burst");
             assertThat(operator.send("DELETE" + POOLS + "/burst")).startsWith("200");
+            assertThat(tenant.send("GET /moorage/v1/agents")).contains("\"renting\":false");
         }
     }
 }

@@ -3,7 +3,6 @@ package io.moorage.pools;
 import io.moorage.api.scheduler.Request;
 import io.moorage.api.scheduler.Response;
 import io.moorage.pools.fleet.Fleet;
-import io.moorage.pools.fleet.Pool;
 import io.moorage.pools.fleet.Rental;
 import io.moorage.workload.http.Answer;
 import io.moorage.workload.http.Call;
@@ -13,29 +12,19 @@ import java.time.format.DateTimeParseException;
 import java.util.Comparator;
 import java.util.Set;
 
-/** Serves the lists of machines and costs, and whether any pool exists. */
+/** Serves the lists of machines and costs. */
 record PoolRoutes(Fleet fleet) {
-    /** Open to tenants, whose commands must know whether work that fits no agent today can still run. */
-    static final String STATUS = PoolsSchedulerFactory.PATH + "/status";
-
     private static final int PREFIX_SEGMENTS = 3;
 
     Response answer(Request request) {
         var call = Call.of(request).from(PREFIX_SEGMENTS);
-        if (!call.rest().isEmpty() || !Set.of("machines", "costs", "status").contains(call.resource())) {
+        if (!call.rest().isEmpty() || !Set.of("machines", "costs").contains(call.resource())) {
             return Answer.message(404, "No such endpoint: %.200s.".formatted(request.path()));
         }
         if (!Set.of("GET", "HEAD").contains(call.method())) {
             return Answer.message(405, "Use GET.");
         }
-        return switch (call.resource()) {
-            case "machines" -> machines(call);
-            case "costs" -> costs(call);
-            default ->
-                Answer.json(
-                        200,
-                        JsonText.object().put("renting", fleet.pools().stream().anyMatch(Pool::active)));
-        };
+        return call.resource().equals("machines") ? machines(call) : costs(call);
     }
 
     private Response machines(Call call) {

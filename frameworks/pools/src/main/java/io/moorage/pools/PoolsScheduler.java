@@ -1,6 +1,7 @@
 package io.moorage.pools;
 
 import io.moorage.api.Filters;
+import io.moorage.api.machine.MachineLabels;
 import io.moorage.api.machine.ProviderException;
 import io.moorage.api.scheduler.IoCall;
 import io.moorage.api.scheduler.IoEvent;
@@ -13,6 +14,7 @@ import io.moorage.api.scheduler.Start;
 import io.moorage.pools.fleet.Controller;
 import io.moorage.pools.fleet.Fleet;
 import io.moorage.pools.fleet.MachineState;
+import io.moorage.pools.fleet.Pool;
 import io.moorage.workload.Turn;
 import io.moorage.workload.TurnScheduler;
 import io.moorage.workload.http.Answer;
@@ -21,6 +23,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.Set;
 
 /** Connects the master's events and requests to the pools. */
@@ -29,6 +32,9 @@ final class PoolsScheduler extends TurnScheduler {
     private final Controller controller;
     private final PoolKind kind;
     private List<Metric> metrics = List.of();
+
+    /** Whether the framework has the label {@link MachineLabels#RENTS}; empty until it has subscribed. */
+    private Optional<Boolean> labeled = Optional.empty();
 
     PoolsScheduler(Start start) {
         fleet = new Fleet(start.state());
@@ -43,6 +49,7 @@ final class PoolsScheduler extends TurnScheduler {
     protected void on(Turn turn, SchedulerEvent event) {
         if (event instanceof SchedulerEvent.Subscribed) {
             turn.call(new SchedulerCall.Suppress(Set.of()));
+            labeled = Optional.of(false);
         } else if (event instanceof SchedulerEvent.Offers offers) {
             offers.offers()
                     .forEach(offer -> turn.call(new SchedulerCall.Decline(List.of(offer.id()), Filters.DEFAULT)));
@@ -61,7 +68,7 @@ final class PoolsScheduler extends TurnScheduler {
 
     @Override
     protected Response answer(Turn turn, Request request) {
-        if (turn.caller().confined() && !request.path().equals(PoolRoutes.STATUS)) {
+        if (turn.caller().confined()) {
             return Answer.message(403, "Cannot use pools with a token that is confined to roles. Ask an operator.");
         }
         return KindRoutes.kindOf(request).isPresent()
@@ -80,7 +87,19 @@ final class PoolsScheduler extends TurnScheduler {
         if (fleet.pools().isEmpty()) {
             publishMetrics(turn);
         }
+        updateLabel(turn);
         fleet.flush(turn);
+    }
+
+    private void updateLabel(Turn turn) {
+        boolean renting = fleet.pools().stream().anyMatch(Pool::active);
+        if (labeled.equals(Optional.of(!renting))) {
+            labeled = Optional.of(renting);
+            var description =
+                    PoolsSchedulerFactory.DESCRIPTION.withLabel(MachineLabels.RENTS, Boolean.toString(renting));
+            turn.call(new SchedulerCall.UpdateFramework(description.framework()));
+            turn.call(new SchedulerCall.Suppress(Set.of()));
+        }
     }
 
     private void publishMetrics(Turn turn) {

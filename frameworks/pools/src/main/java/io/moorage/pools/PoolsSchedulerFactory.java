@@ -14,12 +14,14 @@ import org.pf4j.Extension;
 public final class PoolsSchedulerFactory implements SchedulerFactory {
     static final String PATH = "/moorage/v1/pools";
 
+    // A pool's provider can run programs on the master's host.
+    static final SchedulerDescription DESCRIPTION = TurnScheduler.describe("pools", List.of(PATH))
+            .withKinds("pool")
+            .withLabel(Tenancy.PRIVILEGED_LABEL, "true");
+
     @Override
     public SchedulerDescription describe() {
-        // A pool's provider can run programs on the master's host.
-        return TurnScheduler.describe("pools", List.of(PATH))
-                .withKinds("pool")
-                .withLabel(Tenancy.PRIVILEGED_LABEL, "true");
+        return DESCRIPTION;
     }
 
     @Override

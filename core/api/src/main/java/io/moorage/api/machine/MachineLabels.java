@@ -19,6 +19,9 @@ public final class MachineLabels {
      */
     public static final String KEEPS_AGENTS = "moorage.machines.keeps-agents";
 
+    /** The plugin rents machines at present, so commands accept work that is too large for today's agents. */
+    public static final String RENTS = "moorage.machines.rents";
+
     private MachineLabels() {}
 
     public static boolean has(FrameworkInfo framework, String label) {

@@ -39,6 +39,7 @@ components:
       required: [agents]
       properties:
         agents: {type: array, items: {$ref: '#/components/schemas/AgentStatus'}}
+        renting: {type: boolean, description: Whether a node pool can add machines.}
     AgentStatus:
       allOf:
         - {$ref: '#/components/schemas/AgentIdentity'}

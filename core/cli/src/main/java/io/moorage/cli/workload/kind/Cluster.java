@@ -17,8 +17,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** The agents as {@code /moorage/v1/state} shows them, and what would fit on them. */
-public record Cluster(List<Agent> agents, MasterClient master) {
+/** The agents as {@code /moorage/v1/state} shows them, whether a node pool can add more, and what would fit. */
+public record Cluster(List<Agent> agents, boolean renting) {
 
     /**
      * What an agent has and what is in use.
@@ -77,20 +77,15 @@ public record Cluster(List<Agent> agents, MasterClient master) {
                                 agent.path("used"),
                                 kinds.getOrDefault(agent.path("id").asText(), Resources.NONE)))
                         .toList(),
-                master);
+                known.ok() && known.json().path("renting").asBoolean());
     }
 
     /** Why no agent could ever run one instance, whatever else ran; empty if one could, or if a node pool may rent one. */
     public Optional<String> neverFits(JsonNode app) {
         return agents.stream().allMatch(Agent::known)
                 ? missing(app, "has", (agent, resource) -> agent.total(resource, app))
-                        .filter(why -> !hasNodePool())
+                        .filter(why -> !renting)
                 : Optional.empty();
-    }
-
-    private boolean hasNodePool() {
-        var pools = master.get("/moorage/v1/pools/status");
-        return pools.ok() && pools.json().path("renting").asBoolean();
     }
 
     /** Why no agent has room for one instance now; empty if one has. */
