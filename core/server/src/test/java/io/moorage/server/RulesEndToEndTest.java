@@ -98,6 +98,8 @@ class RulesEndToEndTest {
         assertThat(operator.moor("doctor").output()).contains("version 1", "'/red/old'", "'red-old'", "id_prefixes");
 
         leader.destroyForcibly();
+        // Until then, the list of masters can still describe the old term.
+        leader.onExit().join();
         assertThat(leader().pid()).isNotEqualTo(leader.pid());
         up.await("the plugins run", () -> operator.moor("doctor").output().contains("'/red/old'"));
         assertThat(moor("rules")).contains("Version 1", "policy.json");
@@ -169,7 +171,7 @@ class RulesEndToEndTest {
     }
 
     private String leaderAddress() throws Exception {
-        return operator.json("/moorage/v1/masters")
+        return Json.read(operator.moor("masters", "-o", "json").output())
                 .path("masters")
                 .valueStream()
                 .filter(master -> master.path("state").asText().equals("LEADS"))
