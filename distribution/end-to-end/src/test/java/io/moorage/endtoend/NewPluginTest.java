@@ -107,7 +107,7 @@ class NewPluginTest {
         try (var shell = new AuthorShell("mine")) {
             install(shell, "node-provider", "Installed node provider mine 1.0");
             shell.output("sed -i \"s|/tmp/|$HOME/|\" pool.json");
-            shell.output(MOOR + "run pool.json");
+            shell.output(MOOR + "run --detach pool.json");
 
             shell.await("cat ~/mine-cloud/*/mine-demo/* || true", "exec moor agent");
             shell.await(MOOR + "plugin list", "mine", "1.0", "running");

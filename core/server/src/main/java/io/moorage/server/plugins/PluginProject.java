@@ -33,7 +33,12 @@ public record PluginProject(String kind, Path directory) {
         return List.of(
                 "mvn package",
                 "moor plugin install target/%s-1.0.zip".formatted(id()),
-                kind.equals("scheduler") ? "moor frameworks" : "moor run " + definition());
+                switch (kind) {
+                    case "scheduler" -> "moor frameworks";
+                    // The pool is not ready until the author runs the machine's start script.
+                    case "node-provider" -> "moor run --detach " + definition();
+                    default -> "moor run " + definition();
+                });
     }
 
     /** Writes the project. Overwrites nothing. */
