@@ -80,33 +80,38 @@
     <vertx.version>5.2.3</vertx.version>
     <hazelcast.version>5.7.0</hazelcast.version>
     <ratis.version>3.3.0</ratis.version>
-    <pf4j.version>3.15.0</pf4j.version>
-    <jackson.version>2.22.4</jackson.version>
+    <pf4j.version>3.16.1</pf4j.version>
+    <!-- Version 2, because plugins are compiled against it. -->
+    <jackson.version>2.23.1</jackson.version>
     <docker-java.version>3.7.1</docker-java.version>
-    <httpclient.version>5.6.5</httpclient.version>
-    <jna.version>5.18.1</jna.version>
-    <bouncycastle.version>1.83</bouncycastle.version>
+    <guava.version>33.8.0-jre</guava.version>
+    <httpclient.version>5.7</httpclient.version>
+    <jna.version>5.19.1</jna.version>
+    <bouncycastle.version>1.87</bouncycastle.version>
     <dnsjava.version>3.7.1</dnsjava.version>
     <oauth2-oidc-sdk.version>11.39</oauth2-oidc-sdk.version>
     <picocli.version>4.7.7</picocli.version>
     <snakeyaml-engine.version>3.2</snakeyaml-engine.version>
-    <slf4j.version>2.0.18</slf4j.version>
-    <logback.version>1.6.6</logback.version>
+    <slf4j.version>2.0.20</slf4j.version>
+    <logback.version>1.6.10</logback.version>
     <prometheus.version>1.10.0</prometheus.version>
-    <jspecify.version>1.0.0</jspecify.version>
-    <pcollections.version>4.0.2</pcollections.version>
-    <re2j.version>1.8</re2j.version>
-    <protobuf.version>4.33.2</protobuf.version>
+    <jspecify.version>1.0.1</jspecify.version>
+    <pcollections.version>5.0.0</pcollections.version>
+    <re2j.version>1.9</re2j.version>
+    <protobuf.version>4.37.1</protobuf.version>
     <curator.version>5.9.0</curator.version>
+    <!-- 3.10 needs Java 17, and the Mesos driver runs on Java 8. -->
     <zookeeper.version>3.9.6</zookeeper.version>
     <aws-sdk.version>2.59.7</aws-sdk.version>
 
-    <junit.version>5.14.4</junit.version>
+    <!-- Version 5, because the published test kit runs in plugins' own builds. -->
+    <junit.version>5.14.5</junit.version>
     <assertj.version>3.27.7</assertj.version>
-    <archunit.version>1.5.0</archunit.version>
-    <japicmp.version>0.23.1</japicmp.version>
-    <playwright.version>1.62.0</playwright.version>
-    <json-schema-validator.version>2.0.1</json-schema-validator.version>
+    <archunit.version>1.5.1</archunit.version>
+    <japicmp.version>0.27.0</japicmp.version>
+    <playwright.version>1.64.0</playwright.version>
+    <!-- Version 3 takes the trees of Jackson 3. -->
+    <json-schema-validator.version>2.0.8</json-schema-validator.version>
     <testcontainers.version>2.0.5</testcontainers.version>
     <!-- The interfaces and messages that the driver in frameworks/mesos-driver implements. -->
     <mesos.version>1.11.0</mesos.version>
@@ -120,8 +125,9 @@
     <kerby.version>2.0.3</kerby.version>
     <!-- The filter interface of Spark's web UI, at Spark 4.0's version. Not shipped. -->
     <servlet.version>5.0.0</servlet.version>
-    <quartz.version>2.5.0</quartz.version>
+    <quartz.version>2.5.2</quartz.version>
 
+    <!-- Behind the newest: releases add checks, and any warning fails the build. Update them together with the fixes. -->
     <errorprone.version>2.50.0</errorprone.version>
     <nullaway.version>0.14.3</nullaway.version>
     <palantir-java-format.version>2.103.0</palantir-java-format.version>
@@ -228,6 +234,12 @@
         <groupId>com.github.docker-java</groupId>
         <artifactId>docker-java-core</artifactId>
         <version>${docker-java.version}</version>
+      </dependency>
+      <!-- Only docker-java uses it. Vert.x's BOM would select an older version than docker-java asks for. -->
+      <dependency>
+        <groupId>com.google.guava</groupId>
+        <artifactId>guava</artifactId>
+        <version>${guava.version}</version>
       </dependency>
       <!-- Its transport that brings nothing but JNA, which we have; the others bring an HTTP client or a JAX-RS of their own. -->
       <dependency>
@@ -360,12 +372,12 @@
       <dependency>
         <groupId>io.dropwizard.metrics</groupId>
         <artifactId>metrics-core</artifactId>
-        <version>4.1.12.1</version>
+        <version>4.2.40</version>
       </dependency>
       <dependency>
         <groupId>org.xerial.snappy</groupId>
         <artifactId>snappy-java</artifactId>
-        <version>1.1.10.5</version>
+        <version>1.1.10.12</version>
       </dependency>
       <!-- What Vert.x, Ratis and PF4J log through. -->
       <dependency>
@@ -484,12 +496,12 @@
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-resources-plugin</artifactId>
-          <version>3.3.1</version>
+          <version>3.5.0</version>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-jar-plugin</artifactId>
-          <version>3.4.2</version>
+          <version>3.5.1</version>
           <configuration>
             <archive>
               <manifest>
@@ -507,12 +519,12 @@
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-install-plugin</artifactId>
-          <version>3.1.4</version>
+          <version>3.2.0</version>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-dependency-plugin</artifactId>
-          <version>3.9.0</version>
+          <version>3.11.0</version>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
@@ -529,7 +541,8 @@
         <plugin>
           <groupId>org.codehaus.mojo</groupId>
           <artifactId>exec-maven-plugin</artifactId>
-          <version>3.6.3</version>
+          <!-- Newer versions need Maven 3.9; Debian 12 has 3.8. -->
+          <version>3.6.4</version>
         </plugin>
       </plugins>
     </pluginManagement>
@@ -565,6 +578,7 @@
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-surefire-plugin</artifactId>
+        <!-- Newer versions need Maven 3.9; Debian 12 has 3.8. -->
         <version>3.6.1</version>
         <configuration>
           <!-- Two cores give the common pool one thread, and then some libraries start a thread per callback. -->
@@ -591,7 +605,7 @@
           <plugin>
             <groupId>org.apache.maven.plugins</groupId>
             <artifactId>maven-enforcer-plugin</artifactId>
-            <version>3.6.2</version>
+            <version>3.7.0</version>
             <executions>
               <execution>
                 <id>enforce-house-rules</id>
@@ -677,7 +691,7 @@
           <plugin>
             <groupId>com.diffplug.spotless</groupId>
             <artifactId>spotless-maven-plugin</artifactId>
-            <version>3.11.0</version>
+            <version>3.12.0</version>
             <configuration>
               <java>
                 <palantirJavaFormat>

@@ -45,7 +45,7 @@ final class HttpCall implements AutoCloseable {
                 .setConnectionFactory(ManagedHttpClientConnectionFactory.builder()
                         .http1Config(HEADER_LIMITS)
                         .build())
-                .setTlsSocketStrategy(DefaultClientTlsStrategy.createSystemDefault())
+                .setTlsSocketStrategy(DefaultClientTlsStrategy.createDefault())
                 .setDefaultTlsConfig(
                         TlsConfig.custom().setHandshakeTimeout(timeout).build())
                 .setDefaultConnectionConfig(ConnectionConfig.custom()
