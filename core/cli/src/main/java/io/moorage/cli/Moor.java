@@ -8,6 +8,7 @@ import io.moorage.cli.client.Surroundings;
 import io.moorage.cli.client.WarmUp;
 import io.moorage.cli.command.Failures;
 import io.moorage.cli.command.FlagSources;
+import io.moorage.cli.command.Verb;
 import io.moorage.cli.events.EventsVerb;
 import io.moorage.cli.explain.ExplainVerb;
 import io.moorage.cli.frameworks.FrameworksVerb;
@@ -69,6 +70,10 @@ public final class Moor {
     /** Each also needs a line in {@code help/commands.txt}. */
     private static final Map<String, Function<Surroundings, Object>> VERBS = verbs();
 
+    /** These run without picocli if they have no arguments, because its reading of annotations takes a third of their time. */
+    static final List<String> COMPLETE_WITHOUT_ARGUMENTS =
+            List.of("ps", "agents", "frameworks", "jobs", "masters", "shares", "top");
+
     /** The commands that run plugins, which need the host's certificates and time zones. */
     private static final List<String> PLUGIN_HOSTS = List.of("up", "master", "agent", "plugin");
 
@@ -113,6 +118,9 @@ public final class Moor {
     }
 
     private static int execute(Surroundings surroundings, String... given) {
+        if (given.length == 1 && COMPLETE_WITHOUT_ARGUMENTS.contains(given[0])) {
+            return callWithDefaults(given[0], surroundings.withArguments(given));
+        }
         String[] args = given.length == 0 ? new String[] {"help"} : given;
         if (args.length > 1 && args[0].equals("batch") && args[1].equals("run")) {
             // It has its own options, whereas the other actions of 'batch' are positional arguments.
@@ -126,6 +134,14 @@ public final class Moor {
                 command != null && command.getCommand() instanceof FlagSources sources
                         ? sources.prepare(command, args)
                         : args);
+    }
+
+    private static int callWithDefaults(String name, Surroundings surroundings) {
+        try {
+            return ((Verb) Objects.requireNonNull(VERBS.get(name)).apply(surroundings)).call();
+        } catch (InterruptedException | RuntimeException broken) {
+            return bug(broken, surroundings);
+        }
     }
 
     /** With the one verb that is asked for, because describing all of them costs more time than most verbs take. */

@@ -10,8 +10,8 @@ import java.security.spec.ECGenParameterSpec;
 import java.text.DecimalFormatSymbols;
 
 /**
- * Initializes the parts of the JDK that a command's first request needs, on other processors, while picocli reads the
- * command line. It sends nothing, and the request reports any error itself.
+ * Initializes the parts of the JDK that a command's first request needs, on other processors, while the command
+ * starts. It sends nothing, and the request reports any error itself.
  */
 public final class WarmUp {
     private WarmUp() {}
@@ -25,9 +25,9 @@ public final class WarmUp {
 
     private static void http() {
         try {
+            Json.read("{}");
             var unusedConnection = URI.create("http://127.0.0.1/").toURL().openConnection();
             var unusedAddress = InetAddress.getLoopbackAddress();
-            Json.read("{}");
             var unusedSymbols = DecimalFormatSymbols.getInstance();
         } catch (IOException e) {
             // Reported by the request.

@@ -1,0 +1,45 @@
+package io.moorage.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.moorage.cli.client.Surroundings;
+import io.moorage.cli.command.Verb;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+class CommandsWithoutArgumentsTest {
+    static List<String> commands() {
+        return Moor.COMPLETE_WITHOUT_ARGUMENTS;
+    }
+
+    @ParameterizedTest
+    @MethodSource("commands")
+    void shouldSkipTheParserOnlyWhereItWouldSetNothing(String name) throws ReflectiveOperationException {
+        var surroundings = Surroundings.ofThisProcess();
+        var line = Moor.commands(surroundings).get(name);
+        Verb parsed = line.getCommand();
+
+        line.parseArgs();
+
+        var unparsed = parsed.getClass().getConstructor(Surroundings.class).newInstance(surroundings);
+        assertThat(parsed)
+                .usingRecursiveComparison()
+                .withEqualsForType((a, b) -> true, Surroundings.class)
+                .isEqualTo(unparsed);
+    }
+
+    @ParameterizedTest
+    @MethodSource("commands")
+    void shouldFailAsWithArguments(String name, @TempDir Path home) {
+        var terminal = new Terminal(home, Map.of());
+
+        var result = terminal.run(name);
+
+        assertThat(result.errors()).contains("No master is configured.");
+        assertThat(result).isEqualTo(terminal.run(name, "--output", "text"));
+    }
+}
