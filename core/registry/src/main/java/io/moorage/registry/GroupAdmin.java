@@ -42,7 +42,15 @@ public final class GroupAdmin {
                 term,
                 self,
                 members,
-                members.stream().filter(member -> member.name().equals(leader)).findFirst());
+                members.stream()
+                        .filter(member -> member.name().equals(leader) && !isCutOff())
+                        .findFirst());
+    }
+
+    /** Ratis forgets a silent leader only after up to twice this time, and forwarded requests would wait that long. */
+    private boolean isCutOff() {
+        return division.getInfo().isFollower()
+                && LeaderMonitor.silenceMillis(division) > division.properties().maxRpcTimeoutMs();
     }
 
     /** The number of committed entries that each follower lacks. Omits followers that acknowledged none in this term. */

@@ -78,7 +78,7 @@ final class LeaderMonitor implements Runnable {
                     }
                     return;
                 }
-                silence = observe(silence, silenceMillis());
+                silence = observe(silence, silenceMillis(division));
                 exited = justExited || (exited && silence >= TICK_MILLIS);
                 if (timeout.expired(silence, timeouts.extensionMillis(), delay, candidacy.rank())) {
                     candidacy.afterSilence();
@@ -131,7 +131,7 @@ final class LeaderMonitor implements Runnable {
     }
 
     /** Zero while this member is still writing what the leader sent. */
-    private long silenceMillis() {
+    static long silenceMillis(RaftServer.Division division) {
         var follower = division.getInfo().getRoleInfoProto().getFollowerInfo();
         return follower.getOutstandingOp() > 0 ? 0 : follower.getLeaderInfo().getLastRpcElapsedTimeMs();
     }
