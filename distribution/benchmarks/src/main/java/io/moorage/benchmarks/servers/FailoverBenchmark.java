@@ -94,16 +94,15 @@ public record FailoverBenchmark(LocalMasters masters, Report report) {
             launches.add(System.nanoTime() - start);
         } finally {
             if (signal.equals("STOP")) {
-                signal("CONT", pid);
+                // If it returned, the masters would extend their timeouts for the next rounds.
+                signal("KILL", pid);
             }
         }
         await("the app's deletion", READY_INTERVAL, () -> !standby.delete(path).unavailable());
-        if (!signal.equals("STOP")) {
-            await(
-                    "the old leader's exit",
-                    READY_INTERVAL,
-                    () -> ProcessHandle.of(Long.parseLong(pid)).isEmpty());
-        }
+        await(
+                "the old leader's exit",
+                READY_INTERVAL,
+                () -> ProcessHandle.of(Long.parseLong(pid)).isEmpty());
     }
 
     private long electionsWhileBusy(Duration duration) throws InterruptedException {
