@@ -38,10 +38,6 @@ final class Download {
                 .putHeader("content-type", "application/octet-stream")
                 .putHeader("x-content-type-options", "nosniff")
                 .exceptionHandler(error -> LOG.debug("A download was interrupted.", error));
-        if (request.headers().contains("accept-encoding")) {
-            // Compressing all of a long log would hold up the event loop.
-            response.putHeader("content-encoding", "identity");
-        }
         if (notice.length > 0) {
             response.write(Buffer.buffer(notice));
         }

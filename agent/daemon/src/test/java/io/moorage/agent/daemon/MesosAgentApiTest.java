@@ -14,6 +14,8 @@ import io.moorage.wire.WireLimits;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.io.ByteArrayInputStream;
+import java.net.InetAddress;
+import java.net.Socket;
 import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse.BodyHandlers;
@@ -341,6 +343,21 @@ class MesosAgentApiTest {
                         .statusCode())
                 .isEqualTo(200);
         assertThat(agent.call("{\"type\":\"GET_LOGGING_LEVEL\"}").body()).contains("\"level\":0");
+    }
+
+    @Test
+    void shouldAnswerHundredsOfPipelinedRequests() throws Exception {
+        var request = "GET /state HTTP/1.1\r\nHost: 127.0.0.1\r\n";
+        var requests = (request + "\r\n").repeat(499) + request + "Connection: close\r\n\r\n";
+
+        try (var socket =
+                new Socket(InetAddress.getLoopbackAddress(), agent.uri("/").getPort())) {
+            socket.setSoTimeout(60_000);
+            socket.getOutputStream().write(requests.getBytes(StandardCharsets.US_ASCII));
+
+            var responses = new String(socket.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+            assertThat(responses.split("HTTP/1.1 200 OK", -1)).hasSize(501);
+        }
     }
 
     @Test

@@ -1,7 +1,7 @@
 package io.moorage.master.console;
 
+import io.moorage.endpoints.Gzip;
 import io.moorage.master.plugins.http.PluginFrame;
-import io.moorage.master.server.Gzip;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.ext.web.RoutingContext;
 import java.io.IOException;

@@ -2,12 +2,12 @@ package io.moorage.master.metrics;
 
 import io.moorage.api.AgentId;
 import io.moorage.api.Blob;
+import io.moorage.endpoints.Gzip;
 import io.moorage.engine.state.LiveAgent;
 import io.moorage.master.agents.AgentFiles;
 import io.moorage.master.identity.Visible;
 import io.moorage.master.server.Answers;
 import io.moorage.master.server.Feature;
-import io.moorage.master.server.Gzip;
 import io.moorage.master.server.Routes;
 import io.moorage.protocol.api.MetricsApi;
 import io.vertx.core.Future;

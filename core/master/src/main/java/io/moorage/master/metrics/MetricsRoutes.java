@@ -1,5 +1,6 @@
 package io.moorage.master.metrics;
 
+import io.moorage.endpoints.Gzip;
 import io.moorage.endpoints.metrics.Scrape;
 import io.moorage.endpoints.metrics.ServerMetrics;
 import io.moorage.master.agents.AgentFiles;
@@ -11,7 +12,6 @@ import io.moorage.master.lists.WorkloadCensus;
 import io.moorage.master.lists.WorkloadIndex;
 import io.moorage.master.plugins.http.PluginFeature;
 import io.moorage.master.server.Feature;
-import io.moorage.master.server.Gzip;
 import io.moorage.master.server.MasterContext;
 import io.moorage.master.server.Routes;
 import io.moorage.master.usage.UsageTable;

@@ -40,10 +40,7 @@ final class ExecutorStream {
     /** Starts the response. Must be called on the request's context. */
     void open(Runnable onClose) {
         long timer = context.owner().setPeriodic(HEARTBEAT_INTERVAL.toMillis(), id -> write(EventWriter.HEARTBEAT));
-        request.response()
-                .setChunked(true)
-                .putHeader("content-type", encoding.mediaType())
-                .putHeader("content-encoding", "identity");
+        request.response().setChunked(true).putHeader("content-type", encoding.mediaType());
         request.connection().closeHandler(closed -> {
             context.owner().cancelTimer(timer);
             onClose.run();

@@ -41,6 +41,8 @@ public final class AgentHttp implements AutoCloseable {
 
     private AgentHttp(Vertx vertx, Place place) {
         names = new HostNames(List.of(place.hostname(), place.host()), place.beyondLoopback());
+        // Routes compress their own responses. Netty's compressors close any connection with over 128 pipelined
+        // requests, which an executor's updates reach.
         var options = new HttpServerOptions()
                 .setHost(place.host())
                 .setPort(place.port())
@@ -49,7 +51,8 @@ public final class AgentHttp implements AutoCloseable {
                 // Header bounds do not hold for clear-text HTTP/2 requests, and nobody needs it here.
                 .setHttp2ClearTextEnabled(false)
                 .setIdleTimeout(IDLE_SECONDS)
-                .setCompressionSupported(true);
+                .setPerMessageWebSocketCompressionSupported(false)
+                .setPerFrameWebSocketCompressionSupported(false);
         place.keys()
                 .ifPresent(keys -> options.setSsl(true)
                         .setKeyCertOptions(keys)

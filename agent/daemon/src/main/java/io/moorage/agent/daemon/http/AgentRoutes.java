@@ -3,6 +3,7 @@ package io.moorage.agent.daemon.http;
 import io.moorage.agent.daemon.nested.ContainerCalls;
 import io.moorage.endpoints.ClassicJson;
 import io.moorage.endpoints.FileSteps;
+import io.moorage.endpoints.Gzip;
 import io.moorage.endpoints.Jsonp;
 import io.moorage.endpoints.LogPlace;
 import io.moorage.endpoints.OperatorCalls;
@@ -226,16 +227,20 @@ public final class AgentRoutes {
         // Mesos' agents have no pages and show all, as is done where nothing is said.
         var page = Page.of(context.request().params(), Integer.MAX_VALUE);
         var pages = views(context).pages();
+        boolean gzip = Gzip.wanted(context.request()) && !Jsonp.asked(context.request());
         Callable<Buffer> body = () -> {
             var bytes = new ByteArrayOutputStream();
             try (var out = new ClassicJson(bytes)) {
                 writer.write(pages, out, page);
             }
-            return Buffer.buffer(bytes.toByteArray());
+            return Buffer.buffer(gzip ? Gzip.compress(bytes.toByteArray()) : bytes.toByteArray());
         };
         workers.executeBlocking(body, false)
                 .onSuccess(done -> {
                     if (!Unchanged.answered(context.request(), done)) {
+                        if (gzip) {
+                            context.response().putHeader("content-encoding", "gzip");
+                        }
                         Jsonp.answer(context.request(), done);
                     }
                 })

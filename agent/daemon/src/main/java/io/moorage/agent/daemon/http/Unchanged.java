@@ -22,7 +22,6 @@ final class Unchanged {
             return false;
         }
         var tag = "\"" + digest(body) + "\"";
-        // With a compressed body it is another representation that means the same, hence weak.
         var response = request.response().putHeader("etag", "W/" + tag).putHeader("cache-control", "no-cache");
         boolean same = Arrays.stream(known.split(",", -1))
                 .map(String::strip)

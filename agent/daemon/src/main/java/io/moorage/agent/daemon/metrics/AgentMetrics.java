@@ -4,6 +4,7 @@ import io.moorage.agent.daemon.http.HostView;
 import io.moorage.agent.daemon.http.ThisAgent;
 import io.moorage.agent.engine.HeldTask;
 import io.moorage.api.Blob;
+import io.moorage.endpoints.Gzip;
 import io.moorage.endpoints.metrics.Scrape;
 import io.moorage.endpoints.metrics.ServerMetrics;
 import io.moorage.link.ToAgent;
@@ -33,13 +34,20 @@ public final class AgentMetrics {
 
     /** Adds {@code GET /metrics} to the agent's routes, which authorize it. */
     public Router mount(Router router) {
-        router.get("/metrics")
-                .handler(context -> context.vertx()
-                        .executeBlocking(() -> Buffer.buffer(collect().encode(false)))
-                        .onSuccess(body -> context.response()
+        router.get("/metrics").handler(context -> {
+            boolean gzip = Gzip.wanted(context.request());
+            context.vertx()
+                    .executeBlocking(() -> Buffer.buffer(collect().encode(gzip)))
+                    .onSuccess(body -> {
+                        if (gzip) {
+                            context.response().putHeader("content-encoding", "gzip");
+                        }
+                        context.response()
                                 .putHeader("content-type", Scrape.CONTENT_TYPE)
-                                .end(body))
-                        .onFailure(context::fail));
+                                .end(body);
+                    })
+                    .onFailure(context::fail);
+        });
         return router;
     }
 

@@ -66,6 +66,6 @@ final class OutputAttachment implements Session.Output {
         } else {
             response.putHeader("content-type", encoding.mediaType());
         }
-        response.putHeader("content-encoding", "identity").setChunked(true).writeHead();
+        response.setChunked(true).writeHead();
     }
 }

@@ -2,6 +2,7 @@ package io.moorage.master.mesos.operator;
 
 import io.moorage.api.Epoch;
 import io.moorage.endpoints.ClassicJson;
+import io.moorage.endpoints.Gzip;
 import io.moorage.endpoints.Jsonp;
 import io.moorage.engine.state.Sight;
 import io.moorage.master.history.Chronicle;
@@ -9,7 +10,6 @@ import io.moorage.master.identity.Visible;
 import io.moorage.master.loop.MasterLoop;
 import io.moorage.master.loop.Published;
 import io.moorage.master.server.Feature;
-import io.moorage.master.server.Gzip;
 import io.moorage.master.server.ReadBarrier;
 import io.moorage.master.server.Routes;
 import io.moorage.master.server.SharedRendering;
@@ -142,7 +142,7 @@ public final class ClassicRoutes implements Feature {
     private void shared(
             Routes routes, String path, Document document, Map<HttpMethod, Handler<RoutingContext>> orders) {
         var plain = new SharedRendering(loop::published, writer(document));
-        var zipped = new SharedRendering(loop::published, Gzip.of(writer(document)));
+        var zipped = new SharedRendering(loop::published, gzipped(writer(document)));
         var handlers = new HashMap<>(orders);
         handlers.put(HttpMethod.GET, context -> {
             var asked = visible.unfiltered(context);
@@ -255,7 +255,7 @@ public final class ClassicRoutes implements Feature {
 
     private static Rendered once(Published shown, Document document, boolean gzip) {
         var writer = writer(document);
-        return new Rendered(shown, SharedRendering.render(shown, gzip ? Gzip.of(writer) : writer, 0));
+        return new Rendered(shown, SharedRendering.render(shown, gzip ? gzipped(writer) : writer, 0));
     }
 
     private void answer(RoutingContext context, Body body) {
@@ -276,5 +276,13 @@ public final class ClassicRoutes implements Feature {
                     Jsonp.answer(context.request(), made.body());
                 })
                 .onFailure(context::fail);
+    }
+
+    private static SharedRendering.Writer gzipped(SharedRendering.Writer plain) {
+        return (published, bytes) -> {
+            try (var zipped = Gzip.into(bytes)) {
+                plain.write(published, zipped);
+            }
+        };
     }
 }

@@ -1,4 +1,4 @@
-package io.moorage.master.server;
+package io.moorage.endpoints;
 
 import io.vertx.core.http.HttpServerRequest;
 import java.io.ByteArrayOutputStream;
@@ -10,7 +10,7 @@ import java.util.Locale;
 import java.util.zip.Deflater;
 import java.util.zip.GZIPOutputStream;
 
-/** Bodies for who takes them compressed, as Mesos gives them; quickly rather than as small as can be. */
+/** Compresses response bodies, favouring speed over size. */
 public final class Gzip {
     private Gzip() {}
 
@@ -33,12 +33,9 @@ public final class Gzip {
         return bytes.toByteArray();
     }
 
-    public static SharedRendering.Writer of(SharedRendering.Writer plain) {
-        return (published, bytes) -> {
-            try (var zipped = new Quick(bytes)) {
-                plain.write(published, zipped);
-            }
-        };
+    /** Returns a stream that compresses into {@code bytes}, and closes it when it is closed. */
+    public static OutputStream into(OutputStream bytes) throws IOException {
+        return new Quick(bytes);
     }
 
     private static final class Quick extends GZIPOutputStream {
