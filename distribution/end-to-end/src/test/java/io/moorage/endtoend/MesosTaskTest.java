@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assumptions.assumeThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.moorage.testing.Await;
 import io.moorage.testing.LocalCluster;
 import io.moorage.wire.Encoding;
 import io.moorage.wire.Schema;
@@ -14,6 +15,7 @@ import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Predicate;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -126,12 +128,19 @@ class MesosTaskTest {
                 .orElseThrow();
     }
 
+    /** Waits longer than the stream does, because an agent may have to start first. */
     private static JsonNode status(ReplayedStream stream, String state, String reason) {
-        return stream.await(() -> stream.events().stream()
-                        .map(event -> event.at("/update/status"))
-                        .filter(status -> status.path("state").asText().equals(state)
-                                && status.path("reason").asText().equals(reason))
-                        .findFirst())
-                .orElseThrow(() -> new AssertionError("No %s %s among %s".formatted(state, reason, stream.events())));
+        Predicate<JsonNode> wanted = status -> status.path("state").asText().equals(state)
+                && status.path("reason").asText().equals(reason);
+        return Await.until(
+                        state + " " + reason,
+                        () -> stream.events().stream()
+                                .map(event -> event.at("/update/status"))
+                                .toList(),
+                        statuses -> statuses.stream().anyMatch(wanted))
+                .stream()
+                .filter(wanted)
+                .findFirst()
+                .orElseThrow();
     }
 }
