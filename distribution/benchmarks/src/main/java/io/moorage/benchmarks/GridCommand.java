@@ -7,9 +7,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
 /** The options of {@code moor bench grid}. */
-@Command(
-        name = "grid",
-        description = "Measure how soon a large cluster's state is served after a failover, and each master's heap.")
+@Command(name = "grid", description = "Measure a large cluster's offers, its failover and each master's heap.")
 final class GridCommand extends BenchCommand.WithData {
     @Option(
             names = "--agents",

@@ -143,6 +143,21 @@ public final class WireFramework implements AutoCloseable {
         calls.flush();
     }
 
+    /** Revives, and returns when it holds offers of so many agents. */
+    public void awaitOffers(int agents) throws IOException {
+        call("REVIVE", "revive", newMessage("scheduler.Call.Revive").build());
+        while (spare.size() < agents) {
+            nextStatus();
+        }
+    }
+
+    /** Suppresses, and returns its offers. */
+    public void release() throws IOException {
+        suppress();
+        declineSpare();
+        awaitAnswers();
+    }
+
     private void call(String type, String member, Message body) throws IOException {
         if (!room.tryAcquire()) {
             calls.flush();
@@ -278,26 +293,30 @@ public final class WireFramework implements AutoCloseable {
         long offers = 0;
         while (System.nanoTime() < end) {
             offers += spare.size();
-            if (!spare.isEmpty()) {
-                call(
-                        "DECLINE",
-                        "decline",
-                        newMessage("scheduler.Call.Decline")
-                                .set("offer_ids", List.copyOf(spare.keySet()))
-                                .set(
-                                        "filters",
-                                        newMessage("Filters")
-                                                .set("refuse_seconds", 0.0)
-                                                .build())
-                                .build());
-                spare.clear();
-            }
+            declineSpare();
             var event = next();
             if (event.has("offers")) {
                 keep(event);
             }
         }
         return offers;
+    }
+
+    private void declineSpare() throws IOException {
+        if (!spare.isEmpty()) {
+            call(
+                    "DECLINE",
+                    "decline",
+                    newMessage("scheduler.Call.Decline")
+                            .set("offer_ids", List.copyOf(spare.keySet()))
+                            .set(
+                                    "filters",
+                                    newMessage("Filters")
+                                            .set("refuse_seconds", 0.0)
+                                            .build())
+                            .build());
+            spare.clear();
+        }
     }
 
     public FrameworkId id() {

@@ -6,6 +6,7 @@ import io.moorage.benchmarks.cluster.BenchMaster;
 import io.moorage.benchmarks.cluster.HttpConnection;
 import io.moorage.benchmarks.cluster.LinkedAgent;
 import io.moorage.benchmarks.cluster.WireFramework;
+import io.moorage.benchmarks.report.Figures;
 import io.moorage.benchmarks.report.MasterMetrics;
 import io.moorage.benchmarks.report.Report;
 import io.moorage.cli.client.FailedException;
@@ -30,12 +31,15 @@ import java.util.stream.Collectors;
 
 /**
  * Kills the leader of three masters with many simulated agents. Measures until a client has received a {@code /state} with
- * every task, and until all agents have re-registered; they start to as soon as the new leader accepts them.
+ * every task, and until all agents have re-registered; they start to as soon as the new leader accepts them. Before
+ * that, it measures how long the leader takes to offer every agent to a framework.
  */
 public record GridBenchmark(List<BenchMaster> masters, Report report) {
     private static final Duration TIMEOUT = Duration.ofMinutes(5);
     private static final Duration POLL_INTERVAL = Duration.ofMillis(20);
     private static final Duration SETTLE = Duration.ofSeconds(5);
+    private static final int OFFER_ROUNDS = 5;
+    private static final Duration OFFER_PAUSE = Duration.ofSeconds(1);
     private static final int CONCURRENT_AGENTS = 8;
     private static final double MIB = 1024 * 1024;
 
@@ -65,6 +69,7 @@ public record GridBenchmark(List<BenchMaster> masters, Report report) {
             var agents = new StateBenchmark(leader, report).connectAgents(client, framework.id(), agentCount, tasks);
             Thread.sleep(SETTLE);
             awaitStandbys();
+            offers(framework, agentCount);
             var survivors =
                     masters.stream().filter(master -> !master.equals(leader)).toList();
             for (int i = 0; i < survivors.size(); i++) {
@@ -86,6 +91,18 @@ public record GridBenchmark(List<BenchMaster> masters, Report report) {
             // A full collection can cause an election, so the leader is measured last.
             heap("leader", next);
         }
+    }
+
+    private void offers(WireFramework framework, int agents) throws IOException, InterruptedException {
+        var latency = new Figures();
+        for (int round = 0; round < OFFER_ROUNDS; round++) {
+            long start = System.nanoTime();
+            framework.awaitOffers(agents);
+            latency.add(System.nanoTime() - start);
+            framework.release();
+            Thread.sleep(OFFER_PAUSE);
+        }
+        report.latency("allOffered", "REVIVE until every agent is offered", latency);
     }
 
     private void awaitStandbys() throws InterruptedException {
