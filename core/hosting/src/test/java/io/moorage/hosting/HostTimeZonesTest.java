@@ -14,11 +14,13 @@ import java.time.ZoneOffset;
 import java.util.Arrays;
 import java.util.Random;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
+@Tag("tzdata")
 class HostTimeZonesTest {
     private static final Path HOST = Path.of("/usr/share/zoneinfo");
     private static final Instant SUMMER = Instant.parse("2030-07-01T00:00:00Z");

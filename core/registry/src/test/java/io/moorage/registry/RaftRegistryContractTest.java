@@ -6,8 +6,8 @@ import io.moorage.testing.Await;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
-import java.util.Optional;
 import java.util.function.BooleanSupplier;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
@@ -34,7 +34,7 @@ class RaftRegistryContractTest extends RegistryContract {
 
     /** The next life starts from what is on disk at this moment; what the old one writes when it closes goes elsewhere. */
     @Override
-    protected boolean crash(Registry registry) {
+    protected void crash(Registry registry) {
         var before = dir();
         crashes++;
         try {
@@ -43,12 +43,11 @@ class RaftRegistryContractTest extends RegistryContract {
             throw new UncheckedIOException(e);
         }
         registry.close();
-        return true;
     }
 
-    @Override
-    protected Optional<Integer> commandsUntilSnapshot() {
-        return Optional.of(3 * SNAPSHOT_ENTRIES);
+    @Test
+    void shouldHaveEverythingOnceAndInOrderAfterSnapshotAndReplay() throws Exception {
+        assertEverythingOnceAndInOrderAfterSnapshotAndReplay(3 * SNAPSHOT_ENTRIES);
     }
 
     @Override

@@ -19,9 +19,8 @@ class SimRegistryTest extends RegistryContract {
     }
 
     @Override
-    protected boolean crash(Registry registry) {
+    protected void crash(Registry registry) {
         ((SimRegistry) registry).kill();
-        return true;
     }
 
     @Override

@@ -1,12 +1,12 @@
 package io.moorage.enginetests;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** Runs {@code examples/pool} with real Ray and Spark. */
 @Tag("full")
@@ -14,9 +14,8 @@ import org.junit.jupiter.api.Test;
 @Tag("root")
 class PoolExampleTest {
     @Test
-    void shouldRunAServiceRaySparkAndABatchJobTogether() throws Exception {
-        var spark = Shell.ROOT.resolve(".build/spark/pyspark-4.3.0/pyspark");
-        assumeTrue(Files.exists(spark), "PySpark is not installed. Run './moor test --full spark' first.");
+    void shouldRunAServiceRaySparkAndABatchJobTogether(@TempDir Path home) throws Exception {
+        var spark = installSpark(home);
         try (var host = OfflineHost.with("cpus:4;mem:16384", "ray")) {
             // given
             var variables = Map.of(
@@ -41,5 +40,15 @@ class PoolExampleTest {
                             .findValuesAsText("role"))
                     .contains("web", "ray", "spark", "batch");
         }
+    }
+
+    /** Shares the directory and version of the spark suite. */
+    private static Path installSpark(Path home) throws Exception {
+        Shell.create(home).run("""
+                mkdir -p .build/spark && cd .build/spark
+                [ ! -d pyspark-4.3.0 ] || exit 0
+                HOME='%s' python3 -m pip install --upgrade --no-deps --no-compile --target=partial-pool pyspark==4.3.0
+                mv -T partial-pool pyspark-4.3.0""".formatted(System.getProperty("user.home")));
+        return Shell.ROOT.resolve(".build/spark/pyspark-4.3.0/pyspark");
     }
 }

@@ -7,12 +7,10 @@ import io.moorage.api.Epoch;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -30,16 +28,9 @@ public abstract class RegistryContract {
 
     /**
      * Ends that registry as kill -9 would: nothing more is written, nobody is told. The next {@link #open} finds what was
-     * durable. False if the implementation cannot.
+     * durable.
      */
-    protected boolean crash(Registry registry) {
-        return false;
-    }
-
-    /** How many commands are surely enough for at least one snapshot; empty if the implementation takes none. */
-    protected Optional<Integer> commandsUntilSnapshot() {
-        return Optional.empty();
-    }
+    protected abstract void crash(Registry registry);
 
     /** Lets time pass until the condition holds; fails the test when it does not within reason. */
     protected abstract void await(BooleanSupplier condition);
@@ -299,7 +290,7 @@ public abstract class RegistryContract {
         var life = live();
         life.appendAll(20, "command-");
         var history = life.image.history();
-        Assumptions.assumeTrue(crash(life.registry), "this implementation cannot crash within a process");
+        crash(life.registry);
 
         // when
         var next = live();
@@ -309,12 +300,11 @@ public abstract class RegistryContract {
         assertThat(next.sizeWhenLeading).isEqualTo(20);
     }
 
-    @Test
-    void shouldHaveEverythingOnceAndInOrderAfterSnapshotAndReplay() throws Exception {
+    /** The test for implementations that take snapshots, given enough commands for at least one. */
+    protected final void assertEverythingOnceAndInOrderAfterSnapshotAndReplay(int commands) throws Exception {
         // given
-        Assumptions.assumeTrue(commandsUntilSnapshot().isPresent(), "this implementation takes no snapshots");
         var first = live();
-        first.appendAll(commandsUntilSnapshot().orElseThrow(), "first-");
+        first.appendAll(commands, "first-");
         first.appendAll(3, "tail-");
         first.registry.close();
 

@@ -14,7 +14,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -43,7 +42,7 @@ public abstract class NodeProviderContract {
     /** Returns a machine type that the provider can start. */
     protected abstract MachineType type();
 
-    /** Returns whether the provider still knows a machine soon after its deletion. If not, the test for that is skipped. */
+    /** Returns whether the provider still knows a machine soon after its deletion. If not, it may start that ID again. */
     protected boolean remembersDeletedMachines() {
         return true;
     }
@@ -118,14 +117,18 @@ public abstract class NodeProviderContract {
     }
 
     @Test
-    void shouldNotStartADeletedMachineAgain() throws ProviderException {
-        Assumptions.assumeTrue(remembersDeletedMachines(), "The provider does not know deleted machines.");
+    void shouldStartADeletedMachineAgainOnlyIfItHasForgottenIt() throws ProviderException {
         create(own(), first);
         provider().delete(own(), first);
         awaitConsistency();
 
-        assertThat(create(own(), first).state()).isEqualTo(Machine.State.TERMINATED);
-        assertThat(live(own())).isEmpty();
+        var repeated = create(own(), first);
+
+        if (remembersDeletedMachines()) {
+            assertThat(repeated.state()).isEqualTo(Machine.State.TERMINATED);
+        }
+        // A machine that runs again must be listed, so that the pool can delete it.
+        assertThat(live(own())).isEqualTo(repeated.state() == Machine.State.TERMINATED ? List.of() : List.of(first));
     }
 
     private Machine create(ProviderContext context, String id) throws ProviderException {

@@ -1,7 +1,6 @@
 package io.moorage.agent.runtime.contract;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.moorage.agent.runtime.isolation.ContainerUsage;
 import io.moorage.api.AgentId;
@@ -37,7 +36,6 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -492,10 +490,9 @@ public abstract class ContainerizerContract {
         assertThat(usage.containsKey("mem_total_bytes")).isEqualTo(hasCgroupsOfItsOwn());
     }
 
-    @Test
-    void shouldCountSharedMemoryAsUsed() {
+    /** The test for runtimes whose containers have cgroups; only these can attribute shared memory to a task. */
+    protected final void assertSharedMemoryCountsAsUsed() {
         // given a deleted file in shared memory that the task keeps open
-        assumeTrue(hasCgroupsOfItsOwn(), "needs cgroups");
         var task = shell("f=/dev/shm/$MOORAGE_TASK_TOKEN; exec 3>$f; rm $f; head -c 20000000 /dev/zero >&3; sleep 600");
 
         // when
@@ -556,7 +553,6 @@ public abstract class ContainerizerContract {
     }
 
     @Test
-    @Tag("scenarios")
     void shouldLaunchManyAtOnce() {
         // given
         int count = Boolean.getBoolean("moorage.test.full") ? 100 : 10;

@@ -51,6 +51,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** What every runtime promises, by a real engine. */
 @Tag("docker")
+@Tag("scenarios")
 class DockerContainerizerTest extends ContainerizerContract {
     private static final List<Parameter> IN_SANDBOX = List.of(new Parameter("workdir", ContainerMounts.SANDBOX));
 
@@ -103,6 +104,11 @@ class DockerContainerizerTest extends ContainerizerContract {
     @Override
     protected boolean hasCgroupsOfItsOwn() {
         return true;
+    }
+
+    @Test
+    void shouldCountSharedMemoryAsUsed() {
+        assertSharedMemoryCountsAsUsed();
     }
 
     @Override

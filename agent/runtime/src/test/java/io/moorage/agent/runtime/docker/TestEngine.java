@@ -17,7 +17,9 @@ import java.util.stream.Stream;
 final class TestEngine {
     static final String IMAGE = "moorage-test/busybox:1";
 
-    private static final Duration PROBE = Duration.ofSeconds(5);
+    /** Long, so that a busy host does not look like one without an engine. */
+    private static final Duration PROBE = Duration.ofMinutes(1);
+
     private static final String DOCKERFILE = """
             FROM scratch
             COPY busybox /bin/busybox

@@ -30,6 +30,7 @@ import org.junit.jupiter.api.condition.EnabledIf;
 /** The same promises and more, with cgroups. */
 @Tag("root")
 @EnabledIf(value = "hasCgroups", disabledReason = "needs root and a writable cgroupfs")
+@Tag("scenarios")
 class CgroupContainerizerTest extends ProcessContainerizerTest {
     static boolean hasCgroups() throws IOException {
         return KeeperContainers.holds(CgroupIsolator::detect);
@@ -55,6 +56,11 @@ class CgroupContainerizerTest extends ProcessContainerizerTest {
     @Override
     protected boolean hasCgroupsOfItsOwn() {
         return true;
+    }
+
+    @Test
+    void shouldCountSharedMemoryAsUsed() {
+        assertSharedMemoryCountsAsUsed();
     }
 
     @Override
