@@ -60,6 +60,7 @@
     <module>core/server</module>
     <module>distribution/benchmarks</module>
     <module>distribution/end-to-end</module>
+    <module>distribution/compatibility-tests</module>
     <module>distribution/browser-tests</module>
     <module>distribution/launcher</module>
     <module>distribution/mesos-clients</module>
@@ -67,7 +68,6 @@
     <module>distribution/engine-tests</module>
     <module>distribution/agent-plugin-tests</module>
     <module>distribution/vm-tests</module>
-    <module>distribution/compatibility-tests</module>
     <module>distribution/architecture-tests</module>
   </modules>
 

@@ -30,6 +30,10 @@ enum Release {
                 .orElseThrow(() -> new IllegalArgumentException("Add '%s' to the enum Release.".formatted(id)));
     }
 
+    static Release last() {
+        return values()[values().length - 1];
+    }
+
     /** The releases that have drivers, secrets, volumes and the other features of {@link FeatureWorkloads}. */
     static Stream<Release> sinceSecond() {
         return Stream.of(values()).skip(1);

@@ -151,7 +151,7 @@ class UpgradeTest {
         return ProcessHandle.of(pid).isPresent();
     }
 
-    private static List<String> capabilities(ProcessCluster cluster, String path, String pointer) throws Exception {
+    static List<String> capabilities(ProcessCluster cluster, String path, String pointer) throws Exception {
         return cluster.get("/moorage/v1" + path)
                 .requiredAt(pointer + "/capabilities")
                 .valueStream()

@@ -35,8 +35,6 @@ import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The documented recovery from the loss of a master's disk, with real processes and TLS. */
-@Tag("full")
-@Tag("faults")
 @EnabledOnOs(OS.LINUX)
 class BackupRestoreTest {
     @TempDir
@@ -57,6 +55,8 @@ class BackupRestoreTest {
     }
 
     @Test
+    @Tag("full")
+    @Tag("faults")
     @Timeout(600)
     void shouldKeepTasksVolumesSecretsAndPluginsAndGrowToThreeMasters() throws Exception {
         // given a backup, and a newer term, agent, volume and app
@@ -165,6 +165,8 @@ class BackupRestoreTest {
     }
 
     @Test
+    @Tag("full")
+    @Tag("faults")
     @Timeout(600)
     void shouldLetATeamRestoreAndDestroyOnlyItsOwnKeptVolumes() throws Exception {
         // given
