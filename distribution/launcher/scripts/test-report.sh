@@ -1,6 +1,9 @@
 # shellcheck shell=bash
 # Summarizes a test run from Surefire's reports and Maven's log. Sourced by test.sh.
 
+# The line that Surefire prints for each class: tests, failures, errors, skipped.
+CLASS_RESULT='\] Tests run: ([0-9]+), Failures: ([0-9]+), Errors: ([0-9]+), Skipped: ([0-9]+),.* -- in [A-Za-z0-9_.$]+$'
+
 reports_of_this_run() {
   find "$root"/*/*/target/surefire-reports -name 'TEST-*.xml' 2>/dev/null || true
 }

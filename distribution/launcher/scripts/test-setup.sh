@@ -12,9 +12,10 @@ browser    | browser_is_there | chromium           | -             | Chromium (f
 shellcheck | shellcheck_there | shellcheck         | -             | shellcheck (to lint the scripts)
 redis      | redis_there      | redis-server bind9-dnsutils python3 curl | - | Redis with dig (for the example group)
 hosts      | host_tools_there | docker.io iproute2 iptables nftables bind9-dnsutils python3 curl | - | dockerd with ip, dig and curl (for the multi-host cluster)
+tzdata     | tzdata_there     | tzdata             | -             | the time zone database (for the tests that read it)
 root       | is_root          | -                  | -             | root (for tests that use cgroups or network namespaces)
 TABLE
-  [ -n "$full$pattern" ] || return 0
+  [ -n "$full$pattern" ] && [ "$suite" != default ] || return 0
   [ "${suite:-scenarios}" != scenarios ] || cat <<'TABLE'
 isolation  | isolation_tools_there | bubblewrap containernetworking-plugins iproute2 iptables nftables busybox-static curl | - | bubblewrap with CNI plugins (for the agent plugins)
 postgres   | postgres_there   | postgresql         | -             | PostgreSQL (for the test of stateful services)
@@ -32,6 +33,8 @@ spark      | find_spark_java  | openjdk-17-jre-headless | -        | Java 17 in 
 TABLE
   [ "${suite:-engines}" != engines ] || cat <<'TABLE'
 engines    | engine_tools_there | python3-venv maven curl iproute2 openjdk-17-jdk-headless | - | Python with venv, Maven and JDK 17 (for Ray, Flink and Hadoop)
+engines    | pip_is_there     | python3-pip        | -             | Python with pip (to install PySpark)
+engines    | find_spark_java  | openjdk-17-jre-headless | -        | Java 17 in /usr/lib/jvm or SPARK_JAVA_HOME (for Spark)
 TABLE
 }
 
@@ -95,6 +98,7 @@ host_tools_there() { [ -x /usr/bin/python3 ] && hash dockerd docker ip iptables 
 redis_there() { hash redis-server redis-cli dig python3 curl 2>/dev/null; }
 nginx_there() { [ -x /usr/sbin/nginx ]; }
 postgres_there() { compgen -G '/usr/lib/postgresql/*/bin/initdb' >/dev/null; }
+tzdata_there() { [ -f /usr/share/zoneinfo/Europe/Berlin ]; }
 shellcheck_there() { command -v shellcheck >/dev/null; }
 
 started_docker=

@@ -5,12 +5,14 @@
 . "$root/distribution/launcher/scripts/test-setup.sh"
 # shellcheck source=distribution/launcher/scripts/test-report.sh
 . "$root/distribution/launcher/scripts/test-report.sh"
+# shellcheck source=distribution/launcher/scripts/test-full.sh
+. "$root/distribution/launcher/scripts/test-full.sh"
 
 # Each suite is a JUnit tag.
 SUITES="simulation faults soak scenarios console replay packaging upgrade spark engines vm"
 
 test_usage_error() {
-  fail "$1" "$2" "Use './moor test [MODULE [TEST]]' or './moor test --full [SUITE]', with --no-setup or --seeds N."
+  fail "$1" "$2" "Use './moor test [MODULE [TEST]]' or './moor test --full [SUITE...]', with --no-setup or --seeds N."
 }
 
 modules() { LC_ALL=C sed -n 's|.*<module>\(.*\)</module>.*|\1|p' "$root/pom.xml"; }
@@ -39,41 +41,51 @@ selected_files() {
 
 selected_files_with_tag() { selected_files | (cd "$root" && xargs grep -l "@Tag(\"$1\")" /dev/null) || true; }
 
-# Sets setup, full, suite, module and pattern, and adds to options.
+# Sets setup, full, rerun, status_only, seeds, suites, module and pattern.
 parse_test_arguments() {
   while [ $# -gt 0 ]; do
     case $1 in
       --no-setup) setup=no ;;
       --full) full=yes ;;
+      --rerun-failed) rerun=yes ;;
+      --status) status_only=yes ;;
       -h | --help) usage && exit ;;
       --seeds)
         [[ ${2:-} =~ ^[1-9][0-9]*$ ]] ||
           test_usage_error "'--seeds ${2:-}' is not a number of seeds." "The value must be a positive integer."
-        options+=("-Dmoorage.simulation.seeds=$2")
+        seeds=$2
         shift
         ;;
-      -*) test_usage_error "Unknown option '$1'." "The options are --full, --no-setup and --seeds." ;;
+      -*) test_usage_error "Unknown option '$1'." "The options are --full, --rerun-failed, --status, --no-setup and --seeds." ;;
       *)
-        if [ -n "$suite$pattern" ]; then
-          test_usage_error "Unexpected argument '$1'." "A run takes one suite, or one module and one test pattern."
+        if [ -n "$pattern" ]; then
+          test_usage_error "Unexpected argument '$1'." "A run takes one module and one test pattern."
         elif [ -n "$module" ]; then
           pattern=$1
         elif [ -z "$full" ]; then
           find_module "$1"
-        elif [[ " $SUITES " == *" $1 "* ]]; then
-          suite=$1
+        elif [[ " default $SUITES " == *" $1 "* ]]; then
+          suites="$suites${suites:+ }$1"
         else
-          test_usage_error "Unknown suite '$1'." "The suites are: $SUITES."
+          test_usage_error "Unknown suite '$1'." "The suites are: default $SUITES."
         fi
         ;;
     esac
     shift
   done
+  [ -n "$full" ] || [ -z "$rerun$status_only" ] ||
+    test_usage_error "Cannot use --rerun-failed or --status without --full." "Only that command keeps its results."
 }
+
+# Static analysis runs inside the compiler, which would skip the classes of an earlier build.
+forget_compiled_classes() { rm -rf "$root"/*/*/target/{classes,test-classes,maven-status}; }
+
+is_ci() { [ "${CI:-}" = true ]; }
 
 # Adds the Maven options and goal that select the tests.
 select_tests() {
   local file excluded=$left_out
+  [ -z "$seeds" ] || options+=("-Dmoorage.simulation.seeds=$seeds")
   # A test that is requested by name runs whatever its tier.
   [ -n "$full$pattern" ] || excluded=full${excluded:+,}$excluded
   options+=("-Dmoorage.test.excludedGroups=$excluded")
@@ -84,33 +96,44 @@ select_tests() {
     [ -z "$pattern" ] || options+=("-Dtest=$pattern")
     options+=(-Dmoorage.skipAnalysis "-Dmoorage.test.moduleWithFile=${file#"$module"/}" -DfailIfNoTests)
     options+=(-pl "$module" -am package)
-  elif [ -n "$suite" ]; then
-    options+=(-Dmoorage.skipAnalysis "-Dgroups=$suite")
-    options+=(-pl "$(selected_files_with_tag "$suite" | sed 's|/src/test/.*||' | sort -u | paste -sd , -)" -am package)
   else
-    # Static analysis runs inside the compiler, which would skip the classes of an earlier build.
-    rm -rf "$root"/*/*/target/{classes,test-classes,maven-status}
+    forget_compiled_classes
     options+=(verify)
   fi
 }
 
 run_tests() {
-  local setup=yes full='' suite='' module='' pattern='' options=(-T2 -DforkCount=2) code=0 warnings
+  local setup=yes full='' rerun='' status_only='' seeds='' suites='' suite='' module='' pattern=''
+  local options=(-T2 -DforkCount=2) code=0 warnings skipped
   parse_test_arguments "$@"
   mkdir -p "$root/.build"
   if [ "$setup" = no ]; then export MOOR_NO_SETUP=1; fi
   need_java jdk
+  if [ -n "$full" ] && [ -z "$module" ]; then
+    suites=${suites:-default $SUITES}
+    run_full
+    return
+  fi
   need_maven
   want_npm
   trap stop_docker EXIT
   meet_needs
+  if [ -n "$left_out" ] && { is_ci || [ -n "$full" ]; }; then
+    print_section "the test run failed; under CI and with --full no test may be skipped:" "$reasons"
+    return 1
+  fi
   select_tests
   rm -rf "$root"/*/*/target/surefire-reports
   say "moor: mvn -B ${options[*]} (JDK: $java_home)"
   maven "${options[@]}" 2>&1 | tee "$root/.build/test.log" || code=$?
   warnings=$(print_new_warnings)
   print_section "slowest test classes:" "$(print_slowest)"
-  print_section "skipped tests:" "$reasons$(print_skipped)"
+  skipped=$(print_skipped)
+  print_section "skipped tests:" "$reasons$skipped"
+  if [ -n "$skipped" ] && { is_ci || [ -n "$full" ]; }; then
+    say "moor: under CI and with --full, a skipped test fails the run."
+    code=1
+  fi
   print_section "static analysis failed; fix these warnings:" "$warnings"
   [ -z "$warnings" ] || code=1
   if [ "$code" = 0 ]; then

@@ -156,7 +156,7 @@ final class MoorFolder {
                 new ProcessBuilder(command).redirectOutput(output.toFile()).redirectError(errors.toFile());
         builder.environment()
                 .keySet()
-                .removeAll(List.of("JAVA_HOME", "MOOR_JAVA_HOME", "MOOR_JAVA_OPTS", "MOOR_NO_CACHE"));
+                .removeAll(List.of("CI", "JAVA_HOME", "MOOR_JAVA_HOME", "MOOR_JAVA_OPTS", "MOOR_NO_CACHE"));
         builder.environment().put("HOME", home.toString());
         builder.environment().merge("PATH", tools.toString(), (path, first) -> first + ":" + path);
         // Nothing these tests do may install anything.

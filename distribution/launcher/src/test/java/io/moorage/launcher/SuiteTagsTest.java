@@ -35,6 +35,41 @@ class SuiteTagsTest {
                 .containsAll(suites());
     }
 
+    /** The runner finds a suite's classes by the tags in their own files, and keeps its results by class name. */
+    @Test
+    void shouldLetTheRunnerFindEveryClassOfASuite() throws IOException {
+        var suites = suites();
+
+        assertThat(tags())
+                .filteredOn(tags -> tags.names().stream().anyMatch(suites::contains))
+                .allSatisfy(tags -> {
+                    assertThat(tags.file().toString()).endsWith("Test.java");
+                    assertThat(Files.readString(tags.file())).doesNotContainPattern("(?m)^(public )?abstract class");
+                });
+        assertThat(sources())
+                .map(file -> file.toString().replaceFirst(".*/src/test/java/", ""))
+                .filteredOn(name -> name.endsWith("Test.java"))
+                .doesNotHaveDuplicates();
+    }
+
+    /** Otherwise the class would keep its result after a change to the document. */
+    @Test
+    void shouldListEveryClassThatReadsADocument() throws IOException {
+        var listed = matches("^(\\w+Test) +\\S+$", Files.readString(Path.of("scripts/test-state.sh")));
+        var readers = new ArrayList<String>();
+        for (var file : sources()) {
+            if (!matches("(?:resolve|Path\\.of)\\(\\s*\"(?!target/)([^\"]*\\.md)\"", Files.readString(file))
+                    .isEmpty()) {
+                readers.add(file.getFileName().toString().replace(".java", ""));
+            }
+        }
+
+        assertThat(readers)
+                .as("classes for document_readers in test-state.sh")
+                .isNotEmpty()
+                .isSubsetOf(listed);
+    }
+
     private static List<String> suites() throws IOException {
         var script = Files.readString(Path.of("scripts/test.sh"));
         return List.of(matches("^SUITES=\"(.+)\"", script).getFirst().split(" ", -1));
@@ -42,14 +77,20 @@ class SuiteTagsTest {
 
     private static List<Tags> tags() throws IOException {
         var tags = new ArrayList<Tags>();
-        for (var module : matches("<module>(.+)</module>", Files.readString(ROOT.resolve("pom.xml")))) {
-            for (var file : sources(ROOT.resolve(module).resolve("src/test/java"))) {
-                for (var lines : matches("^((?: *@Tag\\(.*\\n)+)", Files.readString(file))) {
-                    tags.add(new Tags(file, matches("\"(.+?)\"", lines)));
-                }
+        for (var file : sources()) {
+            for (var lines : matches("^((?: *@Tag\\(.*\\n)+)", Files.readString(file))) {
+                tags.add(new Tags(file, matches("\"(.+?)\"", lines)));
             }
         }
         return tags;
+    }
+
+    private static List<Path> sources() throws IOException {
+        var sources = new ArrayList<Path>();
+        for (var module : matches("<module>(.+)</module>", Files.readString(ROOT.resolve("pom.xml")))) {
+            sources.addAll(sources(ROOT.resolve(module).resolve("src/test/java")));
+        }
+        return sources;
     }
 
     private static List<Path> sources(Path directory) throws IOException {

@@ -13,6 +13,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** How {@code ./moor test} selects tests and reports the result. */
 class TestCommandTest {
     private static final Map<String, String> NOTHING = Map.of();
+    private static final Map<String, String> CI = Map.of("CI", "true");
 
     @TempDir
     private Path folder;
@@ -33,6 +34,10 @@ class TestCommandTest {
                 .asString()
                 .endsWith("-Dmoorage.simulation.seeds=12 -Dmoorage.test.excludedGroups=full,docker verify");
         assertThat(run.errors()).contains("1 test file(s) tagged \"docker\"", "--no-setup was given");
+        assertThat(run.exitCode()).isZero();
+        var underCi = moor.run(CI, "test", "--no-setup");
+        assertThat(underCi.exitCode()).isEqualTo(1);
+        assertThat(underCi.errors()).contains("no test may be skipped", "tagged \"docker\"");
     }
 
     @Test
@@ -58,6 +63,8 @@ class TestCommandTest {
 
         // then
         assertThat(run.errors()).contains("io.moorage.A.shouldSail: no \"wind\"", "io.moorage.A.shouldRow: no oars");
+        assertThat(run.exitCode()).isZero();
+        assertThat(moor.run(CI, "test").exitCode()).isEqualTo(1);
     }
 
     @Test
@@ -95,13 +102,11 @@ class TestCommandTest {
     @ParameterizedTest
     @CsvSource({
         "test cli, excludedGroups=full, -pl core/cli -am",
-        "test core/cli/ MoorTest#one, -Dtest=MoorTest#one, moduleWithFile=src/test/java/MoorTest.java",
-        "test --full faults, -Dgroups=faults, -pl agent/engine -am",
-        "test --full, excludedGroups= -Dmoorage.test.full=true, verify"
+        "test core/cli/ MoorTest#one, -Dtest=MoorTest#one, moduleWithFile=src/test/java/MoorTest.java"
     })
     void shouldSelectATier(String command, String filter, String scope) throws Exception {
         // given
-        var moor = MoorFolder.checkout(folder).write("agent/engine/src/test/java/ATest.java", "@Tag(\"faults\")");
+        var moor = MoorFolder.checkout(folder);
         moor.jdk("98.0.1");
 
         // when
@@ -117,6 +122,8 @@ class TestCommandTest {
         "test engine, core/engine agent/engine",
         "test cli NoTest, no test class named NoTest",
         "test --full nothing, Unknown suite 'nothing'",
+        "test --status, without --full",
+        "test --full, is not a git repository",
         "test --fast, Unknown option '--fast'"
     })
     void shouldRejectAnInvalidSelection(String command, String error) throws Exception {

@@ -53,7 +53,9 @@ public final class CompletionScript {
 
     private static CommandSpec launcherCommand(String name) {
         var spec = CommandSpec.create();
-        var flags = name.equals("test") ? List.of("--help", "--full", "--no-setup", "--seeds") : List.of("--help");
+        var flags = name.equals("test")
+                ? List.of("--help", "--full", "--no-setup", "--rerun-failed", "--seeds", "--status")
+                : List.of("--help");
         flags.forEach(flag -> spec.addOption(OptionSpec.builder(flag).build()));
         if (name.equals("classpath")) {
             spec.addPositional(PositionalParamSpec.builder()

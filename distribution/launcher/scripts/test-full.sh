@@ -1,0 +1,159 @@
+# shellcheck shell=bash
+# "./moor test --full": runs the test classes that have no result for this code yet, and prints one table. Sourced by test.sh.
+
+# shellcheck source=distribution/launcher/scripts/test-state.sh
+. "$root/distribution/launcher/scripts/test-state.sh"
+
+# These two mostly wait or use one core, and each needs a core of its own. They run side by side, one class of each at a time.
+SIDE_BY_SIDE="soak vm"
+
+# Prints the suite of class $1 in this step. Prints nothing for other names, such as those in a test's own output.
+suite_of() {
+  if [ "$step" = default ]; then echo default; else awk -v class="$1" '$3 == class { print $1 }' <<<"$pending"; fi
+}
+
+# Copies Maven's output, and records each class as it starts and finishes. An interruption ends this too, so the failures that
+# it causes are not recorded. Once the code has changed, nothing is recorded.
+record_results() {
+  local line suite checked=-1 changed='' started='^\[INFO\] Running ([A-Za-z0-9_.$]+)$'
+  while IFS= read -r line; do
+    printf '%s\n' "$line"
+    case $line in *'] Running '* | *'] Tests run: '*' -- in '*) ;; *) continue ;; esac
+    suite=$(suite_of "${line##* }")
+    if [ -z "$suite" ] || [ -n "$changed" ]; then continue; fi
+    if [[ $line =~ $started ]]; then
+      record "$suite" "${line##* }" start
+    elif [[ $line =~ $CLASS_RESULT ]]; then
+      set -- "${BASH_REMATCH[@]:1}"
+      [ "$checked" = "$SECONDS" ] || [ "$(code_version)" = "$version" ] || changed=yes
+      checked=$SECONDS
+      # A class that ran no test has skipped itself as a whole.
+      [ "$1" != 0 ] || set -- 1 0 0 1
+      [ -n "$changed" ] || record "$suite" "${line##* }" result "$1" $(($2 + $3)) "$4"
+    fi
+  done
+}
+
+# Fails the classes that this step started but did not finish, because their JVM crashed.
+record_crashes() {
+  local suite class
+  tail -n +"$1" "$state/journal" |
+    awk '$4 == "start" { open[$1 " " $2] } $4 == "result" { delete open[$1 " " $2] } END { for (id in open) print id }' |
+    while read -r suite class; do record "$suite" "$class" result 1 1 0; done
+}
+
+# Runs Maven for the suites in $step, and sets code to its exit code. Failing tests do not stop Maven; the journal has them.
+run_step_with() {
+  local suite first_line
+  [ -z "$seeds" ] || set -- "-Dmoorage.simulation.seeds=$seeds" "$@"
+  first_line=$(($(wc -l <"$state/journal") + 1))
+  for suite in $step; do record "$suite" - maven; done
+  say "moor: running $step (log: ${state#"$root"/}/${step// /-}.log)."
+  code=0
+  maven -Dmaven.test.failure.ignore "$@" 2>&1 </dev/null | tee "$root/.build/test.log" | tee -a "$state/${step// /-}.log" |
+    record_results || code=$?
+  if [ "$code" -ge 128 ]; then
+    say "moor: the test run was interrupted. Run the same command to resume it."
+    exit "$code"
+  fi
+  [ "$(code_version)" = "$version" ] || fail "Cannot finish the test run." "The code changed during the run." \
+    "Run the same command again. Undo the change first to keep the results so far."
+  record_crashes "$first_line"
+}
+
+# Prints column $1 of the pending classes, separated by commas.
+pending_list() { cut -d ' ' -f "$1" <<<"$pending" | LC_ALL=C sort -u | paste -sd , -; }
+
+run_default_tier() {
+  local warnings
+  if [[ $pending != *" $ANALYSIS "* ]]; then
+    run_step_with -T2 -DforkCount=2 -Dmoorage.skipAnalysis "-Dtest=$(pending_list 3)" -Dsurefire.failIfNoSpecifiedTests=false package
+    return
+  fi
+  # The first pattern is Surefire's default, which this file replaces.
+  # shellcheck disable=SC2016
+  { echo '**/*$*' && classes_in default 'passed|failed' | awk '{ gsub(/[.]/, "/", $3); print $3 ".java" }'; } >"$state/finished"
+  forget_compiled_classes
+  run_step_with -T2 -DforkCount=2 "-Dsurefire.excludesFile=$state/finished" verify
+  warnings=$(print_new_warnings)
+  print_section "static analysis failed; fix these warnings:" "$warnings"
+  [ -z "$warnings" ] || code=1
+  record default "$ANALYSIS" result 1 $((code != 0)) 0
+}
+
+run_suites() {
+  local parallelism=(-DforkCount=2)
+  case " $SIDE_BY_SIDE " in *" $step "*) parallelism=(-T2 -DforkCount=1) ;; esac
+  run_step_with "${parallelism[@]}" -Dmoorage.skipAnalysis -Dmoorage.test.full=true -Dmoorage.test.jit= \
+    -Dmoorage.test.excludedGroups= "-Dgroups=${SUITES// /,}" "-Dtest=$(pending_list 3)" -Dsurefire.failIfNoSpecifiedTests=false \
+    -pl "$(pending_list 2)" -am package
+}
+
+# Runs the pending classes of the suites in $1. A suite that lacks a tool stays pending, so that nothing is skipped.
+run_step() {
+  local step='' suite module pending code left_out reasons
+  hash_documents
+  for suite in $1; do
+    pending=$(classes_in "$suite" pending)
+    [ -n "$pending" ] || continue
+    if [ "$suite" = default ]; then module=; else module=$(pending_list 2 | tr , ' '); fi
+    meet_needs
+    if [ -z "$left_out" ]; then step="$step${step:+ }$suite"; else unmet="$unmet  $suite:"$'\n'$reasons; fi
+  done
+  [ -n "$step" ] || return 0
+  pending=$(classes_in "$step" pending)
+  if [ "$step" = default ]; then run_default_tier; else run_suites; fi
+  # Maven failed although every class has a result, for example because a JVM crashed as it exited. That must not look green.
+  if [ "$code" != 0 ] && [ -z "$(classes_in "$step" 'pending|failed')" ]; then
+    tail -n 1 "$state/journal" | { read -r suite class _ && record "$suite" "$class" result 1 1 0; }
+  fi
+}
+
+run_selected_suites() {
+  local suite class together=''
+  if [ -n "$rerun" ]; then
+    hash_documents
+    classes_in "$suites" failed | while read -r suite _ class _; do record "$suite" "$class" rerun; done
+  fi
+  for suite in default $SUITES; do
+    case " $suites " in *" $suite "*) ;; *) continue ;; esac
+    case " $SIDE_BY_SIDE " in *" $suite "*) together="$together $suite" ;; *) run_step "$suite" ;; esac
+  done
+  run_step "$together"
+}
+
+run_full() {
+  local version state plan document_hashes unmet=''
+  results=$root/.build/test-results
+  git -C "$root" rev-parse --verify --quiet HEAD >/dev/null 2>&1 || fail "Cannot run the long suites." \
+    "'$root' is not a git repository, which they need to identify the code and to build the releases." "Run them in a clone."
+  mkdir -p "$results"
+  trap 'stop_docker; rm -f "$results/index.$$"' EXIT
+  version=$(code_version)
+  state=$results/$version
+  mkdir -p "$state"
+  : >>"$state/journal"
+  plan=$(suite_classes)
+  for suite in $SUITES; do
+    grep -q "^$suite " <<<"$plan" || fail "Cannot run the suite '$suite'." "No test class belongs to it." "Tag one, or remove the suite."
+  done
+  if [ -z "$status_only" ]; then
+    exec 8>"$results/lock"
+    ! command -v flock >/dev/null || flock -n 8 || fail "Cannot run the long suites." \
+      "Another './moor test --full' is running in '$root'." "Wait for it; './moor test --full --status' shows its progress."
+    need_maven
+    want_npm
+    run_selected_suites 8>&-
+  fi
+  hash_documents
+  print_section "these suites did not run:" "${unmet%$'\n'}"
+  print_table
+  if [ -n "$(classes_in "$suites" failed)" ]; then
+    say "moor: the test run failed; see the logs in ${state#"$root"/}. --rerun-failed runs the failed classes again."
+    return 1
+  elif [ -n "$(classes_in "$suites" pending)" ]; then
+    say "moor: the test run is incomplete; see the logs in ${state#"$root"/}."
+    return 1
+  fi
+  say "moor: passed: $suites."
+}
