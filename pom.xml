@@ -537,6 +537,20 @@
           <artifactId>maven-shade-plugin</artifactId>
           <version>3.6.2</version>
         </plugin>
+        <!-- Lists the dependencies with their hashes and licenses for the SBOM. Only describe-release.sh runs it. -->
+        <plugin>
+          <groupId>org.cyclonedx</groupId>
+          <artifactId>cyclonedx-maven-plugin</artifactId>
+          <version>2.9.3</version>
+          <configuration>
+            <schemaVersion>1.6</schemaVersion>
+            <includeLicenseText>true</includeLicenseText>
+            <outputReactorProjects>false</outputReactorProjects>
+            <outputFormat>json</outputFormat>
+            <outputDirectory>${project.basedir}/distribution/archive/target/sbom</outputDirectory>
+            <outputName>dependencies</outputName>
+          </configuration>
+        </plugin>
         <!-- Runs npm for the user interface; the JDK's own way would be an Ant task. -->
         <plugin>
           <groupId>org.codehaus.mojo</groupId>

@@ -35,7 +35,7 @@ rm -rf "$target/content"
 mkdir -p "$target/content/$name/clients"
 cp "$root/frameworks/mesos-driver/target/moorage-mesos-driver.jar" "$root/frameworks/spark/target/moorage-spark.jar" \
   "$target/content/$name/clients"
-cp -R "$root/moor" "$root/README.md" "$root/CHANGELOG.md" "$root/LICENSE" "$root/examples" "$root/docs" \
+cp -R "$root/moor" "$root/README.md" "$root/CHANGELOG.md" "$root/LICENSE" "$root/SECURITY.md" "$root/examples" "$root/docs" \
   "$built/moor.jar" "$built/lib" "$built/bench" "$built/plugins" "$built/maven" "$here/target/runtime" "$target/content/$name"
 mkdir -p "$target/content/$name/plugins/optional"
 cp "$root/plugins/ec2-provider/target/ec2.zip" "$target/content/$name/plugins/optional"
@@ -46,6 +46,8 @@ for example in plugins/example-scheduler plugins/example-crew; do
 done
 # Maven's own notes in there tell the time of the build.
 find "$target/content/$name/maven" -type f ! -name '*.jar' ! -name '*.pom' -delete
+"$here/describe-release.sh" "$target/content/$name" "$version" "$(date -u -d "$date" +%Y-%m-%dT%H:%M:%SZ)"
+cp "$target/content/$name/sbom.cdx.json" "${archive%.tar.gz}.cdx.json"
 # Whoever unpacks it may read it, whatever the umask was here.
 chmod -R u=rwX,go=rX "$target/content/$name"
 tar --create --directory "$target/content" --sort=name --mtime="$date" --owner=0 --group=0 --numeric-owner --format=gnu "$name" |

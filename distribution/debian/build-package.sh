@@ -31,8 +31,8 @@ MOOR_NO_CACHE=1 "$app/moor" completion zsh >usr/share/zsh/vendor-completions/_mo
 # Minimal systems exclude /usr/share/doc, and a Prometheus configuration may refer to these files.
 mkdir usr/share/moorage
 cp -R "$app/examples/monitoring" usr/share/moorage
-mv "$app"/{README.md,CHANGELOG.md,LICENSE,docs,examples} usr/share/doc/moorage
-cp usr/share/doc/moorage/{LICENSE,copyright}
+mv "$app"/{README.md,CHANGELOG.md,LICENSE,SECURITY.md,docs,examples} usr/share/doc/moorage
+cat usr/share/doc/moorage/LICENSE "$app/THIRD-PARTY-NOTICES.txt" >usr/share/doc/moorage/copyright
 cp "$here"/systemd/* usr/lib/systemd/system
 cp -R "$here/etc" .
 ln -s ../lib/moorage/current/moor usr/bin/moor

@@ -106,6 +106,8 @@
                   <includes>
                     <include>org/**</include>
                     <include>META-INF/services/**</include>
+                    <!-- The SBOM finds shaded libraries by these files. -->
+                    <include>META-INF/maven/**</include>
                   </includes>
                 </filter>
               </filters>

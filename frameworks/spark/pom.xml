@@ -162,6 +162,10 @@
                     <Premain-Class>io.moorage.spark.SubmitHook</Premain-Class>
                   </manifestEntries>
                 </transformer>
+                <!-- Otherwise the driver's NOTICE would hide that of Mesos. -->
+                <transformer implementation="org.apache.maven.plugins.shade.resource.ApacheNoticeResourceTransformer">
+                  <addHeader>false</addHeader>
+                </transformer>
               </transformers>
               <artifactSet>
                 <excludes>
@@ -180,6 +184,8 @@
                   <includes>
                     <include>META-INF/LICENSE*</include>
                     <include>META-INF/NOTICE*</include>
+                    <!-- The SBOM finds shaded libraries by these files. -->
+                    <include>META-INF/maven/**</include>
                     <include>org/apache/mesos/Protos*</include>
                     <include>org/apache/mesos/Scheduler*</include>
                     <include>org/apache/mesos/protobuf/**</include>

@@ -186,15 +186,4 @@ compile_ec2_plugin() {
   mv "$zip.new" "$zip"
 }
 
-build_distributions() {
-  local archive package
-  archive=$(JAVA_HOME=$java_home "$root/distribution/archive/build-archive.sh" "$app")
-  printf '%s\n' "$archive"
-  archive=${archive##*build-archive: }
-  if command -v dpkg-deb >/dev/null; then
-    package=$("$root/distribution/debian/build-package.sh" "${archive% has *}")
-    say "moor: built $package."
-  else
-    say "moor: skipped the Debian package, because dpkg-deb is not installed."
-  fi
-}
+build_distributions() { JAVA_HOME=$java_home "$root/distribution/archive/build-release.sh" "$app"; }

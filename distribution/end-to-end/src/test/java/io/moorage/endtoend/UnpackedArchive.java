@@ -21,7 +21,7 @@ final class UnpackedArchive implements AutoCloseable {
     private static final Path LAUNCHER = Path.of("../launcher/target").toAbsolutePath();
     private static final Path SCRIPT =
             Path.of("../archive/build-archive.sh").toAbsolutePath().normalize();
-    private static final long WAIT_SECONDS_MAX = 120;
+    private static final long WAIT_SECONDS_MAX = 300;
 
     /** All that the launcher, the agent and the examples may ask a host for: a shell and some of coreutils. */
     private static final List<String> PROGRAMS = List.of(
@@ -166,7 +166,7 @@ final class UnpackedArchive implements AutoCloseable {
                 .orElseThrow(() -> new IllegalStateException("This host has no '%s'.".formatted(program)));
     }
 
-    private static Run execute(Map<String, String> environment, Path folder, String... command)
+    static Run execute(Map<String, String> environment, Path folder, String... command)
             throws IOException, InterruptedException {
         Path output = folder.resolve("output");
         Path errors = folder.resolve("errors");

@@ -30,6 +30,8 @@ class ScriptsTest {
                         ".ci/run",
                         "core/ui/src/main/build/build.sh",
                         "distribution/archive/build-archive.sh",
+                        "distribution/archive/build-release.sh",
+                        "distribution/archive/describe-release.sh",
                         "distribution/archive/link-runtime.sh",
                         "distribution/debian/build-package.sh",
                         "distribution/debian/maintainer-script",

@@ -1,0 +1,83 @@
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.io.File;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.UUID;
+
+/**
+ * A build step that writes the CycloneDX SBOM and the third-party notices into a release's directory. It must run on the
+ * JDK that the release's runtime was linked from.
+ *
+ * <p>Arguments: DIRECTORY VERSION TIMESTAMP MAVEN_BOM ADDITIONS NPM_LOCK
+ */
+final class DescribeRelease {
+    private static final ObjectMapper JSON = new ObjectMapper();
+    private static final String PRODUCT = "moorage";
+
+    private DescribeRelease() {}
+
+    public static void main(String[] args) throws IOException {
+        var release = Path.of(args[0]);
+        try {
+            var catalog = new Catalog(read(args[3]), read(args[4]));
+            var inventory = new Inventory(catalog, read(args[5]), args[1]);
+            inventory.scan(release);
+            inventory.add(runtime(), "runtime");
+            JSON.writerWithDefaultPrettyPrinter()
+                    .writeValue(release.resolve("sbom.cdx.json").toFile(), sbom(inventory, args[1], args[2]));
+            Files.writeString(release.resolve("THIRD-PARTY-NOTICES.txt"), Notices.of(inventory, catalog));
+        } catch (IllegalStateException e) {
+            System.err.println("describe-release: " + e.getMessage());
+            System.exit(1);
+        }
+    }
+
+    private static ObjectNode runtime() {
+        var version = Runtime.version().toString();
+        boolean openJdk = System.getProperty("java.vm.name").startsWith("OpenJDK");
+        var runtime = Inventory.component(
+                "platform",
+                "runtime",
+                System.getProperty("java.runtime.name"),
+                version,
+                openJdk ? "GPL-2.0-only WITH Classpath-exception-2.0" : "LicenseRef-see-runtime-legal");
+        runtime.put("publisher", System.getProperty("java.vendor"));
+        if (openJdk) {
+            // Scanners find the runtime's vulnerabilities under this name.
+            runtime.put("cpe", "cpe:2.3:a:oracle:openjdk:%s:*:*:*:*:*:*:*".formatted(version.split("[+-]")[0]));
+        }
+        runtime.putArray("externalReferences")
+                .addObject()
+                .put("type", "website")
+                .put("url", System.getProperty("java.vendor.url"));
+        return runtime;
+    }
+
+    private static ObjectNode sbom(Inventory inventory, String version, String timestamp) {
+        // Derived from the content, because the archive is reproducible.
+        var serial = UUID.nameUUIDFromBytes((timestamp + inventory.components).getBytes(StandardCharsets.UTF_8));
+        var sbom = JSON.createObjectNode()
+                .put("bomFormat", "CycloneDX")
+                .put("specVersion", "1.6")
+                .put("serialNumber", "urn:uuid:" + serial)
+                .put("version", 1);
+        sbom.putObject("metadata")
+                .put("timestamp", timestamp)
+                .set("component", Inventory.component("application", PRODUCT, PRODUCT, version, "Apache-2.0"));
+        sbom.putArray("components").addAll(inventory.components.values());
+        var graph = sbom.putArray("dependencies");
+        graph.addObject().put("ref", PRODUCT).putPOJO("dependsOn", inventory.components.keySet());
+        for (var ref : inventory.components.keySet()) {
+            graph.addObject().put("ref", ref).putPOJO("dependsOn", inventory.dependenciesOf(ref));
+        }
+        return sbom;
+    }
+
+    private static JsonNode read(String file) throws IOException {
+        return JSON.readTree(new File(file));
+    }
+}

@@ -1,0 +1,200 @@
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.io.IOException;
+import java.io.StringReader;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.FileSystems;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.util.HashMap;
+import java.util.HexFormat;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Properties;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.regex.Pattern;
+
+/** The components and legal texts of a release. It reads the shipped files, so a jar of unknown origin fails the build. */
+final class Inventory {
+    private static final Pattern ARCHIVE = Pattern.compile(".*\\.(jar|zip)");
+    private static final Pattern OWN_FILE = Pattern.compile("moor\\.jar|moorage-.*\\.jar|.*\\.zip");
+    private static final Pattern POM = Pattern.compile("META-INF/maven/[^/]+/[^/]+/pom\\.properties");
+    private static final Pattern POM_LICENSE = Pattern.compile("<license>\\s*<name>\\s*([^<]+?)\\s*</name>");
+    private static final Pattern LEGAL_TEXT = Pattern.compile(
+            "(?i)legal/.*|(.*/)?([^./]*(licen[sc]e|notice|attribution|third-party)[^./]*|license\\.[^/]*\\.txt)(\\.txt|\\.md)?");
+    /** AddStackMaps writes this entry. */
+    private static final String CHANGE_NOTICE = "META-INF/CHANGED-BY-MOORAGE";
+    /** A build without Node has a plain page, and lacks this entry. */
+    private static final String CONSOLE_LICENSES = "META-INF/resources/moorage-ui/licenses.txt";
+
+    /** The components by their bom-ref. */
+    final Map<String, ObjectNode> components = new TreeMap<>();
+    /** Each distinct legal text, with the files that have it. */
+    final Map<String, Set<String>> texts = new LinkedHashMap<>();
+
+    private final Map<String, Set<String>> contents = new HashMap<>();
+    private final Map<String, String> ownFilesByHash = new HashMap<>();
+    private final Catalog catalog;
+    private final JsonNode npmLock;
+    private final String version;
+
+    Inventory(Catalog catalog, JsonNode npmLock, String version) {
+        this.catalog = catalog;
+        this.npmLock = npmLock;
+        this.version = version;
+    }
+
+    void scan(Path release) throws IOException {
+        for (var file : files(release)) {
+            var location = release.relativize(file).toString();
+            if (ARCHIVE.matcher(location).matches() && !location.startsWith("runtime/")) {
+                addArchive(file, location);
+            }
+        }
+    }
+
+    /** Returns the component's bom-ref. A component that is in several places is listed once. */
+    String add(ObjectNode component, String location) {
+        var ref = component.path("bom-ref").asText();
+        var listed = components.computeIfAbsent(ref, any -> component);
+        component.properties().forEach(field -> listed.putIfAbsent(field.getKey(), field.getValue()));
+        listed.withArray("/evidence/occurrences").addObject().put("location", location);
+        return ref;
+    }
+
+    Set<String> dependenciesOf(String ref) {
+        var refs = new TreeSet<>(catalog.dependenciesOf(ref));
+        refs.addAll(contents.getOrDefault(ref, Set.of()));
+        refs.retainAll(components.keySet());
+        return refs;
+    }
+
+    private String addArchive(Path file, String location) throws IOException {
+        try (var zip = FileSystems.newFileSystem(file)) {
+            var root = zip.getPath("/");
+            var component = identify(file, location, root.resolve(CHANGE_NOTICE));
+            var ref = add(component, location);
+            var inside = contents.computeIfAbsent(ref, any -> new TreeSet<>());
+            for (var entry : files(root)) {
+                var name = root.relativize(entry).toString();
+                var entryLocation = location + "!/" + name;
+                if (ARCHIVE.matcher(name).matches()) {
+                    inside.add(addArchive(entry, entryLocation));
+                } else if (POM.matcher(name).matches()) {
+                    var library = describedBy(entry);
+                    boolean itself = library.get("name").equals(component.get("name"));
+                    if (!itself && !library.path("group").asText().equals(Catalog.OWN_GROUP)) {
+                        inside.add(add(library, entryLocation));
+                    }
+                } else if (LEGAL_TEXT.matcher(name).matches()) {
+                    texts.computeIfAbsent(read(entry), any -> new TreeSet<>()).add(file.getFileName() + ": " + name);
+                }
+                if (name.equals(CONSOLE_LICENSES)) {
+                    npmPackages().forEach(library -> inside.add(add(library, entryLocation)));
+                }
+            }
+            for (var coordinates : catalog.addition(component, "embeds").orElse(component.arrayNode())) {
+                var parts = coordinates.asText().split(":");
+                inside.add(add(catalog.embedded(parts[0], parts[1], parts[2]), location + "!/"));
+            }
+            return ref;
+        }
+    }
+
+    private ObjectNode identify(Path file, String location, Path changeNotice) throws IOException {
+        var name = file.getFileName().toString();
+        var hash = sha256(file);
+        if (OWN_FILE.matcher(name).matches()) {
+            var ref = ownFilesByHash.computeIfAbsent(hash, any -> location);
+            return withHash(component("file", ref, name, version, "Apache-2.0").put("group", Catalog.OWN_GROUP), hash);
+        }
+        boolean changed = Files.exists(changeNotice);
+        var library = (changed ? catalog.withFileName(name) : catalog.withHash(hash))
+                .orElseThrow(() -> new IllegalStateException(
+                        ("Cannot identify '%s': no dependency has its hash. If an earlier build left it, delete lib, bench"
+                                        + " and plugins in distribution/launcher/target and build again.")
+                                .formatted(location)));
+        if (library.path("licenses").isEmpty()) {
+            throw new IllegalStateException(
+                    "Cannot ship '%s': its POM names no license. Add the license to additions.json.".formatted(location));
+        }
+        if (changed) {
+            var original = library.deepCopy().retain("type", "group", "name", "version", "purl", "hashes");
+            var pedigree = library.putObject("pedigree").put("notes", read(changeNotice));
+            pedigree.putArray("ancestors").add(original);
+        }
+        return withHash(library, hash);
+    }
+
+    /** A shaded jar keeps the pom.properties and pom.xml of the libraries that it includes. */
+    private ObjectNode describedBy(Path pomProperties) throws IOException {
+        var pom = new Properties();
+        pom.load(new StringReader(read(pomProperties)));
+        var library =
+                catalog.embedded(pom.getProperty("groupId"), pom.getProperty("artifactId"), pom.getProperty("version"));
+        var xml = pomProperties.resolveSibling("pom.xml");
+        if (!library.has("licenses") && Files.exists(xml)) {
+            POM_LICENSE.matcher(read(xml)).results().forEach(match -> library.withArray("licenses")
+                    .addObject()
+                    .putObject("license")
+                    .put("name", match.group(1)));
+        }
+        return library;
+    }
+
+    /** Reads the lock file, because the npm of Debian 12 has no "npm sbom". */
+    private List<ObjectNode> npmPackages() {
+        return npmLock.path("packages")
+                .propertyStream()
+                .filter(entry -> !entry.getKey().isEmpty() && !entry.getValue().has("dev"))
+                .map(entry -> {
+                    var name = entry.getKey().replaceFirst(".*node_modules/", "");
+                    var locked = entry.getValue().path("version").asText();
+                    var license = entry.getValue().required("license").asText();
+                    var purl = "pkg:npm/%s@%s".formatted(name.replace("@", "%40"), locked);
+                    return component("library", purl, name, locked, license).put("purl", purl);
+                })
+                .toList();
+    }
+
+    /** Creates a component whose license is an SPDX expression. */
+    static ObjectNode component(String type, String ref, String name, String version, String license) {
+        var component = JsonNodeFactory.instance.objectNode();
+        component.put("type", type).put("bom-ref", ref).put("name", name).put("version", version);
+        component.putArray("licenses").addObject().put("expression", license);
+        return component;
+    }
+
+    private static ObjectNode withHash(ObjectNode component, String sha256) {
+        component.putArray("hashes").addObject().put("alg", "SHA-256").put("content", sha256);
+        return component;
+    }
+
+    private static List<Path> files(Path directory) throws IOException {
+        try (var paths = Files.walk(directory)) {
+            return paths.filter(Files::isRegularFile).sorted().toList();
+        }
+    }
+
+    /** Unlike Files.readString, this accepts a text that is not valid UTF-8. */
+    private static String read(Path file) throws IOException {
+        return new String(Files.readAllBytes(file), StandardCharsets.UTF_8)
+                .replace("\r\n", "\n")
+                .replaceFirst("^\n+", "")
+                .stripTrailing();
+    }
+
+    private static String sha256(Path file) throws IOException {
+        try {
+            return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(Files.readAllBytes(file)));
+        } catch (NoSuchAlgorithmException e) {
+            throw new AssertionError(e);
+        }
+    }
+}

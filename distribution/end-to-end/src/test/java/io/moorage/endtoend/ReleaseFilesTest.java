@@ -1,0 +1,228 @@
+package io.moorage.endtoend;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import java.io.IOException;
+import java.nio.file.FileSystems;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.MessageDigest;
+import java.util.ArrayList;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The SBOM, third-party notices and checksums of a release, compared with the files that it ships. */
+@EnabledOnOs(value = OS.LINUX, disabledReason = "the release is built on Linux")
+@Tag("full")
+@Tag("packaging")
+class ReleaseFilesTest {
+    private static final Path DISTRIBUTION = Path.of("..").toAbsolutePath().normalize();
+    private static final Pattern PERMISSIVE =
+            Pattern.compile("(The )?(Apache|MIT|BSD|ISC|Bouncy Castle|Public Domain).*");
+    private static final String NOTICES = "THIRD-PARTY-NOTICES.txt";
+
+    @TempDir
+    private static Path scratch;
+
+    private static Path published;
+    private static Path release;
+    private static List<JsonNode> components;
+
+    @BeforeAll
+    static void buildAndUnpack() throws Exception {
+        assumeTrue(UnpackedArchive.buildable(), "distribution/launcher is not packaged.");
+        published = scratch.resolve("published");
+        succeed(script("build-release.sh"), DISTRIBUTION + "/launcher/target", published.toString());
+        release = Files.createDirectory(scratch.resolve("release"));
+        succeed("tar", "-xzf", only(published, ".tar.gz").toString(), "--strip-components=1", "-C", "release");
+        components = new ObjectMapper()
+                .readTree(release.resolve("sbom.cdx.json").toFile())
+                .path("components")
+                .valueStream()
+                .toList();
+    }
+
+    @Test
+    void shouldListEveryShippedJarWithItsHashAndLicense() throws Exception {
+        var shipped = new TreeMap<String, String>();
+        hashArchives(release, "", shipped);
+
+        var listed = new TreeMap<String, String>();
+        for (var component : components) {
+            for (var location : locations(component)) {
+                if (location.matches(".*\\.(jar|zip)")) {
+                    listed.put(location, component.at("/hashes/0/content").asText());
+                    assertThat(licenses(component)).as(location).isNotEmpty();
+                }
+            }
+        }
+
+        assertThat(listed).isEqualTo(shipped);
+        assertThat(shipped.keySet())
+                .anyMatch(location -> location.startsWith("bench/quartz"))
+                .anyMatch(location -> location.startsWith("plugins/optional/ec2.zip!/lib/ec2"));
+    }
+
+    @Test
+    void shouldListShadedLibrariesTheConsolesPackagesAndTheRuntime() throws IOException {
+        assertThat(namesIn("clients/moorage-mesos-driver.jar!"))
+                .contains("curator-framework", "zookeeper", "slf4j-api", "slf4j-nop");
+        assertThat(namesIn("clients/moorage-spark.jar!")).contains("mesos", "protobuf-java", "zookeeper");
+        assertThat(namesIn("lib/ratis-thirdparty-misc")).contains("netty-handler", "grpc-netty");
+        // The bundler writes one heading for each package that it includes.
+        var bundled = Pattern.compile("(?m)^===== (\\S+) \\S+ =====$")
+                .matcher(Files.readString(release.resolve(NOTICES)))
+                .results()
+                .map(heading -> heading.group(1))
+                .toList();
+        assertThat(bundled).contains("preact");
+        assertThat(namesIn("lib/moorage-ui")).containsAll(bundled).doesNotContain("esbuild");
+        assertThat(at("runtime").getFirst().path("version").asText())
+                .isEqualTo(Runtime.version().toString());
+    }
+
+    @Test
+    void shouldStateThatPicocliIsModified() throws IOException {
+        var picocli = at("lib/picocli").getFirst();
+
+        assertThat(picocli.at("/pedigree/ancestors/0/hashes/0/content").asText())
+                .hasSize(64)
+                .isNotEqualTo(picocli.at("/hashes/0/content").asText());
+        assertThat(Files.readString(release.resolve(NOTICES)))
+                .containsPattern("info.picocli:picocli .*\n.*\n  Modified: Moorage's build converted");
+    }
+
+    /** A change to this list also belongs in docs/start/install.md. */
+    @Test
+    void shouldHavePermissiveLicensesExceptWhereTheManualSaysOtherwise() {
+        assertThat(components)
+                .filteredOn(component -> component.has("licenses"))
+                .filteredOn(component -> licenses(component).stream().noneMatch(PERMISSIVE.asMatchPredicate()))
+                .extracting(component -> component.path("name").asText())
+                .containsExactlyInAnyOrder(
+                        "logback-classic",
+                        "logback-core",
+                        "@fontsource-variable/inter",
+                        System.getProperty("java.runtime.name"));
+    }
+
+    @Test
+    void shouldHaveTheNoticesInTheArchiveAndThePackage() throws Exception {
+        var notices = Files.readString(release.resolve(NOTICES));
+        assertThat(notices)
+                .contains("Apache Commons IO\nCopyright", "mesos\nCopyright", "Hazelcast Community License")
+                .contains("Standard text of EPL-2.0", "SIL OPEN FONT LICENSE", "INRIA, France Telecom");
+        assertThat(release.resolve("runtime/legal/java.base")).isNotEmptyDirectory();
+
+        assumeTrue(run("sh", "-c", "command -v dpkg-deb").exitCode() == 0, "dpkg-deb is not installed.");
+        succeed("dpkg-deb", "--extract", only(published, ".deb").toString(), "package");
+        assertThat(Files.readString(scratch.resolve("package/usr/share/doc/moorage/copyright")))
+                .endsWith(notices);
+        assertThat(scratch.resolve("package/usr/lib/moorage/package/sbom.cdx.json"))
+                .hasSameBinaryContentAs(release.resolve("sbom.cdx.json"));
+    }
+
+    @Test
+    void shouldHaveAValidChecksumForEveryPublishedFile() throws Exception {
+        var check = succeed("sh", "-c", "cd published && sha256sum --check --strict SHA256SUMS");
+
+        try (var files = Files.list(published)) {
+            assertThat(files.map(file -> file.getFileName() + ": OK"))
+                    .filteredOn(line -> !line.startsWith("SHA256SUMS"))
+                    .containsExactlyInAnyOrderElementsOf(check.lines().toList());
+        }
+        assertThat(only(published, ".cdx.json")).hasSameBinaryContentAs(release.resolve("sbom.cdx.json"));
+    }
+
+    @Test
+    void shouldRejectAJarThatDiffersFromTheDependency() throws Exception {
+        succeed("cp", "-R", "release", "altered");
+        var jar = scratch.resolve("altered")
+                .resolve(locations(at("bench/quartz").getFirst()).getFirst());
+        try (var zip = FileSystems.newFileSystem(jar)) {
+            Files.writeString(zip.getPath("extra"), "added");
+        }
+
+        var result = run(script("describe-release.sh"), "altered", "1", "2026-01-01T00:00:00Z");
+
+        assertThat(result.exitCode()).isNotZero();
+        assertThat(result.errors()).contains("Cannot identify 'bench/quartz");
+    }
+
+    private static void hashArchives(Path root, String prefix, Map<String, String> hashes) throws Exception {
+        try (var files = Files.walk(root)) {
+            for (var file : files.toList()) {
+                var location = prefix + root.relativize(file);
+                // The runtime is one component.
+                if (location.matches("(?!runtime/).*\\.(jar|zip)")) {
+                    var hash = MessageDigest.getInstance("SHA-256").digest(Files.readAllBytes(file));
+                    hashes.put(location, HexFormat.of().formatHex(hash));
+                    try (var zip = FileSystems.newFileSystem(file)) {
+                        hashArchives(zip.getPath("/"), location + "!/", hashes);
+                    }
+                }
+            }
+        }
+    }
+
+    private static List<JsonNode> at(String prefix) {
+        return components.stream()
+                .filter(component -> locations(component).stream().anyMatch(location -> location.startsWith(prefix)))
+                .toList();
+    }
+
+    private static List<String> namesIn(String prefix) {
+        return at(prefix).stream()
+                .map(component -> component.path("name").asText())
+                .toList();
+    }
+
+    private static List<String> locations(JsonNode component) {
+        return component.path("evidence").findValuesAsText("location");
+    }
+
+    private static List<String> licenses(JsonNode component) {
+        var licenses = new ArrayList<String>();
+        for (var field : List.of("id", "name", "expression")) {
+            licenses.addAll(component.path("licenses").findValuesAsText(field));
+        }
+        return licenses;
+    }
+
+    private static Path only(Path directory, String suffix) throws IOException {
+        try (var files = Files.list(directory)) {
+            var matches = files.filter(file -> file.toString().endsWith(suffix)).toList();
+            assertThat(matches).hasSize(1);
+            return matches.getFirst();
+        }
+    }
+
+    private static String script(String name) {
+        return DISTRIBUTION.resolve("archive").resolve(name).toString();
+    }
+
+    private static String succeed(String... command) throws Exception {
+        var result = run(command);
+        assertThat(result.exitCode()).as(result.errors()).isZero();
+        return result.output();
+    }
+
+    private static UnpackedArchive.Run run(String... command) throws Exception {
+        var environment = new TreeMap<>(System.getenv());
+        environment.put("JAVA_HOME", System.getProperty("java.home"));
+        environment.put("LC_ALL", "C");
+        return UnpackedArchive.execute(environment, scratch, command);
+    }
+}
