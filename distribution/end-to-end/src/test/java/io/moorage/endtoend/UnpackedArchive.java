@@ -83,7 +83,9 @@ final class UnpackedArchive implements AutoCloseable {
                 Map.of("PATH", System.getenv("PATH"), "JAVA_HOME", System.getProperty("java.home")),
                 folder,
                 SCRIPT.toString(),
-                LAUNCHER.toString());
+                LAUNCHER.toString(),
+                // Test classes run in parallel, and would overwrite each other's files in the default directory.
+                folder.resolve("archive").toString());
         assertThat(run.exitCode()).as(run.errors()).isZero();
         return Path.of(
                 run.output().lines().toList().getLast().split(" has ", 2)[0].replace("build-archive: ", ""));
