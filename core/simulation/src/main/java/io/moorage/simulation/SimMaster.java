@@ -662,7 +662,7 @@ public final class SimMaster {
         releasedDurable +=
                 turn.changes().stream().filter(DurableChange.class::isInstance).count();
         if (releasedDurable > codec.decoded - committedBefore) {
-            throw world.broken("Turn %d was released before its changes were committed.".formatted(turn.number()));
+            throw world.broken("I3: a turn was released before its commit (turn %d).".formatted(turn.number()));
         }
         allocation.released(turn);
         leadership.ifPresent(current -> sharing.released(current, turn));

@@ -263,6 +263,7 @@ class AgentOperatorWorldsTest {
         // then
         assertThatThrownBy(() -> cluster.runUntil("it is drained", Duration.ofMinutes(10), () -> drained(id(agent))))
                 .isInstanceOf(AssertionError.class)
-                .hasMessageContaining("it is drained");
+                .hasMessageStartingWith("Timed out")
+                .hasMessageContaining("this condition: it is drained");
     }
 }

@@ -1,6 +1,5 @@
 package io.moorage.simulation;
 
-import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.moorage.api.AgentInfo;
@@ -40,59 +39,100 @@ class NamedSequencesTest {
     private static final Duration SOON = Duration.ofSeconds(20);
     private static final Duration SOME_MINUTES = Duration.ofMinutes(4);
 
+    private static final String UNCOMMITTED = "I3: a turn was released before its commit";
+    private static final String LOST_TASKS = "I9: the cluster did not converge within PT4M: the hosts run";
+    private static final String TIMED_OUT = "Timed out after PT20S waiting for this condition: ";
+
     @TestFactory
     Stream<DynamicTest> shouldHoldAndShouldCatchItsSeededBug() {
         return Stream.of(
                         sequence(
                                 "1 dies between apply and commit",
                                 Bug.ANSWERS_BEFORE_COMMIT,
+                                UNCOMMITTED,
                                 s -> s.diesBeforeCommit()),
-                        sequence("2 dies between commit and reply", Bug.SKIPS_SYNC, s -> s.diesBeforeReply()),
-                        sequence("3 dies after the reply", Bug.SKIPS_SYNC, s -> s.diesAfterReply()),
-                        sequence("4 dies between commit and SendToAgent", Bug.TELLS_NO_FATE, s -> s.diesBeforeSend()),
+                        sequence(
+                                "2 dies between commit and reply",
+                                Bug.SKIPS_SYNC,
+                                "Expected that what was committed is there",
+                                s -> s.diesBeforeReply()),
+                        sequence(
+                                "3 dies after the reply",
+                                Bug.SKIPS_SYNC,
+                                "I3: the state that plugin 'app' confirmed was lost",
+                                s -> s.diesAfterReply()),
+                        sequence(
+                                "4 dies between commit and SendToAgent",
+                                Bug.TELLS_NO_FATE,
+                                LOST_TASKS,
+                                s -> s.diesBeforeSend()),
                         sequence(
                                 "7 answered, then dies with the instance parked",
                                 Bug.ANSWERS_BEFORE_COMMIT,
+                                UNCOMMITTED,
                                 s -> s.diesWithInstanceParked()),
-                        sequence("8 late batch of an old incarnation", Bug.TAKES_LATE_BATCH, s -> s.lateBatch()),
-                        sequence("9 launch of the old term", Bug.HEARS_STALE_EPOCH, s -> s.staleLaunch()),
+                        sequence(
+                                "8 late batch of an old incarnation",
+                                Bug.TAKES_LATE_BATCH,
+                                "Expected that an old incarnation puts nothing",
+                                s -> s.lateBatch()),
+                        sequence(
+                                "9 launch of the old term",
+                                Bug.HEARS_STALE_EPOCH,
+                                "Expected that a launch of an old term starts nothing",
+                                s -> s.staleLaunch()),
                         sequence(
                                 "10 registration during replay",
                                 Bug.LISTENS_DURING_REPLAY,
+                                TIMED_OUT + "all are registered again",
                                 s -> s.registersDuringReplay()),
                         sequence(
                                 "a link closes before its agent's registration is released",
                                 Bug.BINDS_CLOSED_LINKS,
+                                "Expected that who left is not connected",
                                 s -> s.leavesBeforeItIsRegistered()),
                         sequence(
                                 "11 dies between spawn and its record",
                                 Bug.SKIPS_TOKEN_SEARCH,
+                                "Expected that a spawned process is found",
                                 s -> s.diesAfterSpawn()),
-                        sequence("12 power loss takes the launch record", Bug.TELLS_NO_FATE, s -> s.powerTakesLaunch()),
-                        sequence("13 a ring member dies before the backup", Bug.TELLS_NO_LOSS, s -> s.ringMemberDies()),
+                        sequence(
+                                "12 power loss takes the launch record",
+                                Bug.TELLS_NO_FATE,
+                                LOST_TASKS,
+                                s -> s.powerTakesLaunch()),
+                        sequence(
+                                "13 a ring member dies before the backup",
+                                Bug.TELLS_NO_LOSS,
+                                TIMED_OUT + "the follower that had read what is lost goes on",
+                                s -> s.ringMemberDies()),
                         sequence(
                                 "14 a follower joins under load, falls off, joins again",
                                 Bug.TEARS_PAGES,
+                                "I18: the copy",
                                 s -> s.followerFallsOff()),
-                        sequence("15 sync stalls 30 s", Bug.ANSWERS_BEFORE_COMMIT, s -> s.syncStalls()),
+                        sequence("15 sync stalls 30 s", Bug.ANSWERS_BEFORE_COMMIT, UNCOMMITTED, s -> s.syncStalls()),
                         sequence(
                                 "a removed plugin does not come back",
                                 Bug.FORGETS_BEFORE_IT_DELETES,
+                                "Plugin 'guest' reappeared",
                                 s -> s.removedPluginStaysAway()),
                         sequence(
                                 "16 a read never shows what is then lost",
                                 Bug.ANSWERS_BEFORE_COMMIT,
+                                UNCOMMITTED,
                                 s -> s.readDuringCommit()))
                 .flatMap(sequence -> Stream.of(
                         DynamicTest.dynamicTest(sequence.name, sequence::holds),
                         DynamicTest.dynamicTest(sequence.name + ", caught: " + sequence.bug, sequence::catchesItsBug)));
     }
 
-    private static Sequence sequence(String name, Bug bug, Consumer<Script> script) {
-        return new Sequence(name, bug, script);
+    private static Sequence sequence(String name, Bug bug, String violation, Consumer<Script> script) {
+        return new Sequence(name, bug, violation, script);
     }
 
-    private record Sequence(String name, Bug bug, Consumer<Script> script) {
+    /** @param violation how the failure that the bug causes starts */
+    private record Sequence(String name, Bug bug, String violation, Consumer<Script> script) {
         void holds() {
             for (long seed = 1; seed <= SEEDS; seed++) {
                 script.accept(new Script(cluster(seed).boot()));
@@ -102,11 +142,14 @@ class NamedSequencesTest {
         void catchesItsBug() {
             assertThatThrownBy(() -> {
                         for (long seed = 1; seed <= SEEDS_MAX; seed++) {
-                            script.accept(new Script(cluster(seed).seed(bug).boot()));
+                            // Seeded after the start, so that the sequence itself must expose the bug.
+                            var started = new Script(cluster(seed).boot());
+                            started.cluster().seed(bug);
+                            script.accept(started);
                         }
                     })
                     .as("sequence %s with %s", name, bug)
-                    .isInstanceOf(AssertionError.class);
+                    .hasMessageStartingWith(violation);
         }
 
         private static SimCluster cluster(long seed) {
@@ -464,11 +507,9 @@ class NamedSequencesTest {
         }
 
         private void expect(boolean holds, String what) {
-            assertThat(holds)
-                    .as(() -> cluster.world()
-                            .broken("Expected that " + what + ".")
-                            .getMessage())
-                    .isTrue();
+            if (!holds) {
+                throw cluster.world().broken("Expected that " + what + ".");
+            }
         }
     }
 }

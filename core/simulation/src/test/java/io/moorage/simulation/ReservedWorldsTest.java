@@ -37,7 +37,7 @@ class ReservedWorldsTest {
         // when, then
         assertThatThrownBy(() -> killInTurns(cluster))
                 .isInstanceOf(AssertionError.class)
-                .hasMessageContaining("I3");
+                .hasMessageStartingWith("I3: volume");
     }
 
     /** A framework that heard and whose word was lost with its master must hear again. */

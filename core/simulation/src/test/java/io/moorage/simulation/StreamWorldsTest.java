@@ -42,7 +42,9 @@ class StreamWorldsTest {
                 () -> framework.subscribed() && !framework.streamId().equals(old));
         framework.killOver(old, before.iterator().next());
         cluster.run(Duration.ofMinutes(1));
-        assertThat(framework.tasks()).isEqualTo(before);
+        assertThat(framework.tasks())
+                .as("tasks after a kill over the old stream")
+                .isEqualTo(before);
         assertThat(running(cluster)).isEqualTo(TASKS);
     }
 
@@ -53,7 +55,9 @@ class StreamWorldsTest {
         framework.leave();
         cluster.run(Duration.ofMinutes(2));
         var state = cluster.master().released().orElseThrow();
-        assertThat(state.live().framework(id).filter(LiveFramework::connected)).isEmpty();
+        assertThat(state.live().framework(id).filter(LiveFramework::connected))
+                .as("connected after its stream closed")
+                .isEmpty();
         assertThat(state.live().offers().of(id)).isEmpty();
         assertThat(running(cluster)).isEqualTo(TASKS);
     }
@@ -62,14 +66,14 @@ class StreamWorldsTest {
     void shouldHearTheNewestStreamOnly() {
         saysSomethingOverItsOldStream(live(cluster -> {}));
         assertThatThrownBy(() -> saysSomethingOverItsOldStream(live(cluster -> cluster.seed(Bug.HEARS_OLD_STREAMS))))
-                .isInstanceOf(AssertionError.class);
+                .hasMessageStartingWith("[tasks after a kill over the old stream]");
     }
 
     @Test
     void shouldKnowThatAStreamIsClosed() {
         leaves(live(cluster -> {}));
         assertThatThrownBy(() -> leaves(live(cluster -> cluster.seed(Bug.KEEPS_CLOSED_STREAMS))))
-                .isInstanceOf(AssertionError.class);
+                .hasMessageStartingWith("[connected after its stream closed]");
     }
 
     @Test

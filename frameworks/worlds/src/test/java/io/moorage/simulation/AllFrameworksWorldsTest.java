@@ -48,8 +48,7 @@ class AllFrameworksWorldsTest {
                         live(cluster(seed).seed(Bug.SKIPS_SYNC));
                     }
                 })
-                .isInstanceOf(AssertionError.class)
-                .hasMessageContaining("seed");
+                .hasMessageStartingWith("I3: the state that plugin 'steady' confirmed was lost");
     }
 
     private static SimCluster cluster(long seed) {

@@ -45,15 +45,20 @@ class BatchWorldsTest {
                         new Sequence(
                                 "7 answered, then dies with the launches parked",
                                 Bug.ANSWERS_BEFORE_COMMIT,
+                                "I3: a turn was released before its commit",
                                 BatchWorldsTest::diesWithLaunchesParked),
                         new Sequence(
-                                "12 power loss takes the tasks", Bug.TELLS_NO_FATE, BatchWorldsTest::powerTakesTasks))
+                                "12 power loss takes the tasks",
+                                Bug.TELLS_NO_FATE,
+                                "Timed out after PT4M waiting for this condition: the job is over",
+                                BatchWorldsTest::powerTakesTasks))
                 .flatMap(sequence -> Stream.of(
                         DynamicTest.dynamicTest(sequence.name, sequence::holds),
                         DynamicTest.dynamicTest(sequence.name + ", caught: " + sequence.bug, sequence::catchesItsBug)));
     }
 
-    private record Sequence(String name, Bug bug, Consumer<SimCluster> script) {
+    /** @param violation how the failure that the bug causes starts */
+    private record Sequence(String name, Bug bug, String violation, Consumer<SimCluster> script) {
         void holds() {
             for (long seed = 1; seed <= NAMED_SEEDS; seed++) {
                 script.accept(cluster(seed, 2).boot());
@@ -63,11 +68,14 @@ class BatchWorldsTest {
         void catchesItsBug() {
             assertThatThrownBy(() -> {
                         for (long seed = 1; seed <= NAMED_SEEDS_MAX; seed++) {
-                            script.accept(cluster(seed, 2).seed(bug).boot());
+                            // Seeded after the start, so that the sequence itself must expose the bug.
+                            var cluster = cluster(seed, 2).boot();
+                            cluster.run(Duration.ofSeconds(3));
+                            script.accept(cluster.seed(bug));
                         }
                     })
                     .as("sequence %s with %s", name, bug)
-                    .isInstanceOf(AssertionError.class);
+                    .hasMessageStartingWith(violation);
         }
     }
 

@@ -90,11 +90,9 @@ class MessageCodecTest {
                 frame[random.nextInt(frame.length)] = (byte) random.nextInt();
             }
             try {
-                assertThat(MessageCodec.decode(frame))
-                        .as("seed %d, frame %d", seed, i)
-                        .isNotNull();
+                MessageCodec.decode(frame);
             } catch (BadFrameException e) {
-                assertThat(e.sentence()).startsWith("Cannot decode a");
+                assertThat(e.sentence()).as("seed %d, frame %d", seed, i).startsWith("Cannot decode a");
             }
         }
     }

@@ -117,6 +117,6 @@ class KindsAsInSlowAllocationTest {
                         play(seed, mistake::plan, new AtomicInteger(), new AtomicInteger());
                     }
                 })
-                .isInstanceOf(AssertionError.class);
+                .hasMessageStartingWith(SlowWatch.MISMATCH);
     }
 }

@@ -108,6 +108,6 @@ class QuotasAsInSlowAllocationTest {
                         play(seed, mistake::plan);
                     }
                 })
-                .isInstanceOf(AssertionError.class);
+                .hasMessageStartingWith(SlowWatch.MISMATCH);
     }
 }

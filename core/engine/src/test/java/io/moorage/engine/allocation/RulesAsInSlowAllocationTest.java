@@ -132,7 +132,7 @@ class RulesAsInSlowAllocationTest {
     @ParameterizedTest
     @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "NONE")
     void shouldSeeAMistakeOfAnAllocator(Mistake mistake) {
-        assertThatThrownBy(() -> play(mistake)).isInstanceOf(AssertionError.class);
+        assertThatThrownBy(() -> play(mistake)).hasMessageStartingWith(SlowWatch.MISMATCH);
     }
 
     @Test

@@ -136,7 +136,7 @@ class SlicesAsInSlowAllocationTest {
     @ParameterizedTest
     @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "NONE")
     void shouldSeeAMistakeOfAnAllocator(Mistake mistake) {
-        assertThatThrownBy(() -> play(mistake)).isInstanceOf(AssertionError.class);
+        assertThatThrownBy(() -> play(mistake)).hasMessageStartingWith(SlowWatch.MISMATCH);
     }
 
     @Test

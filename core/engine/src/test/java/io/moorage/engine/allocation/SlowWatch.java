@@ -16,6 +16,11 @@ import java.util.stream.IntStream;
 
 /** Holds the offers of a scene against those that the slow allocation names. */
 final class SlowWatch {
+    /** Starts the message of a failed comparison of offers. AssertJ puts a description in brackets. */
+    static final String MISMATCH = "[offers as in the slow allocation";
+
+    private static final String RULE = MISMATCH.substring(1);
+
     private final Scene scene;
     private final String about;
     private final SlowAllocation slow;
@@ -36,7 +41,7 @@ final class SlowWatch {
         for (var change : turn.changes()) {
             if (change instanceof OffersMade made) {
                 assertThat(grants(made))
-                        .as("%s, turn %d", about, turn.number())
+                        .as("%s: %s, turn %d", RULE, about, turn.number())
                         .containsExactlyInAnyOrderElementsOf(slow.plan(before));
                 offers += made.size();
                 made.columns().forEach(column -> sharers(column, turn));
@@ -73,8 +78,8 @@ final class SlowWatch {
 
     void nothingIsLeftOut() {
         var state = scene.state();
-        assertThat(slow.plan(state)).as(about).isEmpty();
-        assertThat(slow.leftToSilent(state)).as(about).isEmpty();
+        assertThat(slow.plan(state)).as("%s: %s, left out", RULE, about).isEmpty();
+        assertThat(slow.leftToSilent(state)).as("%s: %s, left out", RULE, about).isEmpty();
         for (var offer : state.live().offers().all()) {
             var holder = new Claimant(offer.frameworkId(), offer.role());
             assertThat(offer.offeredTo())

@@ -185,6 +185,6 @@ class ExplainedAsOfferedTest {
 
     @Test
     void shouldSeeAnOfferThatNobodySpokeOf() {
-        assertThatThrownBy(() -> play(0, false, true)).isInstanceOf(AssertionError.class);
+        assertThatThrownBy(() -> play(0, false, true)).hasMessageStartingWith("[seed 0: offered]");
     }
 }

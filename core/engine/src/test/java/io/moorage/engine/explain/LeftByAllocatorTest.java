@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.moorage.api.AgentId;
 import io.moorage.api.FaultDomain;
 import io.moorage.api.FrameworkId;
+import io.moorage.api.Offer;
 import io.moorage.api.OfferConstraints;
 import io.moorage.api.OfferConstraints.Attribute;
 import io.moorage.api.OfferConstraints.Constraint;
@@ -134,7 +135,7 @@ class LeftByAllocatorTest {
         scene.advance(Duration.between(scene.now(), by));
 
         // then
-        assertThat(framework.offerOf(agent)).isNotNull();
+        assertThat(framework.offers()).extracting(Offer::agentId).containsExactly(agent.id());
     }
 
     @Test

@@ -149,9 +149,9 @@ class FetchingContainerizerTest {
                         .isInstanceOfSatisfying(
                                 ContainerEvent.Exited.class,
                                 exited -> assertThat(exited.exit()).isEqualTo(new ExitStatus.Signalled(15)));
-                assertThat(connection.getInputStream().readAllBytes())
-                        .as("the connection is closed, so its thread has ended")
-                        .isNotNull();
+                // The read times out unless the fetcher has closed the connection, which ends its thread.
+                connection.setSoTimeout(60_000);
+                connection.getInputStream().readAllBytes();
             }
         }
         containerizer.signal(ID, 9);

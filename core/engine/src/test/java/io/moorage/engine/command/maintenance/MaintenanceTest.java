@@ -7,6 +7,7 @@ import io.moorage.api.MachineId;
 import io.moorage.api.MachineMode;
 import io.moorage.api.MaintenanceSchedule;
 import io.moorage.api.MaintenanceWindow;
+import io.moorage.api.Offer;
 import io.moorage.api.Reservation;
 import io.moorage.api.ResourceOperation.Reserve;
 import io.moorage.api.Resources;
@@ -199,7 +200,7 @@ class MaintenanceTest {
         assertThat(agent.heard(ToAgent.Registered.class)).hasSize(1);
         assertThat(standing()).isEqualTo(Standing.ADMITTED);
         framework.subscribe();
-        assertThat(framework.offerOf(agent)).isNotNull();
+        assertThat(framework.offers()).extracting(Offer::agentId).containsExactly(agent.id());
     }
 
     @Test

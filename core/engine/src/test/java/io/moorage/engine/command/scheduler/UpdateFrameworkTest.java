@@ -3,6 +3,7 @@ package io.moorage.engine.command.scheduler;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.moorage.api.FaultDomain;
+import io.moorage.api.Offer;
 import io.moorage.api.OfferConstraints;
 import io.moorage.api.OfferConstraints.Attribute;
 import io.moorage.api.OfferConstraints.Constraint;
@@ -91,7 +92,7 @@ class UpdateFrameworkTest {
                 .update();
 
         // then
-        assertThat(framework.offerOf(agent)).isNotNull();
+        assertThat(framework.offers()).extracting(Offer::agentId).containsExactly(agent.id());
         assertThat(scene.answers())
                 .filteredOn(Effect.Note.class::isInstance)
                 .singleElement()
