@@ -36,6 +36,24 @@ final class ReconciliationTest {
     }
 
     @Test
+    void shouldRentNoReplacementWhileAMachineThatAppearedAfterItsDeletionExists() {
+        pools.failCalls(ProviderCall.CreateMachine.class, ProviderException.Kind.UNKNOWN);
+        pools.waiting = 1;
+        pools.start("'max': 1");
+        for (int i = 0; i < 60 && pools.deletes.isEmpty(); i++) {
+            pools.run(2);
+        }
+        var late = pools.deletes.getFirst();
+
+        pools.failCalls(ProviderCall.DeleteMachine.class, ProviderException.Kind.UNKNOWN);
+        pools.cloud.put(late, Machine.State.RUNNING);
+        pools.host.restart();
+        pools.run(60);
+
+        assertThat(pools.cloud).containsOnlyKeys(late);
+    }
+
+    @Test
     void shouldDeleteAMachineThatAppearsAfterItsPoolWasRemoved() {
         pools.failCalls(ProviderCall.CreateMachine.class, ProviderException.Kind.UNKNOWN);
         pools.waiting = 1;

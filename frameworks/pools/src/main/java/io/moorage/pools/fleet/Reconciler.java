@@ -72,7 +72,14 @@ record Reconciler(Fleet fleet, ProviderCalls calls, Turn turn, Pool pool) {
         var machine = listing().machines().get(rental.id());
         if (machine != null) {
             watch.missingSince = Optional.empty();
-            return fleet.put(rental.reported(machine, true));
+            var reported = rental.reported(machine, true);
+            if (!rental.live() && rental.providerId().isEmpty() && listing().showsAlive(rental.id())) {
+                // A late create call may have overtaken the deletion, so the machine must keep counting towards the
+                // limits.
+                watch.chargedUntil = Optional.of(turn.now());
+                reported = reported.in(Rental.Phase.TERMINATING, turn.now());
+            }
+            return fleet.put(reported);
         }
         if (watch.missingSince.isEmpty() && listing().notBefore(rental.requestedAt())) {
             watch.missingSince = Optional.of(listing().requestedAt());
