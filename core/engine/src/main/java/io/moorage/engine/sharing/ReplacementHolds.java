@@ -28,6 +28,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** Keeps the resources of terminated tasks for their replacements, in frameworks that ask for it. */
@@ -197,17 +198,18 @@ final class ReplacementHolds {
         return !changed.isEmpty();
     }
 
-    void settle(View view, DirectOffers offers, Instant now) {
+    /** @param nominated whether an agent is kept for a starved role */
+    void settle(View view, DirectOffers offers, Predicate<AgentId> nominated, Instant now) {
         var due = List.copyOf(changed);
         changed.clear();
         for (var place : due) {
             if (!place.over) {
-                settle(view, offers, place, now);
+                settle(view, offers, place, nominated.test(place.agentId), now);
             }
         }
     }
 
-    private void settle(View view, DirectOffers offers, Place place, Instant now) {
+    private void settle(View view, DirectOffers offers, Place place, boolean nominated, Instant now) {
         if (!place.until.isAfter(now)
                 || !view.connected(place.owner.frameworkId())
                 || view.state().whyNotOffered(place.agentId).isPresent()) {
@@ -236,18 +238,15 @@ final class ReplacementHolds {
             return;
         }
         var waiting = replacement.get();
-        if (waiting.demand.together() || waiting.demand.revocable() || !waiting.accepts(0, agent)) {
+        var need = waiting.demand.shapes().getFirst().resources();
+        // On an agent that is kept for a starved role, a replacement gets back only what its predecessor had.
+        boolean takesFromStarved = nominated && !place.resources.contains(need.scalars());
+        if (takesFromStarved || waiting.demand.together() || waiting.demand.revocable() || !waiting.accepts(0, agent)) {
             end(place);
             return;
         }
         place.offerAt = Times.later(place.offerAt, waiting.seenAt.plus(Times.SETTLE));
-        offer(
-                view,
-                offers,
-                place,
-                replacement,
-                waiting.demand.shapes().getFirst().resources(),
-                now);
+        offer(view, offers, place, replacement, need, now);
     }
 
     private void offer(

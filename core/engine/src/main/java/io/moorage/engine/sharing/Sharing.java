@@ -352,7 +352,7 @@ public final class Sharing implements Handler<Command.Share> {
         var view = views.get();
         var draft = new Result.Draft();
         var offers = directOffers(view, draft, now);
-        memory.replacements.settle(view, offers, now);
+        memory.replacements.settle(view, offers, nominated, now);
         offers.finish();
         if (memory.replacements.takeEnded()) {
             changed(now);

@@ -7,8 +7,11 @@ import io.moorage.api.ExecutorInfo;
 import io.moorage.api.Filters;
 import io.moorage.api.GroupMemberKind;
 import io.moorage.api.Resources;
+import io.moorage.api.Role;
 import io.moorage.api.TaskId;
 import io.moorage.api.TaskState;
+import io.moorage.api.demand.Demand;
+import io.moorage.api.demand.Shape;
 import io.moorage.api.demand.SharingLabels;
 import io.moorage.api.scheduler.SchedulerCall;
 import io.moorage.engine.EngineConfig;
@@ -22,6 +25,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -129,6 +133,37 @@ class ReplacementHoldsTest {
         pool.run(1);
 
         assertThat(spark.cpus()).isEqualTo(3);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1, 1", "2, 0"})
+    void shouldOfferOnlyItsOwnPlaceOnAnAgentThatIsHeldForAStarvedRole(double cpus, int offers) {
+        // given a victim that is slow to exit, because the teams no longer react
+        var full = new Pool(1, EngineConfig.DEFAULT.preemptingAfter(Duration.ofSeconds(1)));
+        full.addGpus(1); // No team may use this agent, but its CPUs cover the guarantee, so quota prevents no offer.
+        var team = full.team("web", SharingLabels.HOLD_SECONDS, "30");
+        var service = team.submit("service", 1, 1);
+        full.team("low").submit("filler", 1, 2);
+        full.run(2);
+        full.priority("low", -1, true);
+        full.guarantee("shop", 2);
+        full.team("shop");
+        Runnable wait =
+                () -> IntStream.range(0, 20).forEach(step -> full.scene().advance(Duration.ofMillis(250)));
+        wait.run();
+        assertThat(full.scene().state().decided().killIntents()).hasSize(1);
+
+        // when
+        var replaced = service.tasks();
+        service.crash(Optional.of(Duration.ofSeconds(1)));
+        var shapes = List.of(Shape.of(Resources.of(cpus, 32, 0), 1));
+        var demand = new Demand(
+                "service", new Role("web"), shapes, false, 0, full.scene().now(), Optional.empty(), replaced);
+        team.framework().call(new SchedulerCall.ReportDemand(List.of(demand), List.of(), false));
+        wait.run();
+
+        // then
+        assertThat(team.framework().offers()).hasSize(offers);
     }
 
     @Test
