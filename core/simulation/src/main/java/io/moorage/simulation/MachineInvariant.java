@@ -72,9 +72,10 @@ final class MachineInvariant {
                     throw world.broken("I28: pool '%s' terminates the foreign machine '%s'.".formatted(pool, id));
                 }
                 requireIdle(machine, "terminated");
-                // The call can take effect at any time, so the machine cannot stay if its agent still joins.
-                expendable.add(id);
             });
+            // The call can take effect at any time, so the machine cannot stay if it still starts or its agent still
+            // joins.
+            expendable.add(id);
         }
     }
 
@@ -119,6 +120,9 @@ final class MachineInvariant {
     }
 
     private void retired(AgentId id) {
+        if (cluster.agentOperator().filter(operator -> operator.retired(id)).isPresent()) {
+            return;
+        }
         for (var agent : cluster.agents()) {
             if (agent.agentId().filter(id::equals).isPresent()) {
                 world.trace("master: retires %s", agent.name());

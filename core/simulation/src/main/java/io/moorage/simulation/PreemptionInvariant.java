@@ -5,11 +5,13 @@ import io.moorage.api.Resources;
 import io.moorage.api.Role;
 import io.moorage.api.RolePriority;
 import io.moorage.api.TaskKey;
+import io.moorage.api.demand.SharingLabels;
 import io.moorage.engine.change.DurableChange.KillIntended;
 import io.moorage.engine.change.LiveChange.AgentNominated;
 import io.moorage.engine.change.LiveChange.EpochStarted;
 import io.moorage.engine.change.LiveChange.NominationEnded;
 import io.moorage.engine.change.LiveChange.OffersMade;
+import io.moorage.engine.change.LiveChange.TaskUpdated;
 import io.moorage.engine.state.ClusterState;
 import io.moorage.engine.state.DecidedRole;
 import io.moorage.engine.state.Holdings;
@@ -41,8 +43,12 @@ final class PreemptionInvariant {
     private final Duration preemptAfter;
     private final Map<AgentId, Kept> kept = new HashMap<>();
     private final Map<Role, Instant> rounds = new HashMap<>();
+    private final Set<Place> places = new HashSet<>();
     private Optional<ClusterState> before = Optional.empty();
     private Instant released = Instant.MIN;
+
+    /** What a terminated task had, which its replacement may get back even on an agent that is kept. */
+    private record Place(AgentId agent, Role role, Resources resources) {}
 
     private record Kept(Role role, Instant since) {}
 
@@ -66,6 +72,7 @@ final class PreemptionInvariant {
                 case EpochStarted started -> {
                     kept.clear();
                     rounds.clear();
+                    places.clear();
                 }
                 case AgentNominated nominated -> kept.put(nominated.agentId(), new Kept(nominated.role(), now));
                 case NominationEnded ended -> kept.remove(ended.agentId());
@@ -77,6 +84,7 @@ final class PreemptionInvariant {
                         victims.add(kill);
                     }
                 }
+                case TaskUpdated updated -> notePlace(earlier, updated);
                 case OffersMade made -> {
                     var stolen = stolen(made);
                     if (stolen.isPresent()) {
@@ -101,11 +109,41 @@ final class PreemptionInvariant {
         released = now;
     }
 
+    private void notePlace(ClusterState state, TaskUpdated updated) {
+        if (updated.latest().terminal()) {
+            state.agent(updated.agentId())
+                    .map(agent -> agent.tasks().get(updated.task()))
+                    .filter(task -> state.live()
+                            .framework(task.key().frameworkId())
+                            .filter(owner -> !SharingLabels.hold(owner.info(), task.info())
+                                    .isZero())
+                            .isPresent())
+                    .ifPresent(task -> places.add(new Place(task.agentId(), task.role(), counted(List.of(task)))));
+        }
+    }
+
+    private boolean fitsPlace(AgentId agent, Role role, Resources offered) {
+        return places.stream()
+                .anyMatch(place -> place.agent().equals(agent)
+                        && place.role().equals(role)
+                        && place.resources().contains(Holdings.counted(offered).scalars()));
+    }
+
     private Optional<String> stolen(OffersMade made) {
         for (var column : made.columns()) {
-            for (var agent : column.agents()) {
+            for (int row = 0; row < column.size(); row++) {
+                var agent = column.agents().get(row);
                 var keptFor = kept.get(agent);
-                if (keptFor != null && !column.claimant().role().within(keptFor.role())) {
+                // Revocable tasks do not reduce what the starved role is offered.
+                boolean regular =
+                        !column.resources().get(row).nonRevocable().scalars().isEmpty();
+                if (keptFor != null
+                        && regular
+                        && !column.claimant().role().within(keptFor.role())
+                        && !fitsPlace(
+                                agent,
+                                column.claimant().role(),
+                                column.resources().get(row))) {
                     return Optional.of("I14: agent '%s' is held for role '%s' but was offered to role '%s'."
                             .formatted(
                                     agent.value(),

@@ -12,7 +12,10 @@ import java.util.Optional;
 /** I22, I24 and I25, for a cluster without faults. They are judged by what the hosts run, and use none of the planner's arithmetic. */
 final class ProgressInvariant {
     static final Duration WAIT_MAX = Duration.ofMinutes(8);
-    static final Duration SETTLED_WITHIN = Duration.ofMinutes(2);
+
+    /** Each round of preemption waits for 30 s. With tasks of different sizes, shares can need four rounds. */
+    static final Duration SETTLED_WITHIN = Duration.ofMinutes(3);
+
     static final Duration GUARANTEE_WITHIN = Duration.ofSeconds(3);
     static final Duration QUIET_FOR = Duration.ofSeconds(90);
 
