@@ -24,10 +24,12 @@ import io.moorage.engine.turn.Turn;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
@@ -51,6 +53,7 @@ public final class AgentOperator {
     private final Map<AgentId, Promise> confirmed = new LinkedHashMap<>();
     private final Map<Resource, AgentId> kept = new HashMap<>();
     private final Map<AgentId, Long> undone = new HashMap<>();
+    private final Set<AgentId> retired = new HashSet<>();
     private final MaintenanceOperator maintenance;
     private long orders;
     private Instant settled = Instant.MAX;
@@ -84,7 +87,8 @@ public final class AgentOperator {
 
     /** Something at random, of an agent at random. */
     void decide() {
-        var agent = agents.get(world.below(agents.size()));
+        var owned = agents.stream().filter(one -> !one.rented()).toList();
+        var agent = owned.get(world.below(owned.size()));
         if (world.chance(0.2)) {
             maintenance.decide(agent);
             return;
@@ -98,6 +102,7 @@ public final class AgentOperator {
                     if (orders % 2 == 0) {
                         markGone(id.get());
                     } else {
+                        retired.add(id.get());
                         agent.unregister();
                     }
                 }
@@ -162,9 +167,16 @@ public final class AgentOperator {
                 world.chance(0.2));
     }
 
-    /** Drains the agent with a random configuration. */
+    /** Whether this operator has ever tried to drain or remove the agent. */
+    boolean retired(AgentId id) {
+        return retired.contains(id);
+    }
+
+    /** Drains the agent with a random configuration, unless it belongs to a node pool. */
     void drain(AgentId id) {
-        drain(id, config());
+        if (agents.stream().noneMatch(agent -> agent.rented() && agent.agentId().equals(Optional.of(id)))) {
+            drain(id, config());
+        }
     }
 
     public void drain(AgentId id, DrainConfig config) {
@@ -198,6 +210,9 @@ public final class AgentOperator {
 
     private void order(AgentId id, Promise promise, Function<Ticket, Command> command) {
         long number = ++orders;
+        if (promise != Promise.DEACTIVATED) {
+            retired.add(id);
+        }
         masters.current().operate(command, () -> {
             if (promise == Promise.GONE || number > undone.getOrDefault(id, 0L)) {
                 confirmed.merge(id, promise, (one, other) -> one.compareTo(other) > 0 ? one : other);
@@ -226,10 +241,17 @@ public final class AgentOperator {
             agents.stream().flatMap(agent -> agent.agentId().stream()).forEach(this::giveBack);
             masters.current().released().stream()
                     .flatMap(state -> state.decided().agents().values().stream())
-                    .filter(agent -> !agent.gone() && agent.deactivatedAt().isPresent())
+                    .filter(this::awaitsReactivation)
                     .forEach(agent -> reactivate(agent.id()));
             world.after(LOOK_EVERY, this::undoAll);
         }
+    }
+
+    /** The agents of rented machines are left to their pool. */
+    private boolean awaitsReactivation(AdmittedAgent agent) {
+        return !agent.gone()
+                && agent.deactivatedAt().isPresent()
+                && agents.stream().anyMatch(one -> !one.rented() && one.name().equals(agent.hostname()));
     }
 
     private void giveBack(AgentId id) {
@@ -247,9 +269,8 @@ public final class AgentOperator {
                 && !world.now().isBefore(settled)
                 && masters.current()
                         .released()
-                        .filter(state -> state.decided().agents().values().stream()
-                                .allMatch(agent ->
-                                        agent.gone() || agent.deactivatedAt().isEmpty()))
+                        .filter(state ->
+                                state.decided().agents().values().stream().noneMatch(this::awaitsReactivation))
                         .isPresent();
     }
 

@@ -20,6 +20,7 @@ import io.moorage.engine.state.LiveAgent;
 import io.moorage.engine.state.LiveTask;
 import io.moorage.engine.state.WantedPlugin;
 import io.moorage.engine.turn.Turn;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.IdentityHashMap;
@@ -41,6 +42,7 @@ final class Invariants {
     private final List<SimAgent> agents;
     private final Map<PluginId, String> confirmed = new HashMap<>();
     private final Map<SimAgent, List<ContainerConfig>> looked = new IdentityHashMap<>();
+    private final List<Runnable> taskChecks = new ArrayList<>();
     private ClusterState before = ClusterState.EMPTY;
     private final QuotaInvariant quotas = new QuotaInvariant();
     private final PreemptionInvariant preemptions = new PreemptionInvariant(SimCluster.PREEMPT_AFTER);
@@ -54,6 +56,10 @@ final class Invariants {
         this.agents = agents;
     }
 
+    void add(Runnable taskCheck) {
+        taskChecks.add(taskCheck);
+    }
+
     void check() {
         boolean nothingNew = true;
         for (var agent : agents) {
@@ -63,6 +69,7 @@ final class Invariants {
         if (nothingNew) {
             return;
         }
+        taskChecks.forEach(Runnable::run);
         Set<TaskKey> running = new HashSet<>();
         for (var agent : agents) {
             var used = Resources.NONE;

@@ -1,10 +1,9 @@
 package io.moorage.simulation;
 
-import io.moorage.api.Quota;
-import io.moorage.api.Resources;
+import static io.moorage.simulation.RoleOperator.LOW;
+import static io.moorage.simulation.RoleOperator.SHOP;
+
 import io.moorage.api.Role;
-import io.moorage.api.RolePriority;
-import io.moorage.api.Value.Scalar;
 import io.moorage.api.allocation.SnapshotAllocator;
 import io.moorage.simulation.DemandScheduler.Trait;
 import io.moorage.wire.Encoding;
@@ -12,17 +11,12 @@ import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
 
 /** Simulates a small cluster with random features through ten minutes of random faults and its recovery. */
 public final class RandomWorld {
-    private static final Role SHOP = new Role("web/shop");
     private static final List<Role> ROLES = List.of(SimCluster.OWNER, SHOP, new Role("nobody"));
-    /** Takes all that is left, and may lose it. */
-    private static final Role LOW = new Role("low");
 
     /** Of the tasks of that framework, while faults blow. */
     private static final Duration TIME_TO_RUN = Duration.ofSeconds(100);
@@ -61,10 +55,11 @@ public final class RandomWorld {
         cluster.boot();
         var world = cluster.world();
         var weather = new Weather(cluster);
+        var roles = new RoleOperator(cluster, ROLES);
         try {
             cluster.run(Duration.ofSeconds(3));
             if (quotas) {
-                cluster.master().setPriorities(Map.of(LOW, Optional.of(new RolePriority(-5, true))));
+                roles.makeLowPreemptible();
                 cluster.master().issueToken("kept", Duration.ofDays(1));
                 cluster.master().signIn("lost", Duration.ofDays(1));
             }
@@ -91,10 +86,10 @@ public final class RandomWorld {
             for (int minute = 0; minute < 10; minute++) {
                 cluster.run(Duration.ofSeconds(60));
                 if (quotas) {
-                    decide(cluster);
+                    roles.decide();
                 }
                 if (quotas && world.chance(0.4)) {
-                    provokePreemption(cluster);
+                    roles.provokePreemption();
                 } else {
                     cluster.want("steady", world.below(8));
                 }
@@ -103,7 +98,7 @@ public final class RandomWorld {
             weather.calm();
             cluster.run(Duration.ofSeconds(400));
             if (quotas) {
-                ROLES.reversed().forEach(role -> cluster.master().setQuotas(Map.of(role, Quota.NONE)));
+                roles.removeQuotas();
                 cluster.master().revokeToken("lost");
             }
             cluster.operator()
@@ -175,34 +170,6 @@ public final class RandomWorld {
             }
         }
         return cluster;
-    }
-
-    /** Guarantees 'steady' more than it has in a full cluster. Random quotas alone rarely lead to preemption. */
-    private static void provokePreemption(SimCluster cluster) {
-        int tasks = (int) cluster.running("steady") + 1 + cluster.world().below(3);
-        var quota = new Quota(new TreeMap<>(Map.of(Resources.CPUS, new Scalar(500L * tasks))), new TreeMap<>());
-        var quotas = new TreeMap<Role, Quota>(Role.BY_TREE);
-        quotas.put(SimCluster.OWNER, quota);
-        quotas.put(SHOP, quota);
-        cluster.master().setQuotas(quotas);
-        cluster.want("steady", tasks);
-    }
-
-    private static void decide(SimCluster cluster) {
-        var world = cluster.world();
-        var role = ROLES.get(world.below(ROLES.size()));
-        if (world.below(3) == 0) {
-            cluster.master()
-                    .setPriorities(Map.of(LOW, Optional.of(new RolePriority(-world.below(3), world.below(4) > 0))));
-        }
-        if (world.below(3) == 0) {
-            cluster.master().setWeights(Map.of(role, 1.0 + world.below(3)));
-            return;
-        }
-        long guarantee = 500L * world.below(4);
-        var guarantees = Map.of(Resources.CPUS, new Scalar(guarantee));
-        var limits = Map.of(Resources.CPUS, new Scalar(guarantee + 500L * (1 + world.below(8))));
-        cluster.master().setQuotas(Map.of(role, new Quota(new TreeMap<>(guarantees), new TreeMap<>(limits))));
     }
 
     private static String stack(Throwable e) {

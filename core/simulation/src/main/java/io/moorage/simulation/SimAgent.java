@@ -130,6 +130,11 @@ public final class SimAgent implements SimLink.End {
         return "/sim/" + name;
     }
 
+    /** Whether it runs on a machine of a node pool. */
+    boolean rented() {
+        return MachineAttributes.machineId(info).isPresent();
+    }
+
     AgentInfo info() {
         return info;
     }
@@ -403,7 +408,7 @@ public final class SimAgent implements SimLink.End {
         world.reach("agent ended, gone");
         stop();
         // A rented machine cannot join again, because its token is used up.
-        terminated = MachineAttributes.machineId(info).isPresent();
+        terminated = rented();
         journal = new SimLog<>();
         agentId = Optional.empty();
         host.keepVolumes(List.of());

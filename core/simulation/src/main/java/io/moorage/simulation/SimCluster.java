@@ -151,6 +151,11 @@ public final class SimCluster {
         masters.all().forEach(one -> one.observe(observer));
     }
 
+    /** Runs the check after each step in which a container started or ended. */
+    void checkTasks(Runnable check) {
+        invariants.add(check);
+    }
+
     public List<SimAgent> agents() {
         return agents;
     }

@@ -15,7 +15,6 @@ import java.util.SplittableRandom;
  */
 public final class SimWorld {
     private static final int TRACE_LINES = Integer.getInteger("moorage.simulation.trace", 400);
-    private static final long RARE = 10;
     private static final long SAMPLE = 50;
     private static final Instant BEGIN = Instant.parse("2026-01-01T00:00:00Z");
 
@@ -27,6 +26,7 @@ public final class SimWorld {
     private Instant now = BEGIN;
     private Duration clockSteps = Duration.ZERO;
     private long order;
+    private long rare = 10;
 
     private record Event(Instant at, long order, Runnable action) implements Comparable<Event> {
         @Override
@@ -143,7 +143,12 @@ public final class SimWorld {
      */
     boolean reachClosely(String what) {
         long times = reached.merge(what, 1L, Long::sum);
-        return times <= RARE || times % SAMPLE == 0;
+        return times <= rare || times % SAMPLE == 0;
+    }
+
+    /** Sets how many first occurrences {@link #reachClosely} selects. In a short world, the default selects most of them. */
+    void checkCloselyAtFirst(int times) {
+        rare = times;
     }
 
     public Map<String, Long> reached() {

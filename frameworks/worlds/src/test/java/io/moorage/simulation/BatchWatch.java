@@ -63,9 +63,13 @@ final class BatchWatch {
 
     /** Each task ends with the rest of its index by three, after its own time; what ends with 2 is tried twice. */
     int createMixed(int tasks) {
+        return createMixed(tasks, 200);
+    }
+
+    int createMixed(int tasks, int secondsMax) {
         var commands = IntStream.range(0, tasks)
                 .mapToObj(index -> "\"exit %d %d\""
-                        .formatted(index % CODES, 1 + cluster.world().below(200)))
+                        .formatted(index % CODES, 1 + cluster.world().below(secondsMax)))
                 .collect(Collectors.joining(","));
         return post("\"tasks\":[%s],\"retry\":{\"attempts\":2,\"exitCodes\":[2]}".formatted(commands));
     }
@@ -90,7 +94,11 @@ final class BatchWatch {
     }
 
     void awaitEnd(Duration within) {
-        runUntil("the job is over", within, () -> stored().contains("\"endedAt\""));
+        runUntil("the job is over", within, this::ended);
+    }
+
+    boolean ended() {
+        return stored().contains("\"endedAt\"");
     }
 
     /** What is committed of how far the job is. */
@@ -129,7 +137,7 @@ final class BatchWatch {
     }
 
     /** Reads the stored launches, because a task that an agent has not started yet can be unreachable too. */
-    private void recordUnreachableTasks() {
+    void recordUnreachableTasks() {
         var decided = cluster.master().image().decided();
         for (var agent : decided.agents().values()) {
             if (agent.standing() == AdmittedAgent.Standing.UNREACHABLE) {

@@ -97,26 +97,9 @@ class DeviceWorldsTest {
     /** Returns the most regular tasks that share one GPU. */
     private static int checkDevices(SimulatedCluster cluster) {
         int most = 0;
-        var byAgent = cluster.tasks().stream()
-                .map(RunningTask::info)
-                .filter(task -> !task.resources().anyRevocable())
-                .collect(Collectors.groupingBy(TaskInfo::agentId));
+        var byAgent = cluster.tasks().stream().map(RunningTask::info).collect(Collectors.groupingBy(TaskInfo::agentId));
         for (var tasks : byAgent.values()) {
-            var byDevice = tasks.stream()
-                    .collect(Collectors.groupingBy(task -> task.devices()
-                            .getOrDefault(Resources.GPUS, task.taskId().value())));
-            long occupied = 0;
-            for (var sharers : byDevice.values()) {
-                long amount = sharers.stream()
-                        .mapToLong(task -> task.resources().flattened().thousandths(Resources.GPUS))
-                        .sum();
-                assertThat(sharers.size() == 1 || amount <= 1000)
-                        .as("%s fit one GPU", sharers)
-                        .isTrue();
-                occupied += Math.ceilDiv(amount, 1000);
-                most = Math.max(most, sharers.size());
-            }
-            assertThat(occupied).isLessThanOrEqualTo(GPUS);
+            most = Math.max(most, DeviceWatch.check(tasks, GPUS));
         }
         return most;
     }

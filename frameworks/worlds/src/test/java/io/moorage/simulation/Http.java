@@ -18,13 +18,56 @@ final class Http {
     /** The answer, or one of status 0 if nobody answered within five seconds. */
     static Response send(SimCluster cluster, PluginId plugin, String method, String pathAndQuery, String body) {
         var answer = new AtomicReference<>(NOBODY);
-        var parts = pathAndQuery.split("[?=]", -1);
-        var query = parts.length == 3 ? Map.of(parts[1], List.of(parts[2])) : Map.<String, List<String>>of();
-        var headers = Map.of("content-type", "application/json");
-        cluster.request(plugin, new Request(method, parts[0], query, headers, Blob.utf8(body)), answer::set);
+        cluster.request(plugin, request(method, pathAndQuery, body), answer::set);
         for (int i = 0; i < 50 && answer.get().equals(NOBODY); i++) {
             cluster.run(Duration.ofMillis(100));
         }
         return answer.get();
+    }
+
+    /** Repeats a request until a scheduler answers it. Single quotes in the body stand for double quotes. */
+    static Response require(
+            SimCluster cluster, PluginId plugin, String method, String path, String body, Integer... expected) {
+        cluster.world().trace("operator: %s %s %s", method, path, body);
+        for (int attempt = 0; attempt < 200; attempt++) {
+            var response = send(cluster, plugin, method, path, body.replace('\'', '"'));
+            if (isAnswer(cluster, method, path, response, expected)) {
+                return response;
+            }
+        }
+        throw cluster.world().broken("No scheduler answers %s %s.".formatted(method, path));
+    }
+
+    /** Sends a request once, without waiting. Single quotes in the body stand for double quotes. */
+    static void attempt(
+            SimCluster cluster, PluginId plugin, String method, String path, String body, Runnable onSuccess) {
+        cluster.world().trace("operator: %s %s %s", method, path, body);
+        cluster.request(plugin, request(method, path, body.replace('\'', '"')), response -> {
+            if (isAnswer(cluster, method, path, response, 200, 201)) {
+                onSuccess.run();
+            }
+        });
+    }
+
+    private static boolean isAnswer(
+            SimCluster cluster, String method, String path, Response response, Integer... expected) {
+        boolean answered = List.of(expected).contains(response.status());
+        if (!answered && response.status() != 0 && response.status() != 503) {
+            throw cluster.world()
+                    .broken("%s %s returned %d: %s"
+                            .formatted(
+                                    method,
+                                    path,
+                                    response.status(),
+                                    response.body().toUtf8()));
+        }
+        return answered;
+    }
+
+    private static Request request(String method, String pathAndQuery, String body) {
+        var parts = pathAndQuery.split("[?=]", -1);
+        var query = parts.length == 3 ? Map.of(parts[1], List.of(parts[2])) : Map.<String, List<String>>of();
+        var headers = Map.of("content-type", "application/json");
+        return new Request(method, parts[0], query, headers, Blob.utf8(body));
     }
 }

@@ -17,7 +17,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
@@ -67,12 +66,18 @@ final class PoolWorld {
         }
     }
 
-    PoolWorld(long seed, int masters) {
-        cluster = new SimCluster(seed, 0, masters, ID);
+    /** Adds only the pools plugin and its provider, to a cluster that has not booted. */
+    PoolWorld(SimCluster cluster) {
+        this.cluster = cluster;
         world = cluster.world();
         provider = new SimProvider(cluster, new PoolsSchedulerFactory());
         batch = new BatchWatch(cluster, ",\"interruptible\":true");
-        cluster.host(POOLS, provider).host(BatchWatch.BATCH, new BatchSchedulerFactory());
+        cluster.host(POOLS, provider);
+    }
+
+    PoolWorld(long seed, int masters) {
+        this(new SimCluster(seed, 0, masters, ID));
+        cluster.host(BatchWatch.BATCH, new BatchSchedulerFactory());
         var resources = Resources.of(0.5, 256, 256);
         cluster.addAgent(
                 new AgentInfo(
@@ -98,18 +103,18 @@ final class PoolWorld {
     /** Creates a pool or raises its limits. */
     void define(Pool pool) {
         provider.invariant().limit(pool.id(), pool.limits());
-        send(POOLS, "POST", PATH, pool.json(), 200, 201);
+        Http.require(cluster, POOLS, "POST", PATH, pool.json(), 200, 201);
     }
 
     /** Lowers a pool's limits. Machines that were already requested may still start. */
     void restrict(Pool pool) {
-        send(POOLS, "POST", PATH, pool.json(), 200);
+        Http.require(cluster, POOLS, "POST", PATH, pool.json(), 200);
         world.after(JOIN_TIMEOUT.multipliedBy(2), () -> provider.invariant().limit(pool.id(), pool.limits()));
     }
 
     void remove(Pool pool) {
         provider.invariant().removing(pool.id());
-        send(POOLS, "DELETE", PATH + "/" + pool.id(), "", 200, 404);
+        Http.require(cluster, POOLS, "DELETE", PATH + "/" + pool.id(), "", 200, 404);
     }
 
     /** Submits a job that the owned agent is too small for, and waits about as long as machines stay idle. */
@@ -118,7 +123,7 @@ final class PoolWorld {
         jobs.add(id);
         var job = "{'id':'%s','command':'exit 0 %d','array':%d,'cpus':%d,'mem':64,'interruptible':%s}"
                 .formatted(id, 1 + world.below(40), 1 + world.below(3), 1 + world.below(2), world.chance(0.5));
-        send(BatchWatch.BATCH, "POST", "/moorage/v1/batch", job, 200, 201, 409);
+        Http.require(cluster, BatchWatch.BATCH, "POST", "/moorage/v1/batch", job, 200, 201, 409);
         batch.run(world.between(Duration.ofSeconds(5), Duration.ofMinutes(3)));
     }
 
@@ -160,10 +165,15 @@ final class PoolWorld {
                 .allMatch(pool -> provider.invariant().of(pool.id()).isEmpty()));
         for (var pool : pools) {
             provider.invariant().requireNoLeak(pool.id(), 0);
-            send(POOLS, "GET", PATH + "/" + pool.id(), "", 404);
+            Http.require(cluster, POOLS, "GET", PATH + "/" + pool.id(), "", 404);
         }
         for (var agent : cluster.master().image().decided().agents().values()) {
-            if (!agent.gone() && !Set.of("owned", "foreign").contains(agent.hostname())) {
+            if (!agent.gone()
+                    && !agent.hostname().equals("foreign")
+                    && provider.cloud()
+                            .find(agent.hostname())
+                            .filter(machine -> !machine.exists())
+                            .isPresent()) {
                 throw world.broken("The agent of a terminated machine is not marked gone: " + agent);
             }
         }
@@ -177,22 +187,5 @@ final class PoolWorld {
             cluster.run(Duration.ofSeconds(10));
             since = condition.getAsBoolean() ? since : world.now();
         }
-    }
-
-    /** Repeats a request until a scheduler answers it. */
-    private void send(PluginId plugin, String method, String path, String body, Integer... expected) {
-        world.trace("operator: %s %s %s", method, path, body);
-        for (int attempt = 0; attempt < 200; attempt++) {
-            var response = Http.send(cluster, plugin, method, path, body.replace('\'', '"'));
-            if (List.of(expected).contains(response.status())) {
-                return;
-            }
-            if (response.status() != 0 && response.status() != 503) {
-                throw world.broken("%s %s returned %d: %s"
-                        .formatted(
-                                method, path, response.status(), response.body().toUtf8()));
-            }
-        }
-        throw world.broken("No scheduler answers %s %s.".formatted(method, path));
     }
 }
