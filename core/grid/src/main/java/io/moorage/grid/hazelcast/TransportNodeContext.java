@@ -37,12 +37,13 @@ final class TransportNodeContext extends DefaultNodeContext {
     @Override
     public Joiner createJoiner(Node node) {
         return new TcpIpJoiner(node) {
-            private final AtomicBoolean monitoring = new AtomicBoolean();
+            private final AtomicBoolean installed = new AtomicBoolean();
             private volatile long searchedNanos = System.nanoTime();
 
             @Override
             public void doJoin() {
-                if (monitoring.compareAndSet(false, true)) {
+                if (installed.compareAndSet(false, true)) {
+                    node.partitionService.setMigrationInterceptor(new ConnectBeforeMigration(node));
                     long period = HeartbeatTimeout.CHECK_MILLIS;
                     var unused = node.nodeEngine
                             .getExecutionService()

@@ -131,7 +131,7 @@ public final class MasterGrid implements AutoCloseable {
             followedTerm = term;
             copy.follow(term);
         } else if (stalls.stalled(behind, copy.copy().map(Copy::sequence).orElse(0L))) {
-            // Hazelcast can get stuck in a migration, which ends when a member that takes part in it leaves.
+            // A packet that is lost with its tunnel locks a migrating partition for minutes, unless a member leaves.
             LOG.warn("The copy of the leader's state is not advancing; rejoining the grid.");
             restart();
         } else if (behind && nanoTime.getAsLong() - behindNanos >= BEHIND_APART.toNanos()) {
