@@ -27,6 +27,9 @@ final class RaftSettings {
     /** The largest command with its envelope and Raft's own fields. */
     static final long ENTRY_BYTES_MAX = Registry.COMMAND_BYTES_MAX + 4 * 1024;
 
+    /** Holds the largest entry. A smaller segment grows beyond its limit for such an entry. */
+    private static final long SEGMENT_BYTES_MAX = 5L * 1024 * 1024;
+
     /** Alone, nobody can be disturbed by an early candidate. */
     private static final long ALONE_ELECTION_MILLIS_MIN = 10;
 
@@ -40,7 +43,7 @@ final class RaftSettings {
         var properties = new RaftProperties();
         place(properties, config);
         elections(properties, config);
-        log(properties);
+        log(properties, config);
         snapshots(properties, config);
         memory(properties);
         return properties;
@@ -73,11 +76,12 @@ final class RaftSettings {
         RaftServerConfigKeys.Log.Appender.setRetryPolicy(properties, "1ms,10,200ms,100000");
     }
 
-    private static void log(RaftProperties properties) {
+    private static void log(RaftProperties properties, RegistryConfig config) {
         // An entry after each commit would double the log; the commit index is known again after the first election.
         RaftServerConfigKeys.Log.setLogMetadataEnabled(properties, false);
-        // Holds the largest entry. Two segments stay on the heap.
-        RaftServerConfigKeys.Log.setSegmentSizeMax(properties, SizeInBytes.valueOf("5MB"));
+        // Two segments stay on the heap, and a snapshot frees only closed ones.
+        RaftServerConfigKeys.Log.setSegmentSizeMax(
+                properties, SizeInBytes.valueOf(Math.min(SEGMENT_BYTES_MAX, config.snapshotBytes())));
         RaftServerConfigKeys.Log.setPreallocatedSize(properties, SizeInBytes.valueOf("1MB"));
         RaftServerConfigKeys.Log.Appender.setBufferByteLimit(properties, SizeInBytes.valueOf(ENTRY_BYTES_MAX));
         // Must hold one batch of the appender and its length, or the server does not start.

@@ -224,6 +224,25 @@ class RaftRegistryStartTest {
         }
     }
 
+    @Test
+    void shouldKeepCommandsThatAreLargerThanTheSnapshotThreshold() throws Exception {
+        // given
+        var config = RegistryFolder.alone(dir()).snapshotAfter(1_000_000, 5_000);
+        var commands = List.of("a".repeat(3_000), "b".repeat(3_000), "c".repeat(50_000), "d");
+        try (var life = OneLife.leading(config)) {
+            for (var command : commands) {
+                life.append(command);
+            }
+        }
+
+        // when
+        try (var life = OneLife.leading(config)) {
+
+            // then
+            assertThat(life.texts()).isEqualTo(commands);
+        }
+    }
+
     private long snapshotsOrNone() {
         try {
             return snapshots().size();

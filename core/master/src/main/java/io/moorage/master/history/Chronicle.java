@@ -39,7 +39,7 @@ import java.util.stream.Stream;
  */
 public final class Chronicle {
     /** Of one framework; as many as Mesos' {@code --max_completed_tasks_per_framework}, and likewise of unreachable ones. */
-    public static final int TASKS_MAX = 1_000;
+    public static final int TASKS_MAX = Math.max(1, Integer.getInteger("moorage.history.maxTasks", 1_000));
 
     /** Of all together: with more than a hundred frameworks fewer of each are kept. */
     static final int ALL_TASKS_MAX = 100_000;

@@ -20,7 +20,7 @@ import java.util.stream.Stream;
  */
 public final class TaskHistory {
     /** Tasks that are over, of all frameworks. */
-    static final int COMPLETED_MAX = 1_000;
+    static final int COMPLETED_MAX = Math.max(1, Integer.getInteger("moorage.history.maxTasks", 1_000));
 
     private static final int RUNNING_MAX = 10_000;
 
