@@ -21,8 +21,8 @@ class WaitingRulesTest {
             // They pace a load or hold a fault.
             "FollowerProcessTest",
             "HttpLoad",
+            "Soak",
             "SoakFault",
-            "SoakTest",
             "StarvationTest",
             // It must act within microseconds of another thread.
             "FolderRemovalTest",

@@ -12,6 +12,8 @@ import java.util.function.Predicate;
 
 /** The HTTP API of a {@link MultiHostCluster}, called with curl and the team's token. */
 final class ClusterApi {
+    static final String BATCH = "/moorage/v1/batch";
+
     private final MultiHostCluster cluster;
     private final AtomicInteger requests = new AtomicInteger();
 
@@ -56,6 +58,25 @@ final class ClusterApi {
                     .isIn(0, 503);
         }
         return response.ok();
+    }
+
+    /** Submits a batch job, also during an outage. The definition needs no ID. */
+    void submit(String id, String fields) {
+        var job = "{\"id\": \"%s\", \"forgetAfterSeconds\": 300, %s}".formatted(id, fields);
+        var response = Outages.AWAIT_LONG.until(
+                "a master answers the submission of " + id,
+                () -> send("POST", BATCH, job),
+                last -> last.status() != 0 && last.status() != 503);
+        // A conflict means that an attempt without a response was stored.
+        assertThat(response.ok() || response.status() == 409)
+                .as("%s: %s", job, response)
+                .isTrue();
+    }
+
+    /** Waits until a batch job has succeeded, and returns it. */
+    JsonNode awaitSuccess(String id) {
+        return await(
+                BATCH + "/" + id, "succeeded", job -> job.path("state").asText().equals("succeeded"));
     }
 
     /** Returns a resource as soon as a master serves it. */

@@ -27,8 +27,7 @@ final class MultiHostCluster {
     static final String GATEWAY = CabledHosts.MASTER;
 
     private static final List<String> HOSTS = List.of("master1", "master2", "master3", "node1", "node2");
-    private static final String POLICY = """
-            {"roles": {"%s": {"proxy_hosts": ["*.localhost"]}}}""".formatted(TEAM);
+    private static final String JAVA_OPTIONS = "-Xmx512m -XX:TieredStopAtLevel=1";
 
     private final Path directory;
     private final CabledHosts namespaces;
@@ -41,6 +40,8 @@ final class MultiHostCluster {
     private TestHost team;
     private String masterFlags = "";
     private String proxyFlags = "";
+    private String agentFlags = "--resources 'cpus:4;mem:4096;disk:8192'";
+    private String serverJavaOptions = "";
 
     /** Creates the hosts. The directory's path must be short, because it will hold Unix sockets. */
     MultiHostCluster(Path directory) throws IOException, InterruptedException {
@@ -54,6 +55,7 @@ final class MultiHostCluster {
         this.directory = directory;
         // Tasks run as the team's user, who must be able to reach the sandboxes.
         Files.setPosixFilePermissions(directory, PosixFilePermissions.fromString("rwxr-xr-x"));
+        Files.createDirectories(shared());
         AuthorShell.linkBuild(directory.resolve("moorage"));
         namespaces = new CabledHosts(names.toArray(String[]::new));
         network = new FaultNetwork(namespaces.namespacePrefix(), names);
@@ -85,9 +87,15 @@ final class MultiHostCluster {
                         "MOOR_JAVA_HOME",
                         System.getProperty("java.home"),
                         "MOOR_JAVA_OPTS",
-                        "-Xmx512m -XX:TieredStopAtLevel=1",
+                        JAVA_OPTIONS,
                         "DOCKER_HOST",
                         "unix://" + home.resolve("docker.sock")));
+    }
+
+    /** Before the start, replaces the agents' flags and adds JVM options for every master, agent and the proxy. */
+    void configure(String agentFlags, String serverJavaOptions) {
+        this.agentFlags = agentFlags;
+        this.serverJavaOptions = serverJavaOptions;
     }
 
     /** Starts the cluster with further flags for every master and for the proxy. */
@@ -115,10 +123,16 @@ final class MultiHostCluster {
     private void startMaster(TestHost master, String flags) throws IOException {
         Files.copy(
                 operator.home().resolve(".moor/cluster.secret"), master.home().resolve("cluster.secret"));
-        Files.writeString(master.home().resolve("policy.json"), POLICY);
+        Files.writeString(master.home().resolve("policy.json"), """
+                {"roles": {"%s": {"proxy_hosts": ["*.localhost"], "host_paths": ["%s"]}}}""".formatted(TEAM, shared()));
         var command = "moor master --http %s --cluster-secret cluster.secret --launch-policy policy.json %s"
                 .formatted(endpoint(master), masterFlags + " " + flags);
-        servers.put(master.name(), master.start("moor", command));
+        startServer(master, command);
+    }
+
+    private void startServer(TestHost host, String command) throws IOException {
+        var configured = host.with("MOOR_JAVA_OPTS", JAVA_OPTIONS + " " + serverJavaOptions);
+        servers.put(host.name(), configured.start("moor", command));
     }
 
     private void joinAgents() throws IOException {
@@ -131,9 +145,8 @@ final class MultiHostCluster {
         awaitListening(masters().getFirst());
         for (var agent : agents()) {
             agent.output("moor agent join %s --ip %s --no-start".formatted(token.strip(), agent.address()));
-            var command = "moor agent --ip %s --hostname %s --resources 'cpus:4;mem:4096;disk:8192'"
-                    .formatted(agent.address(), agent.name());
-            servers.put(agent.name(), agent.start("moor", command));
+            startServer(
+                    agent, "moor agent --ip %s --hostname %s %s".formatted(agent.address(), agent.name(), agentFlags));
         }
     }
 
@@ -154,7 +167,7 @@ final class MultiHostCluster {
     private void startProxy() throws IOException {
         var gateway = signIn(client("proxy"), "proxy");
         var command = "moor proxy --http %s:8000 --dns %s:8053 %s".formatted(GATEWAY, GATEWAY, proxyFlags);
-        servers.put("proxy", gateway.start("moor", command));
+        startServer(gateway, command);
         gateway.await("curl -sS -i %s:8000; cat moor.log".formatted(GATEWAY), " 404 ");
     }
 
@@ -185,6 +198,11 @@ final class MultiHostCluster {
 
     List<TestHost> spareHosts() {
         return hosts.subList(HOSTS.size(), hosts.size());
+    }
+
+    /** Returns a directory that the team's containers may mount. */
+    Path shared() {
+        return directory.resolve("shared");
     }
 
     /** Returns a shell with a saved, unrestricted token. */

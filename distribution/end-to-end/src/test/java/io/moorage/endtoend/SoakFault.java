@@ -7,7 +7,6 @@ import io.moorage.testing.MoorProcess;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
-import java.util.Random;
 import java.util.Set;
 
 /** The faults of {@link SoakTest}. Each is injected, held for a while and repaired. */
@@ -42,11 +41,14 @@ enum SoakFault {
         return name().endsWith("_LEADER") || this == KILL_ALL_MASTERS;
     }
 
-    Damage inject(MultiHostCluster cluster, TestHost leader, Random random) throws IOException, InterruptedException {
-        var agent = cluster.agents().get(random.nextInt(cluster.agents().size()));
-        var standbys = cluster.masters().stream()
-                .filter(master -> !master.equals(leader))
-                .toList();
+    /** Returns whether the leader, the proxy, and the standby and agent that are not the victims, all continue as they were. */
+    boolean sparesWatchedProcesses() {
+        return !affectsLeader() && this != KILL_PROXY;
+    }
+
+    /** Injects the fault. The standby or the agent is the victim if the fault needs one. */
+    Damage inject(MultiHostCluster cluster, TestHost leader, TestHost standby, TestHost agent)
+            throws IOException, InterruptedException {
         return switch (this) {
             case KILL_LEADER -> crash(List.of(cluster.server(leader)));
             case STOP_LEADER -> {
@@ -55,7 +57,7 @@ enum SoakFault {
             }
             case PAUSE_LEADER -> pause(cluster.server(leader));
             case ISOLATE_LEADER -> isolate(cluster, leader);
-            case KILL_STANDBY -> crash(List.of(cluster.server(standbys.get(random.nextInt(standbys.size())))));
+            case KILL_STANDBY -> crash(List.of(cluster.server(standby)));
             case KILL_ALL_MASTERS ->
                 crash(cluster.masters().stream().map(cluster::server).toList());
             case KILL_AGENT -> crash(List.of(cluster.server(agent)));

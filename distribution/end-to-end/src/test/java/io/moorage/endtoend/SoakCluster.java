@@ -1,0 +1,126 @@
+package io.moorage.endtoend;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.moorage.testing.MoorProcess;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Objects;
+
+/** The {@link MultiHostCluster} of a {@link Soak}, with a cloud, and with retention so short that it is reached early. */
+final class SoakCluster {
+    private static final String AGENT_FLAGS = "--resources 'cpus:4;mem:4096;disk:8192;seats:1'"
+            + " --gc-delay 30 --disk-watch-interval 5 --set reclaim.warm-up=5s";
+    private static final String RETENTION = "-Dmoorage.history.maxTasks=100 -Dmoorage.registry.snapshotBytes=262144"
+            + " -Djavax.net.ssl.sessionCacheSize=100";
+
+    private final Path directory;
+    private final MultiHostCluster hosts;
+    private final SpareCloud cloud;
+    private final ClusterApi api;
+
+    SoakCluster(Path directory) throws IOException, InterruptedException {
+        this.directory = directory;
+        hosts = new MultiHostCluster(directory, 2);
+        cloud = new SpareCloud(directory.resolve("cloud"), hosts);
+        api = new ClusterApi(hosts);
+    }
+
+    MultiHostCluster hosts() {
+        return hosts;
+    }
+
+    ClusterApi api() {
+        return api;
+    }
+
+    /** Starts the servers, and returns the activities for them. */
+    List<SoakActivity> start() throws IOException {
+        hosts.configure(AGENT_FLAGS, RETENTION);
+        hosts.start();
+        return List.of(
+                new SoakServices(api),
+                new SoakTraffic(hosts.team()),
+                new SoakNames(api, log("name-requests"), hosts.agents()),
+                new SoakWrites(api),
+                new SoakCron(api, log("cron-runs")),
+                new SoakBatch(api, log("batch-runs")),
+                new SoakDocker(hosts, api),
+                new SoakExecutors(api, directory),
+                new SoakReclaim(api, directory.resolve("revocable-runs"), hosts.agents()),
+                new SoakHandOver(api, log("workers")),
+                new SoakPool(hosts.operator(), api, cloud, log("rented-runs")),
+                new SoakVolume(api, log("volume-writes")));
+    }
+
+    private RunLog log(String name) throws IOException {
+        return new RunLog(directory.resolve(name));
+    }
+
+    /** Waits until every master is ready and every permanent agent is connected, and returns the Raft term. */
+    long awaitWhole() {
+        FaultCluster.await(
+                "every master is ready",
+                () -> hosts.masters().stream()
+                        .allMatch(master ->
+                                api.send(master, "GET", "/moorage/v1/ready", "").ok()));
+        api.await(
+                "/moorage/v1/state",
+                "every agent is connected",
+                state -> state.path("agents")
+                        .valueStream()
+                        .filter(agent -> agent.path("connected").asBoolean())
+                        .map(agent -> agent.path("hostname").asText())
+                        .toList()
+                        .containsAll(hosts.agents().stream().map(TestHost::name).toList()));
+        var term = api.read("/moorage/v1/masters").path("term").asLong();
+        assertThat(term).isPositive();
+        return term;
+    }
+
+    List<TestHost> standbys(TestHost leader) {
+        return hosts.masters().stream().filter(master -> !master.equals(leader)).toList();
+    }
+
+    /** Returns the leader, the first standby, the first agent with its keeper, and the proxy. */
+    List<WatchedProcess> watched() throws IOException {
+        var leader = api.leader();
+        var agent = hosts.agents().getFirst();
+        var keeper = Path.of(agent.output("find $HOME/.moor -name work -prune -o -name keeper.pid -print")
+                .strip());
+        return List.of(
+                watched("leader", leader),
+                watched("standby", standbys(leader).getFirst()),
+                watched("agent", agent),
+                new WatchedProcess(
+                        "keeper", Long.parseLong(Files.readString(keeper).strip()), keeper.getParent()),
+                new WatchedProcess("proxy", hosts.proxy().pid(), directory.resolve("proxy")));
+    }
+
+    private WatchedProcess watched(String name, TestHost host) {
+        return new WatchedProcess(name, hosts.server(host).pid(), host.home().resolve(".moor"));
+    }
+
+    /** Also reads the logs of keepers, forwarders and rented machines. No fault of the soak needs an operator. */
+    void assertCleanLogs() {
+        hosts.assertCleanLogs();
+        assertThat(hosts.operator().output("""
+                find %s -ignore_readdir_race '(' -name work -o -name docker -o -name run ')' -prune -o \\
+                  '(' -name 'keeper*.log' -o -name forwarder.log -o -path '*/disks/*/moor.log' ')' -print0 |
+                  xargs -0 awk '/ ERROR |fatal error/ { print FILENAME ": " $0 }'""".formatted(directory)))
+                .as("errors in other logs")
+                .isEmpty();
+    }
+
+    void stop() throws IOException, InterruptedException {
+        try {
+            // A master that still runs would replace the machines.
+            hosts.masters().stream().map(hosts::server).filter(Objects::nonNull).forEach(MoorProcess::killHard);
+            cloud.stop();
+        } finally {
+            hosts.stop();
+        }
+    }
+}
