@@ -78,7 +78,12 @@ final class LeaderMonitor implements Runnable {
                     }
                     return;
                 }
-                silence = observe(silence, silenceMillis(division));
+                long previous = silence;
+                silence = silenceMillis(division);
+                if (silence < previous) {
+                    // Granting a pre-vote also resets Ratis' timer, so only the leader can confirm its return.
+                    awaitReturn(candidacy, previous);
+                }
                 exited = justExited || (exited && silence >= TICK_MILLIS);
                 if (timeout.expired(silence, timeouts.extensionMillis(), delay, candidacy.rank())) {
                     candidacy.afterSilence();
@@ -94,20 +99,17 @@ final class LeaderMonitor implements Runnable {
     private void monitorMajority() throws InterruptedException {
         long silence = 0;
         while (division.getInfo().isLeader() && division.getInfo().isAlive()) {
-            silence = observe(silence, lease.majoritySilenceMillis(division));
+            long previous = silence;
+            silence = lease.majoritySilenceMillis(division);
+            if (silence < previous) {
+                timeouts.silenceEnded(previous);
+            }
             Thread.sleep(TICK_MILLIS);
         }
         awaitReturn(new Candidacy(division, division.getId(), timeouts), silence);
     }
 
-    private long observe(long previousMillis, long silenceMillis) {
-        if (silenceMillis < previousMillis) {
-            timeouts.silenceEnded(previousMillis);
-        }
-        return silenceMillis;
-    }
-
-    /** After a leadership has ended in silence, finds out in the background whether the election was needless. */
+    /** After a long silence, finds out in the background whether the leader or its majority was only slow. */
     private void awaitReturn(Candidacy candidacy, long silenceMillis) {
         if (silenceMillis < RaftSettings.ELECTION_MILLIS_MIN / 2) {
             return;

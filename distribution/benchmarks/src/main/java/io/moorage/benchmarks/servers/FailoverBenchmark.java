@@ -6,6 +6,7 @@ import io.moorage.cli.client.FailedException;
 import io.moorage.cli.client.Json;
 import io.moorage.cli.client.LocalMasters;
 import io.moorage.cli.client.MasterClient;
+import io.moorage.engine.registry.PauseBackoff;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.time.Duration;
@@ -94,7 +95,8 @@ public record FailoverBenchmark(LocalMasters masters, Report report) {
             launches.add(System.nanoTime() - start);
         } finally {
             if (signal.equals("STOP")) {
-                // If it returned, the masters would extend their timeouts for the next rounds.
+                // If it returned sooner, even restarted, the masters would extend their timeouts for the next rounds.
+                Thread.sleep(PauseBackoff.MILLIS_MAX);
                 signal("KILL", pid);
             }
         }
