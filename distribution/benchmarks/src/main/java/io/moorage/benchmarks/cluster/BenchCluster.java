@@ -28,6 +28,8 @@ public final class BenchCluster implements AutoCloseable {
     private final Surroundings surroundings;
     private final Path folder;
     private final boolean temporary;
+    /** The cluster is detached, so the signal that ends a benchmark does not reach it. */
+    private final Thread shutdownHook = new Thread(this::removeAtExit, "bench-cleanup");
 
     private BenchCluster(Surroundings surroundings, Path folder, boolean temporary) {
         this.surroundings = surroundings;
@@ -41,7 +43,9 @@ public final class BenchCluster implements AutoCloseable {
                 ? Files.createDirectories(data.get().toAbsolutePath())
                 : Files.createTempDirectory("moor-bench-");
         Files.createDirectories(folder.resolve("home"));
-        return new BenchCluster(surroundings, folder, data.isEmpty());
+        var cluster = new BenchCluster(surroundings, folder, data.isEmpty());
+        Runtime.getRuntime().addShutdownHook(cluster.shutdownHook);
+        return cluster;
     }
 
     /** Starts it; returns when it is ready, with how many milliseconds that took. */
@@ -145,6 +149,23 @@ public final class BenchCluster implements AutoCloseable {
 
     @Override
     public void close() throws IOException {
+        try {
+            Runtime.getRuntime().removeShutdownHook(shutdownHook);
+        } catch (IllegalStateException hookIsRunning) {
+            return;
+        }
+        remove();
+    }
+
+    private void removeAtExit() {
+        try {
+            remove();
+        } catch (IOException | FailedException e) {
+            surroundings.err().printf("Cannot remove the benchmark's cluster in '%s': %s%n", folder, e.getMessage());
+        }
+    }
+
+    private void remove() throws IOException {
         moor(surroundings.environment(), "down", "--purge", "--data", data().toString());
         if (temporary) {
             DiskFiles.deleteTree(folder);
