@@ -23,7 +23,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** An {@code up} of the benchmark's own, on a free port and data of its own; nothing of it is left after {@link #close}. */
+/** An {@code up} of the benchmark's own, on a free port and data of its own; none of its processes is left after {@link #close}. */
 public final class BenchCluster implements AutoCloseable {
     private final Surroundings surroundings;
     private final Path folder;
@@ -37,13 +37,16 @@ public final class BenchCluster implements AutoCloseable {
         this.temporary = temporary;
     }
 
-    /** Uses {@code data}, if given, instead of a temporary directory, and keeps it with its logs. */
+    /** Uses {@code data}, if given, instead of a temporary directory, and keeps it with its logs until the next run. */
     public static BenchCluster in(Optional<Path> data, Surroundings surroundings) throws IOException {
         Path folder = data.isPresent()
                 ? Files.createDirectories(data.get().toAbsolutePath())
                 : Files.createTempDirectory("moor-bench-");
         Files.createDirectories(folder.resolve("home"));
         var cluster = new BenchCluster(surroundings, folder, data.isEmpty());
+        if (Files.exists(cluster.data())) {
+            cluster.purge();
+        }
         Runtime.getRuntime().addShutdownHook(cluster.shutdownHook);
         return cluster;
     }
@@ -166,9 +169,15 @@ public final class BenchCluster implements AutoCloseable {
     }
 
     private void remove() throws IOException {
-        moor(surroundings.environment(), "down", "--purge", "--data", data().toString());
         if (temporary) {
+            purge();
             DiskFiles.deleteTree(folder);
+        } else {
+            stop();
         }
+    }
+
+    private void purge() {
+        moor("down", "--purge", "--data", data().toString());
     }
 }
