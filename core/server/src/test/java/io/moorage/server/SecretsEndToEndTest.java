@@ -10,9 +10,6 @@ import ch.qos.logback.classic.encoder.PatternLayoutEncoder;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.FileAppender;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.hazelcast.core.Hazelcast;
-import com.hazelcast.map.IMap;
-import com.hazelcast.ringbuffer.Ringbuffer;
 import io.moorage.cli.Moor;
 import io.moorage.cli.Terminal;
 import io.moorage.cli.client.EventStream;
@@ -43,7 +40,6 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import java.util.zip.ZipInputStream;
 import org.junit.jupiter.api.AfterEach;
@@ -53,7 +49,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.slf4j.LoggerFactory;
 
-/** Real tasks receive a secret, and nothing else contains it. The master is in this process, which exposes its grid. */
+/** Real tasks receive a secret, and nothing else contains it. The masters are in this process, which exposes their grid. */
 @Tag("full")
 @Tag("scenarios")
 class SecretsEndToEndTest {
@@ -75,6 +71,7 @@ class SecretsEndToEndTest {
     private final StringBuilder seen = new StringBuilder();
     private Master master;
     private MasterClient client;
+    private InspectedGrid grid;
     private EventStream events;
     private Process agent;
 
@@ -94,13 +91,15 @@ class SecretsEndToEndTest {
         var bundled = Stream.of("marathon-like", "chronos-like", "batch")
                 .map(name -> Path.of("../../frameworks", name, "target"))
                 .toList();
+        var plugins = new MasterConfig.Plugins(bundled, Map.of(), Map.of(), Set.of());
         master = Master.start(MasterConfig.in(home.resolve("m"))
                 .needingAgent(true)
                 .listeningOn(HttpConfig.on("127.0.0.1", 0))
-                .withPlugins(new MasterConfig.Plugins(bundled, Map.of(), Map.of(), Set.of())));
+                .withPlugins(plugins));
         client = new MasterClient(MasterAddress.parse(address(), "test"), "test");
         startAgent();
         master.ready().get(120, TimeUnit.SECONDS);
+        grid = new InspectedGrid(home.resolve("standby"), plugins, client);
         events = client.events("/moorage/v1/events");
     }
 
@@ -111,6 +110,7 @@ class SecretsEndToEndTest {
         events.close();
         http.shutdownNow();
         master.close();
+        grid.close();
         logger.setLevel(null);
         logger.detachAppender(log);
         log.stop();
@@ -379,8 +379,8 @@ class SecretsEndToEndTest {
         assertThat(moor("backup", home.resolve("backup").toString())).contains("omits the key");
         await(
                 "the grid and the event stream are current",
-                () -> grid().contains("TASK_RUNNING") && seen.indexOf("SecretSet") >= 0);
-        assertThat(grid()).contains("db/pw").doesNotContain(needles);
+                () -> grid.content().contains("TASK_RUNNING") && seen.indexOf("SecretSet") >= 0);
+        assertThat(grid.content()).contains("db/pw").doesNotContain(needles);
         assertThat(backup())
                 .contains("db/pw")
                 .doesNotContain(needles)
@@ -439,24 +439,6 @@ class SecretsEndToEndTest {
         seen.append(http.sendAsync(request.build(), HttpResponse.BodyHandlers.ofString())
                 .get(60, TimeUnit.SECONDS)
                 .body());
-    }
-
-    private static String grid() throws InterruptedException {
-        var entries = new ArrayList<Object>();
-        for (var member : Hazelcast.getAllHazelcastInstances()) {
-            for (var object : member.getDistributedObjects()) {
-                if (object instanceof IMap<?, ?> pages) {
-                    entries.addAll(pages.values());
-                } else if (object instanceof Ringbuffer<?> ring) {
-                    for (long i = ring.headSequence(); i <= ring.tailSequence(); i++) {
-                        entries.add(ring.readOne(i));
-                    }
-                }
-            }
-        }
-        return entries.stream()
-                .map(entry -> new String((byte[]) entry, ISO_8859_1))
-                .collect(Collectors.joining());
     }
 
     private String backup() throws IOException {
