@@ -3,6 +3,7 @@ package io.moorage.endtoend;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.moorage.api.TaskState;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
@@ -68,7 +69,12 @@ final class SoakHandOver implements SoakActivity {
         var engine = api.await(ENGINE, "another hand-over", report -> handOvers(report) > handOvers);
         handOvers = handOvers(engine);
 
-        var current = engine.path("tasks").findValuesAsText("id");
+        // The report also lists the last failed task.
+        var current = engine.path("tasks")
+                .valueStream()
+                .filter(task -> !TaskState.valueOf(task.path("state").asText()).terminal())
+                .map(task -> task.path("id").asText())
+                .toList();
         var drained = runs("drained").stream().map(RunLog.Run::task).toList();
         var killed = started.stream()
                 .filter(run -> !current.contains(run.task()) && !drained.contains(run.task()))
