@@ -28,13 +28,14 @@ public final class BenchCluster implements AutoCloseable {
     private final Surroundings surroundings;
     private final Path folder;
     private final boolean temporary;
-    /** The cluster is detached, so the signal that ends a benchmark does not reach it. */
-    private final Thread shutdownHook = new Thread(this::removeAtExit, "bench-cleanup");
+    private final Cleanup cleanup;
+    private boolean removed;
 
     private BenchCluster(Surroundings surroundings, Path folder, boolean temporary) {
         this.surroundings = surroundings;
         this.folder = folder;
         this.temporary = temporary;
+        cleanup = new Cleanup(this::remove, surroundings.err());
     }
 
     /** Uses {@code data}, if given, instead of a temporary directory, and keeps it with its logs until the next run. */
@@ -47,7 +48,6 @@ public final class BenchCluster implements AutoCloseable {
         if (Files.exists(cluster.data())) {
             cluster.purge();
         }
-        Runtime.getRuntime().addShutdownHook(cluster.shutdownHook);
         return cluster;
     }
 
@@ -126,7 +126,12 @@ public final class BenchCluster implements AutoCloseable {
         moor(surroundings.environment(), arguments);
     }
 
-    private void moor(Map<String, String> environment, String... arguments) {
+    /** Synchronized, so that a removal at exit neither overtakes a start nor is followed by one. */
+    private synchronized void moor(Map<String, String> environment, String... arguments) {
+        if (removed) {
+            throw FailedException.refused(
+                    "The benchmark was interrupted.", "Its cluster has been stopped.", "Run it again.");
+        }
         var printed = new ByteArrayOutputStream();
         var stream = new PrintStream(printed, true, StandardCharsets.UTF_8);
         var quiet = new Surroundings(
@@ -152,29 +157,17 @@ public final class BenchCluster implements AutoCloseable {
 
     @Override
     public void close() throws IOException {
-        try {
-            Runtime.getRuntime().removeShutdownHook(shutdownHook);
-        } catch (IllegalStateException hookIsRunning) {
-            return;
-        }
-        remove();
+        cleanup.close();
     }
 
-    private void removeAtExit() {
-        try {
-            remove();
-        } catch (IOException | FailedException e) {
-            surroundings.err().printf("Cannot remove the benchmark's cluster in '%s': %s%n", folder, e.getMessage());
-        }
-    }
-
-    private void remove() throws IOException {
+    private synchronized void remove() throws IOException {
         if (temporary) {
             purge();
             DiskFiles.deleteTree(folder);
         } else {
             stop();
         }
+        removed = true;
     }
 
     private void purge() {

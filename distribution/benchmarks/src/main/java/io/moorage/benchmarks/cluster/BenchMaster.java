@@ -35,6 +35,7 @@ public final class BenchMaster implements AutoCloseable {
     private final Process process;
     private final MasterClient client;
     private final int port;
+    private final Cleanup cleanup;
 
     private BenchMaster(Path folder, boolean temporary, Surroundings surroundings, int port, List<String> options)
             throws IOException {
@@ -55,6 +56,7 @@ public final class BenchMaster implements AutoCloseable {
                                 options.stream())
                         .toList(),
                 folder.resolve("master.log"));
+        cleanup = new Cleanup(this::remove, surroundings.err());
     }
 
     /** Uses {@code data}, if given, instead of a temporary directory, and keeps it with its logs. */
@@ -133,6 +135,10 @@ public final class BenchMaster implements AutoCloseable {
 
     @Override
     public void close() throws IOException {
+        cleanup.close();
+    }
+
+    private void remove() throws IOException {
         process.destroy();
         try {
             if (!process.waitFor(START_MAX.toSeconds(), TimeUnit.SECONDS)) {

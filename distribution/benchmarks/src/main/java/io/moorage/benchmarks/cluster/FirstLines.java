@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.io.InputStreamReader;
 import java.io.RandomAccessFile;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.concurrent.BlockingQueue;
@@ -33,6 +34,7 @@ public final class FirstLines implements AutoCloseable {
 
     public FirstLines(Path folder) throws IOException, InterruptedException {
         pipe = folder.resolve("first-lines");
+        Files.deleteIfExists(pipe);
         if (new ProcessBuilder("mkfifo", pipe.toString()).inheritIO().start().waitFor() != 0) {
             throw FailedException.refused(
                     "Cannot create a named pipe.",
