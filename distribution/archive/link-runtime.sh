@@ -36,5 +36,7 @@ rm -rf "$runtime"
   echo "link-runtime: the runtime linked from '$java_home' cannot create elliptic-curve keys. Use another JDK." >&2
   exit 1
 }
+# Servers use compact object headers, which need their own class archive. A JDK without the flag writes the default one again.
+"$runtime/bin/java" -XX:+IgnoreUnrecognizedVMOptions -XX:+UnlockExperimentalVMOptions -XX:+UseCompactObjectHeaders -Xshare:dump >/dev/null
 rm -f "$runtime/trial" "$runtime"/lib/server/*_nocoops*.jsa
 printf '%s\n' "$made_of" >"$runtime.made-of"

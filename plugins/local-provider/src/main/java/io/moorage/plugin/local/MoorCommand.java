@@ -10,9 +10,9 @@ import java.util.regex.Pattern;
 
 /** Starts {@code moor} in a new process. */
 record MoorCommand(List<String> words) {
-    /** The flags that concern the installation. Others, such as the master's heap size, do not suit an agent. */
+    /** The flags that concern the installation and its startup cache. Others, such as the master's heap size, do not suit an agent. */
     private static final Pattern INHERITED = Pattern.compile(
-            "(-Dmoorage\\.home=|-XX:AOTCache=|-XX:SharedArchiveFile=|-XX:\\+VerifySharedSpaces|-Xlog:.*=off|--sun-misc-).*");
+            "(-Dmoorage\\.home=|-XX:AOTCache=|-XX:SharedArchiveFile=|-XX:.(UseCompactObjectHeaders|VerifySharedSpaces)|-Xlog:.*=off|--sun-misc-).*");
 
     /** Returns the command for the Java and the classes of this process, which is the master. */
     static MoorCommand ofThisProcess() {
