@@ -37,7 +37,8 @@ public record RegistryConfig(
     public static final long SNAPSHOT_ENTRIES = 50_000;
 
     /** Replays about this many bytes at start. */
-    public static final long SNAPSHOT_BYTES = Long.getLong("moorage.registry.snapshotBytes", 128L * 1024 * 1024);
+    public static final long SNAPSHOT_BYTES =
+            Math.max(1, Long.getLong("moorage.registry.snapshotBytes", 128L * 1024 * 1024));
 
     /**
      * One master of the group.
