@@ -84,12 +84,14 @@ final class CabledHosts implements AutoCloseable {
         run(all.toArray(String[]::new));
     }
 
-    static void run(String... command) throws IOException, InterruptedException {
+    /** Runs a command that must succeed, and returns its output. */
+    static String run(String... command) throws IOException, InterruptedException {
         var process = new ProcessBuilder(command).redirectErrorStream(true).start();
         var said = new String(process.getInputStream().readAllBytes());
         if (!process.waitFor(20, TimeUnit.SECONDS) || process.exitValue() != 0) {
             throw new AssertionError("%s: %s".formatted(String.join(" ", command), said));
         }
+        return said;
     }
 
     /** Those of processes that are no more. */
@@ -108,10 +110,22 @@ final class CabledHosts implements AutoCloseable {
         }
     }
 
-    /** The cables go with them. */
+    /** Background processes, such as the one that creates a client's cache, would otherwise write while the files are removed. */
+    private static void killProcessesIn(String namespace) throws IOException, InterruptedException {
+        for (var pids = run("ip", "netns", "pids", namespace);
+                !pids.isBlank();
+                pids = run("ip", "netns", "pids", namespace)) {
+            pids.lines()
+                    .flatMap(pid -> ProcessHandle.of(Long.parseLong(pid)).stream())
+                    .forEach(ProcessHandle::destroyForcibly);
+        }
+    }
+
+    /** Kills the hosts' remaining processes, and removes the hosts with their cables. */
     @Override
     public void close() throws IOException, InterruptedException {
         for (var name : made) {
+            killProcessesIn(name);
             run("ip", "netns", "del", name);
         }
         made.clear();
