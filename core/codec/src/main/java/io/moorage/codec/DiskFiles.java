@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.util.Comparator;
 
 /** The operations on files that {@link Files} lacks. */
@@ -14,6 +15,27 @@ public final class DiskFiles {
     public static void sync(Path path) throws IOException {
         try (var channel = FileChannel.open(path)) {
             channel.force(true);
+        }
+    }
+
+    /** Replaces a file's text. After a loss of power, the file has either the old text or, once this has returned, the new. */
+    public static void replace(Path file, String text) throws IOException {
+        replaceWith(Files.writeString(file.resolveSibling(file.getFileName() + ".new"), text), file);
+    }
+
+    /** Like {@link #replace}, with the content of a draft in the same directory. The file gets the draft's permissions. */
+    public static void replaceWith(Path draft, Path file) throws IOException {
+        sync(draft);
+        Files.move(draft, file, StandardCopyOption.ATOMIC_MOVE);
+        sync(file.resolveSibling("."));
+    }
+
+    /** Syncs a directory with everything below it. */
+    public static void syncTree(Path directory) throws IOException {
+        try (var paths = Files.walk(directory)) {
+            for (var path : paths.toList()) {
+                sync(path);
+            }
         }
     }
 

@@ -39,6 +39,8 @@ public final class ZipUnpacking {
         var temporary = Files.createTempDirectory(parent, "unpacking-");
         try {
             new ZipUnpacking(bytesMax).copy(zip, temporary);
+            // Later starts use the directory without checking it.
+            DiskFiles.syncTree(temporary);
             moveUnlessThere(temporary, target);
             return target;
         } finally {

@@ -14,6 +14,7 @@ import java.nio.file.attribute.PosixFilePermission;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.EnumSet;
 import java.util.Set;
+import java.util.UUID;
 
 /** Files that nobody but their owner may read or change. */
 final class OwnedFile {
@@ -22,8 +23,19 @@ final class OwnedFile {
 
     private OwnedFile() {}
 
-    /** Writes a new one, with its folder if need be; on disk when this returns. */
+    /** Creates a file and its directory, and fails if the file exists. A power loss leaves it complete or absent. */
     static void create(Path file, String text) throws IOException {
+        var draft = file.resolveSibling(file.getFileName() + "." + UUID.randomUUID());
+        try {
+            write(draft, text);
+            Files.createLink(file, draft);
+        } finally {
+            Files.deleteIfExists(draft);
+        }
+        syncDirectoryOf(file);
+    }
+
+    private static void write(Path file, String text) throws IOException {
         var folder = file.toAbsolutePath().getParent();
         if (folder != null) {
             Files.createDirectories(folder);
@@ -44,7 +56,7 @@ final class OwnedFile {
     static void replace(Path file, String text) throws IOException {
         var fresh = file.resolveSibling(file.getFileName() + ".new");
         Files.deleteIfExists(fresh);
-        create(fresh, text);
+        write(fresh, text);
         if (Files.exists(file)) {
             Files.getFileAttributeView(fresh, FileOwnerAttributeView.class, LinkOption.NOFOLLOW_LINKS)
                     .setOwner(Files.getOwner(file));

@@ -1,6 +1,7 @@
 package io.moorage.agent.daemon;
 
 import io.moorage.agent.daemon.http.AgentHttp;
+import io.moorage.codec.DiskFiles;
 import io.vertx.core.Vertx;
 import io.vertx.ext.web.Router;
 import java.io.IOException;
@@ -38,7 +39,7 @@ final class ExecutorEndpoint {
             LOG.warn("Cannot reuse the port in '{}', so running executors cannot reconnect.", portFile, e);
             http = listen(vertx, 0);
         }
-        Files.writeString(portFile, http.port() + "\n");
+        DiskFiles.replace(portFile, http.port() + "\n");
         http.tell(routes);
         return LOOPBACK + ":" + http.port();
     }

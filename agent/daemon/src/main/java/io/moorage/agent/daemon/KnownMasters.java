@@ -1,12 +1,13 @@
 package io.moorage.agent.daemon;
 
 import io.moorage.agent.daemon.AgentSettings.Address;
+import io.moorage.codec.DiskFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -67,17 +68,10 @@ final class KnownMasters {
     }
 
     synchronized void save() {
-        var temporary = file.resolveSibling(file.getFileName() + ".tmp");
+        var addresses =
+                Stream.concat(announced.stream(), published.stream()).distinct().map(address -> address + "\n");
         try {
-            Files.write(
-                    temporary,
-                    Stream.concat(
-                                    Stream.of(header()),
-                                    Stream.concat(announced.stream(), published.stream())
-                                            .distinct()
-                                            .map(Address::toString))
-                            .toList());
-            Files.move(temporary, file, StandardCopyOption.ATOMIC_MOVE);
+            DiskFiles.replace(file, header() + "\n" + addresses.collect(Collectors.joining()));
         } catch (IOException e) {
             LOG.warn("Cannot save the list of masters to '{}': {}", file, e.getMessage());
         }

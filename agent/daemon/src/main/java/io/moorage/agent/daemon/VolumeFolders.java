@@ -1,6 +1,7 @@
 package io.moorage.agent.daemon;
 
 import io.moorage.agent.engine.AgentOutput.KeepVolumes;
+import io.moorage.codec.DiskFiles;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -74,7 +75,7 @@ final class VolumeFolders {
             }
         }
         if (!own && wanted.stream().anyMatch(volume -> volume.startsWith(folder))) {
-            Files.writeString(Files.createDirectories(folder).resolve(OWNER), agentId);
+            DiskFiles.replace(Files.createDirectories(folder).resolve(OWNER), agentId);
         }
         if (Files.isDirectory(wiped)) {
             background.execute(() -> wipe(wiped));

@@ -1,5 +1,6 @@
 package io.moorage.cli.client;
 
+import io.moorage.codec.DiskFiles;
 import io.moorage.codec.text.UserText;
 import io.moorage.trust.Certificates;
 import io.moorage.trust.KnownAuthorities;
@@ -109,7 +110,8 @@ public final class Authorities {
         var file = folder().resolve(Certificates.fingerprint(authority).substring(0, NAME_LENGTH) + ".pem");
         try {
             Files.createDirectories(folder());
-            return Files.writeString(file, Certificates.pem(authority));
+            DiskFiles.replace(file, Certificates.pem(authority));
+            return file;
         } catch (IOException broken) {
             throw FailedException.refused(
                     "Cannot save the CA certificate to '%s'.".formatted(file),

@@ -1,11 +1,11 @@
 package io.moorage.cli.client;
 
+import io.moorage.codec.DiskFiles;
 import io.moorage.codec.text.InvalidTextException;
 import io.moorage.codec.text.UserText;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.PosixFilePermission;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
@@ -97,8 +97,8 @@ public final class Credential {
             // Never readable by others, not even for a moment.
             var fresh = Files.createTempFile(
                     surroundings.moorHome(), "tokens", ".new", PosixFilePermissions.asFileAttribute(OWNER_ALONE));
-            Files.write(fresh, lines);
-            return Files.move(fresh, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+            DiskFiles.replaceWith(Files.write(fresh, lines), file);
+            return file;
         } catch (IOException broken) {
             throw FailedException.refused(
                     "Cannot save the token to '%s'.".formatted(file),

@@ -1,12 +1,12 @@
 package io.moorage.cli.client;
 
+import io.moorage.codec.DiskFiles;
 import java.io.IOException;
 import java.io.StringReader;
 import java.io.StringWriter;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.Optional;
 import java.util.Properties;
 
@@ -54,8 +54,7 @@ public record CurrentMaster(MasterAddress address, Path data) {
             Files.createDirectories(surroundings.moorHome());
             var text = new StringWriter();
             properties.store(text, "The cluster most recently started by moor up.");
-            Path fresh = Files.writeString(file.resolveSibling("current.new"), text.toString());
-            Files.move(fresh, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+            DiskFiles.replace(file, text.toString());
         } catch (IOException broken) {
             throw new UncheckedIOException(broken);
         }

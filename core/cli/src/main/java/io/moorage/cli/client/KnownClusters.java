@@ -1,9 +1,9 @@
 package io.moorage.cli.client;
 
+import io.moorage.codec.DiskFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -91,7 +91,7 @@ record KnownClusters(Surroundings surroundings) {
         try {
             Files.createDirectories(surroundings.moorHome());
             var fresh = Files.write(Files.createTempFile(surroundings.moorHome(), "clusters", ".new"), lines);
-            Files.move(fresh, file(), StandardCopyOption.ATOMIC_MOVE);
+            DiskFiles.replaceWith(fresh, file());
         } catch (IOException readOnlyHome) {
             // Commands work without the cache; they only cannot fail over to masters that they were not given.
         }

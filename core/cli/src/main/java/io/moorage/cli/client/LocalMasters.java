@@ -1,9 +1,11 @@
 package io.moorage.cli.client;
 
+import io.moorage.codec.DiskFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The file in which {@code moor up --masters N} records the addresses of its masters. */
@@ -29,10 +31,10 @@ public record LocalMasters(Path data) {
     }
 
     public void write(List<MasterAddress> masters) throws IOException {
-        Files.write(
+        DiskFiles.replace(
                 file(),
                 Stream.concat(Stream.of(TITLE), masters.stream().map(MasterAddress::toString))
-                        .toList());
+                        .collect(Collectors.joining("\n", "", "\n")));
     }
 
     /** The data directory of the master at an index of the list. */

@@ -9,7 +9,6 @@ import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -121,7 +120,6 @@ public final class FlagFiles {
         Files.deleteIfExists(next);
         Files.createFile(next, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
         Files.writeString(next, json.encode());
-        DiskFiles.sync(next);
-        Files.move(next, record, StandardCopyOption.ATOMIC_MOVE);
+        DiskFiles.replaceWith(next, record);
     }
 }

@@ -4,6 +4,7 @@ import io.moorage.cli.client.Authorities;
 import io.moorage.cli.client.FailedException;
 import io.moorage.cli.client.MasterAddress;
 import io.moorage.cli.client.Surroundings;
+import io.moorage.codec.DiskFiles;
 import io.moorage.trust.Authority;
 import io.moorage.trust.Certificates;
 import io.moorage.trust.ClusterSecret;
@@ -63,7 +64,7 @@ public final class AgentCertificate {
             joining.join(file(), source(ownHosts));
         }
         try {
-            Files.write(data.resolve("masters"), token.masters());
+            DiskFiles.replace(data.resolve("masters"), String.join("\n", token.masters()) + "\n");
         } catch (IOException broken) {
             throw unusable(broken);
         }

@@ -11,6 +11,7 @@ import io.moorage.agent.runtime.names.TaskNames;
 import io.moorage.agent.runtime.secret.TaskSecrets;
 import io.moorage.api.isolation.Isolator;
 import io.moorage.cli.client.FailedException;
+import io.moorage.codec.DiskFiles;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -80,7 +81,7 @@ public final class DockerPart {
         try {
             if (!Files.exists(file)) {
                 Files.createDirectories(data);
-                Files.writeString(file, UUID.randomUUID().toString());
+                DiskFiles.replace(file, UUID.randomUUID().toString());
             }
             return Files.readString(file).strip();
         } catch (IOException e) {

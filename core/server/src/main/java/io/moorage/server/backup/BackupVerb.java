@@ -17,7 +17,6 @@ import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
@@ -76,9 +75,7 @@ public final class BackupVerb extends AskingVerb {
                 in.transferTo(out);
             }
             var manifest = BackupFile.verify(partial);
-            DiskFiles.sync(partial);
-            Files.move(partial, target, StandardCopyOption.ATOMIC_MOVE);
-            DiskFiles.sync(directory);
+            DiskFiles.replaceWith(partial, target);
             return manifest;
         } finally {
             Files.deleteIfExists(partial);

@@ -4,6 +4,7 @@ import io.moorage.cli.client.FailedException;
 import io.moorage.cli.client.LocalMasters;
 import io.moorage.cli.client.MasterAddress;
 import io.moorage.cli.text.Words;
+import io.moorage.codec.DiskFiles;
 import io.moorage.master.server.HttpConfig;
 import io.moorage.trust.ClusterSecret;
 import java.io.IOException;
@@ -107,7 +108,7 @@ final class MasterLayout {
         ClusterSecret.create(secret);
         for (int index = 1; index < count; index++) {
             var directory = Files.createDirectories(local.directory(index));
-            Files.copy(secret, directory.resolve("secret"), StandardCopyOption.COPY_ATTRIBUTES);
+            DiskFiles.sync(Files.copy(secret, directory.resolve("secret"), StandardCopyOption.COPY_ATTRIBUTES));
             Files.createSymbolicLink(directory.resolve("plugins"), directory.relativize(plugins));
         }
     }

@@ -2,6 +2,7 @@ package io.moorage.server.up;
 
 import io.moorage.cli.client.FailedException;
 import io.moorage.cli.client.MasterAddress;
+import io.moorage.codec.DiskFiles;
 import io.moorage.server.process.HostProcess;
 import java.io.IOException;
 import java.io.StringReader;
@@ -9,7 +10,6 @@ import java.io.StringWriter;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -150,8 +150,8 @@ public record UpFiles(Path data) {
         try {
             var text = new StringWriter();
             properties.store(text, "The most recent 'moor up' in this data directory.");
-            replace(properties(), text.toString());
-            replace(pid(), record.pid() + "\n");
+            DiskFiles.replace(properties(), text.toString());
+            DiskFiles.replace(pid(), record.pid() + "\n");
         } catch (IOException broken) {
             throw new UncheckedIOException(broken);
         }
@@ -165,11 +165,6 @@ public record UpFiles(Path data) {
         } catch (IOException broken) {
             throw new UncheckedIOException(broken);
         }
-    }
-
-    private static void replace(Path file, String text) throws IOException {
-        Path fresh = Files.writeString(file.resolveSibling(file.getFileName() + ".new"), text);
-        Files.move(fresh, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
     }
 
     private Path pid() {

@@ -1,5 +1,10 @@
 package io.moorage.plugin.cni;
 
+import static java.nio.file.StandardOpenOption.CREATE;
+import static java.nio.file.StandardOpenOption.DSYNC;
+import static java.nio.file.StandardOpenOption.TRUNCATE_EXISTING;
+import static java.nio.file.StandardOpenOption.WRITE;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -181,7 +186,9 @@ record NetworkNamespace(String id, Path stateDirectory, Programs programs) {
 
     private void write(boolean ready, List<Attachment> attachments) throws IOException {
         var draft = stateDirectory.resolve(id + ".new");
-        JSON.writeValue(draft.toFile(), new State(VERSION, ready, attachments));
+        // Synced, because the leases of the IPAM plugins outlive a power loss.
+        var state = JSON.writeValueAsBytes(new State(VERSION, ready, attachments));
+        Files.write(draft, state, CREATE, WRITE, TRUNCATE_EXISTING, DSYNC);
         Files.move(draft, stateFile(), StandardCopyOption.ATOMIC_MOVE);
     }
 

@@ -10,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -123,7 +124,8 @@ record LocalMachine(Path directory, String cluster, String pool, int slot) {
         record.putAll(Map.of("cluster", cluster, "pool", pool, "slot", Integer.toString(slot)));
         var text = new StringWriter();
         record.store(text, null);
-        var temporary = Files.writeString(directory.resolve(RECORD + ".new"), text.toString());
+        var temporary = Files.writeString(directory.resolve(RECORD + ".new"), "");
+        Files.writeString(temporary, text.toString(), StandardOpenOption.DSYNC);
         Files.move(temporary, directory.resolve(RECORD), StandardCopyOption.ATOMIC_MOVE);
     }
 

@@ -82,6 +82,9 @@ record TaskOutputs(HostUsers users, long bytesMax) {
             tar.awaitSuccess();
             file.force(true);
             Files.move(partial, sandbox.resolve(TaskFiles.ARCHIVE), StandardCopyOption.ATOMIC_MOVE);
+            try (var directory = FileChannel.open(sandbox)) {
+                directory.force(true);
+            }
         } finally {
             Files.deleteIfExists(partial);
         }

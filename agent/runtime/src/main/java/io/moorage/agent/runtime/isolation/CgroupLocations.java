@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -39,6 +40,7 @@ record CgroupLocations(Path file) {
         var text = new StringBuilder(HEADER).append('\n');
         bases.forEach((key, base) -> text.append(key).append(' ').append(base).append('\n'));
         Files.createDirectories(file.resolveSibling(".").normalize());
-        Files.move(Files.writeString(Path.of(file + ".new"), text), file, StandardCopyOption.ATOMIC_MOVE);
+        var draft = Files.writeString(Path.of(file + ".new"), "");
+        Files.move(Files.writeString(draft, text, StandardOpenOption.DSYNC), file, StandardCopyOption.ATOMIC_MOVE);
     }
 }

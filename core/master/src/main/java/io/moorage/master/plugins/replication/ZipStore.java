@@ -9,7 +9,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.HashSet;
 import java.util.Optional;
 import java.util.Set;
@@ -69,10 +68,10 @@ public final class ZipStore {
         if (!actual.equals(sha256)) {
             throw new IOException("The zip has SHA-256 %s; expected %s.".formatted(actual, sha256));
         }
-        DiskFiles.sync(download);
         var file = directory.resolve(sha256 + ".zip");
         Files.writeString(marker(file, sha256), "");
-        return PluginZip.read(Files.move(download, file, StandardCopyOption.ATOMIC_MOVE));
+        DiskFiles.replaceWith(download, file);
+        return PluginZip.read(file);
     }
 
     private static Path marker(PluginZip zip) {
