@@ -33,6 +33,19 @@ final class InverseOfferInvariant {
     /** Release requests are rescinded with the same event. */
     private final Set<OfferId> releases = new HashSet<>();
 
+    private Instant beforeStep = Instant.MIN;
+    private Instant stepReleasedBy = Instant.MIN;
+
+    void clockStepped(Duration step, Instant now) {
+        beforeStep = earliestDecision(now.minus(step));
+        stepReleasedBy = now.plus(RELEASE_TAKES);
+    }
+
+    /** A turn that is released soon after a step of the clock may have been decided before it. */
+    private Instant earliestDecision(Instant released) {
+        return released.isBefore(stepReleasedBy) && beforeStep.isBefore(released) ? beforeStep : released;
+    }
+
     /** The scheduler hears this now. */
     Optional<String> told(Incarnation incarnation, SchedulerEvent event) {
         var open = told.computeIfAbsent(incarnation, heard -> new HashMap<>());
@@ -84,7 +97,7 @@ final class InverseOfferInvariant {
             }
         }
         return turn.after().agents().stream()
-                .flatMap(agent -> unasked(turn.after(), agent, now).stream())
+                .flatMap(agent -> unasked(turn.after(), agent, earliestDecision(now)).stream())
                 .findFirst();
     }
 

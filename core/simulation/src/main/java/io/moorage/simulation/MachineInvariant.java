@@ -17,11 +17,15 @@ import java.util.Set;
 final class MachineInvariant {
     private static final double ROUNDING = 1e-9;
 
+    /** After this many create calls, a pool gives a machine up. If the machine still joins, the pool drains it. */
+    private static final int CREATE_CALLS_MAX = 3;
+
     private final SimCluster cluster;
     private final SimWorld world;
     private final SimCloud cloud;
     private final Map<String, Limits> limits = new HashMap<>();
     private final Map<String, Requested> requested = new HashMap<>();
+    private final Map<String, Integer> createCalls = new HashMap<>();
     /** The machines that may be taken out of service while tasks run there. */
     private final Set<String> expendable = new HashSet<>();
 
@@ -61,6 +65,9 @@ final class MachineInvariant {
             var first = requested.computeIfAbsent(create.machineId(), id -> now);
             if (!first.equals(now)) {
                 throw world.broken("I26: one ID is used for two machines: %s and %s.".formatted(first, now));
+            }
+            if (createCalls.merge(create.machineId(), 1, Integer::sum) >= CREATE_CALLS_MAX) {
+                expendable.add(create.machineId());
             }
         } else if (call instanceof ProviderCall.DeleteMachine(String id)) {
             world.trace("provider: is asked to delete %s", id);

@@ -94,6 +94,8 @@ final class PreemptionInvariant {
                 default -> {}
             }
         }
+        // An agent that is removed and registers again is empty, and is no longer held.
+        kept.keySet().removeIf(agent -> turn.after().agent(agent).isEmpty());
         return keptTooLong(now)
                 .or(() -> victims.isEmpty()
                         ? Optional.empty()

@@ -428,6 +428,7 @@ public final class SimMaster {
     /** Handles a step of the clock as the master's loop and the plugin host do. */
     void clockStepped(Duration step) {
         wakeAt = Optional.empty();
+        inverseOffers.clockStepped(step, world.wallClock());
         leadership.ifPresent(current -> current.clockStepped(step, world.wallClock()));
         for (var id : List.copyOf(plugins.keySet())) {
             clockSteps.merge(id, step, Duration::plus);

@@ -176,7 +176,7 @@ final class BatchPart implements MixedPart {
                 if (confirmed.contains(job)) {
                     throw world.broken("I3: the confirmed job '%s' was lost.".formatted(job.id()));
                 }
-                Http.require(cluster, BATCH, "POST", PATH, job.json(), 200, 201);
+                Http.requireApplied(cluster, BATCH, "POST", PATH, job.json(), 201, 409);
             }
         }
         for (var job : jobs) {

@@ -47,6 +47,6 @@ final class CronPart implements MixedPart {
         Http.require(mixed.cluster, CronWatch.CRON, "GET", "/v1/scheduler/job/" + JOB, "", 200);
         watch.ask(JOB, period);
         watch.checkAll(JOB, first, period, calmSince);
-        Http.require(mixed.cluster, CronWatch.CRON, "DELETE", "/v1/scheduler/job/" + JOB, "", 204, 404);
+        Http.requireApplied(mixed.cluster, CronWatch.CRON, "DELETE", "/v1/scheduler/job/" + JOB, "", 204, 400);
     }
 }

@@ -38,6 +38,19 @@ final class Http {
         throw cluster.world().broken("No scheduler answers %s %s.".formatted(method, path));
     }
 
+    /**
+     * Like {@link #require}, for a request that fails if it is applied twice.
+     *
+     * @param repeated the status that is accepted once an attempt has had no response
+     */
+    static void requireApplied(
+            SimCluster cluster, PluginId plugin, String method, String path, String body, int expected, int repeated) {
+        cluster.world().trace("operator: %s %s %s", method, path, body);
+        if (!isAnswer(cluster, method, path, send(cluster, plugin, method, path, body.replace('\'', '"')), expected)) {
+            require(cluster, plugin, method, path, body, expected, repeated);
+        }
+    }
+
     /** Sends a request once, without waiting. Single quotes in the body stand for double quotes. */
     static void attempt(
             SimCluster cluster, PluginId plugin, String method, String path, String body, Runnable onSuccess) {

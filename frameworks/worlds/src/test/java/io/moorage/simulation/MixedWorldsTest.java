@@ -93,7 +93,12 @@ class MixedWorldsTest {
     @CsvSource({
         "698, a machine starts after its deletion",
         "851, a service replaces a task on an agent that is held for a starved role",
-        "1227, a teardown overtakes the creation of a volume"
+        "1227, a teardown overtakes the creation of a volume",
+        "2285, an agent that is held for a starved role goes down for maintenance",
+        "3106, the clock is stepped while a turn waits for its commit",
+        "3144, the submission of a job has no response and is repeated",
+        "3246, a machine joins after its pool has given it up",
+        "16706, the removal of a cron job has no response and is repeated"
     })
     @Tag("full")
     @Tag("simulation")

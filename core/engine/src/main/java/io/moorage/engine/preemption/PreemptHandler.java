@@ -89,7 +89,9 @@ public final class PreemptHandler implements Handler<Preempt> {
         private void endNominations() {
             var ended = new ArrayList<AgentId>();
             roles.nominations().forEach((agent, nomination) -> {
-                if (!nomination.until().isAfter(now) || !roles.isStarved(nomination.role())) {
+                if (!nomination.until().isAfter(now)
+                        || !roles.isStarved(nomination.role())
+                        || view.agent(agent).isEmpty()) {
                     ended.add(agent);
                 }
             });
