@@ -12,7 +12,10 @@ import java.util.Objects;
 /** The {@link MultiHostCluster} of a {@link Soak}, with a cloud, and with retention so short that it is reached early. */
 final class SoakCluster {
     private static final String AGENT_FLAGS = "--resources 'cpus:4;mem:4096;disk:8192;seats:1'"
-            + " --gc-delay 30 --disk-watch-interval 5 --set reclaim.warm-up=5s";
+            + " --disk-watch-interval 5 --set reclaim.warm-up=5s --gc-disk-headroom 0 --gc-delay ";
+    /** Longer than a fault delays the step of a workflow that needs another step's outputs. */
+    private static final int SANDBOX_SECONDS = 60;
+
     private static final String RETENTION = "-Dmoorage.history.maxTasks=100 -Dmoorage.registry.snapshotBytes=262144"
             + " -Djavax.net.ssl.sessionCacheSize=100";
 
@@ -38,7 +41,9 @@ final class SoakCluster {
 
     /** Starts the servers, and returns the activities for them. */
     List<SoakActivity> start() throws IOException {
-        hosts.configure(AGENT_FLAGS, RETENTION);
+        // An agent multiplies the delay by the free share of its disk.
+        var disk = Files.getFileStore(directory);
+        hosts.configure(AGENT_FLAGS + SANDBOX_SECONDS * disk.getTotalSpace() / disk.getUsableSpace(), RETENTION);
         hosts.start();
         return List.of(
                 new SoakServices(api),

@@ -45,12 +45,13 @@ final class SoakJobs {
         var keys = runs.stream().map(RunLog.Run::key).toList();
         due.values().forEach(expected -> assertThat(keys).containsAll(expected));
 
-        // The loss of one member restarts a gang on every host.
+        // The loss of one member restarts a gang on every host. Outputs can expire while their consumer's host is down.
         runs.stream()
                 .filter(run -> !finishedKeys.contains(run.key()))
                 .filter(run -> damage.hosts().stream()
-                        .anyMatch(host ->
-                                run.key().startsWith("gang") || host.address().equals(run.address())))
+                        .anyMatch(host -> run.key().startsWith("gang")
+                                || run.key().contains("--first/")
+                                || host.address().equals(run.address())))
                 .forEach(interrupted::add);
         // An eviction repeats a task without a fault. A job that is not due yet is checked in the next round.
         assertThat(log.repeats(run -> interrupted.contains(run) || mayBeEvicted(run)))
