@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
@@ -29,6 +30,22 @@ record VirtualMachine(Path directory) {
 
     void reboot() throws IOException, InterruptedException {
         control("reboot");
+    }
+
+    void cutPower() throws IOException, InterruptedException {
+        control("cut-power");
+    }
+
+    /** Runs steps of a script in {@code guest}. */
+    void check(String script, String... steps) throws IOException, InterruptedException {
+        for (var step : steps) {
+            assertThat(run("/opt/guest/" + script + " " + step)).endsWith("PASSED");
+        }
+    }
+
+    /** Returns the output of the serial console, of all boots. */
+    String console() throws IOException {
+        return Files.readString(directory.resolve("console.log"), StandardCharsets.ISO_8859_1);
     }
 
     void stop() throws IOException, InterruptedException {
