@@ -3,21 +3,16 @@ package io.moorage.endtoend;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.moorage.cli.Moor;
 import io.moorage.cli.client.Json;
-import io.moorage.cli.client.Surroundings;
 import io.moorage.testing.Await;
 import io.moorage.testing.Keepers;
 import io.moorage.testing.MoorProcess;
 import java.io.ByteArrayInputStream;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
-import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -43,8 +38,6 @@ class BackupRestoreTest {
     private final List<MoorProcess> processes = new ArrayList<>();
     private final Map<String, String> environment = new HashMap<>();
     private String address;
-
-    private record Output(int exitCode, String text) {}
 
     @AfterEach
     void stop() throws Exception {
@@ -87,10 +80,10 @@ class BackupRestoreTest {
                 .contains("west  joined after the backup", "pgdata", "Tasks newer than the backup: 1")
                 .doesNotContain("old.instance");
         awaitOutput("ps", "old");
-        assertThat(run("rm old").text()).contains("on hold");
-        assertThat(run("volume destroy A1 db pgdata").text()).contains("on hold");
-        assertThat(run("doctor").text()).contains("on hold");
-        assertThat(run("restore --confirm wrong").exitCode()).isEqualTo(1);
+        assertThat(client().run("rm old").text()).contains("on hold");
+        assertThat(client().run("volume destroy A1 db pgdata").text()).contains("on hold");
+        assertThat(client().run("doctor").text()).contains("on hold");
+        assertThat(client().run("restore --confirm wrong").exitCode()).isEqualTo(1);
         assertThat(newerTask.isAlive()).isTrue();
 
         // when
@@ -179,7 +172,7 @@ class BackupRestoreTest {
         var foreign = volumeOf("other", "in-use");
         var removed = moor("rm db");
         assertThat(removed).contains("kept until", "moor volume restore /db");
-        assertThat(run("volume restore db other").text()).contains("not in role 'red'");
+        assertThat(client().run("volume restore db other").text()).contains("not in role 'red'");
         moor("rm other");
         awaitRemovals();
         startOnVolume("db", "red", "");
@@ -195,9 +188,9 @@ class BackupRestoreTest {
         assertThat(moor("volume list"))
                 .contains(data, "east", "64 MB", "kept until")
                 .doesNotContain(foreign);
-        assertThat(run("volume restore db").text()).contains("replaced by a restore");
-        assertThat(run("volume destroy " + foreign).text()).contains("No volume has this ID");
-        assertThat(run("volume destroy " + data).text()).contains("belong to '/db'");
+        assertThat(client().run("volume restore db").text()).contains("replaced by a restore");
+        assertThat(client().run("volume destroy " + foreign).text()).contains("No volume has this ID");
+        assertThat(client().run("volume destroy " + data).text()).contains("belong to '/db'");
         assertThat(moor("volume destroy db")).contains(empty);
         moor("rm db --purge");
         awaitOutput("volume list", "No volumes");
@@ -284,7 +277,7 @@ class BackupRestoreTest {
                     Files.createDirectories(home.resolve("lost/plugins")).resolve("example.zip"));
         }
         var master = startMaster("lost", address, "");
-        awaitOutput("token create operator --save --secret ~/secret");
+        client().outputOnceReady("token create operator --save --secret ~/secret");
         return master;
     }
 
@@ -298,7 +291,7 @@ class BackupRestoreTest {
         var http = LostLeaderTest.freeAddress();
         startMaster(name, http, " --join " + address);
         moor("masters add " + http);
-        awaitOutput("token create operator --save --secret ~/secret --master https://" + http);
+        client().outputOnceReady("token create operator --save --secret ~/secret --master https://" + http);
         await(
                 name + " has the plugin",
                 () -> Stream.of(home.resolve(name + "/plugins").toFile().list())
@@ -318,7 +311,8 @@ class BackupRestoreTest {
     }
 
     private MoorProcess start(String name, String command) throws IOException {
-        processes.add(new MoorProcess(home, name, arguments(command + " --data ~/" + name)));
+        processes.add(new MoorProcess(
+                home, name, client().words(command + " --data ~/" + name).toArray(String[]::new)));
         return processes.getLast();
     }
 
@@ -340,7 +334,7 @@ class BackupRestoreTest {
     }
 
     private Path createVolume() throws IOException {
-        awaitOutput("reserve A1 db disk:100");
+        moor("reserve A1 db disk:100");
         moor("volume create A1 db pgdata --size 50 --path data");
         var volume = home.resolve("west/work/volumes/roles/db/pgdata");
         return Files.writeString(
@@ -380,32 +374,11 @@ class BackupRestoreTest {
     }
 
     private String moor(String command) {
-        var output = run(command);
-        assertThat(output.exitCode()).as("moor %s: %s", command, output.text()).isZero();
-        return output.text();
+        return client().output(command);
     }
 
-    /** Returns standard output, followed by standard error if the command failed. */
-    private Output run(String command) {
-        var out = new ByteArrayOutputStream();
-        var err = new ByteArrayOutputStream();
+    private InProcessMoor client() {
         environment.put("MOOR_MASTER", "https://" + address);
-        int code = Moor.run(
-                new Surroundings(
-                        new PrintStream(out, true, StandardCharsets.UTF_8),
-                        new PrintStream(err, true, StandardCharsets.UTF_8),
-                        Map.copyOf(environment),
-                        home,
-                        InstantSource.system(),
-                        List.of()),
-                arguments(command));
-        return new Output(
-                code, out.toString(StandardCharsets.UTF_8) + (code == 0 ? "" : err.toString(StandardCharsets.UTF_8)));
-    }
-
-    private String[] arguments(String command) {
-        return Stream.of(command.split(" ", -1))
-                .map(word -> word.replace("~/", home + "/"))
-                .toArray(String[]::new);
+        return new InProcessMoor(home, environment);
     }
 }

@@ -1,24 +1,15 @@
 package io.moorage.endtoend;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
-import io.moorage.cli.Moor;
-import io.moorage.cli.client.Surroundings;
 import io.moorage.testing.MoorProcess;
 import io.moorage.trust.Authority;
 import io.moorage.trust.ClusterSecret;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.io.PrintStream;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
-import java.time.InstantSource;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -112,9 +103,9 @@ final class FaultCluster {
         var command = Stream.of(
                         network.on(host),
                         JAVA,
-                        words(jvmFlags),
+                        client().words(jvmFlags),
                         List.of("-jar", LAUNCHER.resolve("moor.jar").toString()),
-                        words(arguments))
+                        client().words(arguments))
                 .flatMap(List::stream)
                 .toList();
         return new MoorProcess(home, LAUNCHER.resolve("plugins"), name, command);
@@ -125,32 +116,15 @@ final class FaultCluster {
     }
 
     String awaitMoor(String command) {
-        return Outages.AWAIT_LONG
-                .reporting(() -> moor(command))
-                .untilPresent(command, () -> Optional.of(moor(command)));
+        return client().outputOnceReady(command).strip();
     }
 
     /** Runs a command against master 0 and returns its output. */
     String moor(String command) {
-        var out = new ByteArrayOutputStream();
-        var err = new ByteArrayOutputStream();
-        var surroundings = new Surroundings(
-                new PrintStream(out, true, StandardCharsets.UTF_8),
-                new PrintStream(err, true, StandardCharsets.UTF_8),
-                Map.of("MOOR_MASTER", "https://" + FaultNetwork.address(0)),
-                home,
-                InstantSource.system(),
-                List.of());
-        int code = Moor.run(surroundings, words(command).toArray(String[]::new));
-        assertThat(code)
-                .as("moor %s: %s", command, err.toString(StandardCharsets.UTF_8))
-                .isZero();
-        return out.toString(StandardCharsets.UTF_8).strip();
+        return client().output(command).strip();
     }
 
-    private List<String> words(String line) {
-        return Stream.of(line.split(" ", -1))
-                .map(word -> word.replace("~/", home + "/"))
-                .toList();
+    private InProcessMoor client() {
+        return new InProcessMoor(home, Map.of("MOOR_MASTER", "https://" + FaultNetwork.address(0)));
     }
 }

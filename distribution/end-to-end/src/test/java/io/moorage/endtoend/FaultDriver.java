@@ -169,6 +169,9 @@ final class FaultDriver {
             cluster.startMaster(master, " --join " + FaultNetwork.address(0));
         }
         for (int master : FaultNetwork.others(0)) {
+            FaultCluster.await(
+                    "the new master listens",
+                    () -> client.send(master, "GET", "/health", "").status() != 0);
             cluster.awaitMoor("masters add " + FaultNetwork.address(master));
         }
         awaitService(FaultNetwork.MASTERS);
