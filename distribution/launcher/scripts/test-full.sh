@@ -6,6 +6,8 @@
 
 # These two mostly wait or use one core, and each needs a core of its own. They run side by side, one class of each at a time.
 SIDE_BY_SIDE="soak vm"
+# The exit code of record_results if the code has changed, also if that change was undone later.
+CODE_CHANGED=99
 
 # Prints the suite of class $1 in this step. Prints nothing for other names, such as those in a test's own output.
 suite_of() {
@@ -32,6 +34,7 @@ record_results() {
       [ -n "$changed" ] || record "$suite" "${line##* }" result "$1" $(($2 + $3)) "$4"
     fi
   done
+  [ -z "$changed" ] || return "$CODE_CHANGED"
 }
 
 # Fails the classes that this step started but did not finish, because their JVM crashed.
@@ -56,8 +59,10 @@ run_step_with() {
     say "moor: the test run was interrupted. Run the same command to resume it."
     exit "$code"
   fi
-  [ "$(code_version)" = "$version" ] || fail "Cannot finish the test run." "The code changed during the run." \
-    "Run the same command again. Undo the change first to keep the results so far."
+  if [ "$code" = "$CODE_CHANGED" ] || [ "$(code_version)" != "$version" ]; then
+    fail "Cannot finish the test run." "The code changed during the run." \
+      "Run the same command again. Undo the change first to keep the results so far."
+  fi
   record_crashes "$first_line"
 }
 
@@ -78,6 +83,10 @@ run_default_tier() {
   warnings=$(print_new_warnings)
   print_section "static analysis failed; fix these warnings:" "$warnings"
   [ -z "$warnings" ] || code=1
+  if ! classes_in default 'passed|failed' | grep -v " $ANALYSIS " >/dev/null; then
+    say "moor: Maven reported no test results."
+    code=1
+  fi
   record default "$ANALYSIS" result 1 $((code != 0)) 0
 }
 

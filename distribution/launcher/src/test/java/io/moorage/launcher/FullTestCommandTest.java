@@ -141,6 +141,31 @@ class FullTestCommandTest {
     }
 
     @Test
+    void shouldNotPassAfterAChangeThatWasUndoneDuringTheRun() throws Exception {
+        // The output exceeds the pipes' buffers, so the result is read before the change is undone.
+        var run = run(
+                Map.of(
+                        "MarkdownLinksTest",
+                        "touch edit; result 2 0 0; head -c 1000000 /dev/zero | tr -c x x; echo; rm edit",
+                        "QuickTest",
+                        "result 2 1 0"),
+                "default");
+
+        assertThat(run.errors()).contains("The code changed during the run");
+        assertThat(table(run(Map.of(), "--status"))).startsWith("default 0 0 0 0 NOT RUN");
+    }
+
+    @Test
+    void shouldNotPassWithoutAnyResult() throws Exception {
+        moor.maven("true");
+
+        var run = run(Map.of(), "default");
+
+        assertThat(run.exitCode()).isEqualTo(1);
+        assertThat(run.errors()).contains("Maven reported no test results");
+    }
+
+    @Test
     void shouldNotRunASuiteThatLacksATool() throws Exception {
         addClass("core/engine", "SoakTest", "soak", "docker");
 
