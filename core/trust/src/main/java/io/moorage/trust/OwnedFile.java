@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
@@ -28,11 +29,20 @@ final class OwnedFile {
         var draft = file.resolveSibling(file.getFileName() + "." + UUID.randomUUID());
         try {
             write(draft, text);
-            Files.createLink(file, draft);
+            publish(draft, file);
         } finally {
             Files.deleteIfExists(draft);
         }
         syncDirectoryOf(file);
+    }
+
+    /** A link also refuses a file that appears meanwhile, but not every file system has links. */
+    private static void publish(Path draft, Path file) throws IOException {
+        try {
+            Files.createLink(file, draft);
+        } catch (FileSystemException e) {
+            Files.move(draft, file);
+        }
     }
 
     private static void write(Path file, String text) throws IOException {

@@ -8,6 +8,7 @@ import java.nio.file.Files;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -66,6 +67,18 @@ class UpPowerLossTest {
         shell.await(MOOR + "logs db", "starts: sesame sesame");
         assertThat(shell.output(AGENT)).isEqualTo(agent);
         assertThat(shell.output("cat .moor/data/*.log")).doesNotContain(" ERROR ");
+    }
+
+    @Test
+    void shouldStartAfterAnInterruptedFirstStartOfSeveralMasters() throws IOException {
+        shell.output(MOOR + "cluster init --cluster-secret .moor/data/master/secret");
+        shell.output("cd .moor/data; mkdir master-2; touch master-2/secret; ln -s ../master/plugins master-2/plugins");
+
+        shell.output(MOOR + "up --detach --http 127.0.0.1:5050 --masters 3");
+
+        assertThat(shell.output("cat .moor/data/master*/secret").lines().toList())
+                .hasSize(3)
+                .containsOnly(shell.output("cat .moor/data/master/secret").strip());
     }
 
     /** Syncing the directory commits the names of all new files, but not their data. */

@@ -97,7 +97,7 @@ public final class AgentOptions {
             arity = "0..1",
             defaultValue = "true",
             fallbackValue = "true",
-            description = "run Mesos framework tasks as the user they specify; requires an agent running as root "
+            description = "run processes as the user that their task names; requires an agent running as root "
                     + "(default: ${DEFAULT-VALUE})")
     private boolean switchUser;
 

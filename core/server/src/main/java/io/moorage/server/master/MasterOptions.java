@@ -72,7 +72,7 @@ public final class MasterOptions {
     @Option(
             names = "--offers-max",
             paramLabel = "N",
-            description = "maximum outstanding offers per framework (default: the number of agents)")
+            description = "maximum outstanding offers per framework (default: no limit)")
     private int offersMax = AllocationConfig.OFFERS_UNBOUNDED;
 
     @Option(

@@ -90,26 +90,36 @@ final class MasterLayout {
 
     /** Every leader needs the same node providers, and must see the local machines that the others started. */
     private static void shareProviders(LocalMasters local, int count) throws IOException {
-        for (var name : List.of("node-providers", LocalMachines.DIRECTORY)) {
-            var shared = Files.createDirectories(local.directory(0).resolve(name));
-            for (int index = 1; index < count; index++) {
-                var directory = Files.createDirectories(local.directory(index));
-                if (!Files.exists(directory.resolve(name), LinkOption.NOFOLLOW_LINKS)) {
-                    Files.createSymbolicLink(directory.resolve(name), directory.relativize(shared));
-                }
-            }
+        share(local, count, "node-providers");
+        share(local, count, LocalMachines.DIRECTORY);
+    }
+
+    /**
+     * Without a cluster secret, masters neither accept each other's tokens nor copy plugins, so they share both on disk. This
+     * runs again if the first start was interrupted.
+     */
+    private static void shareFiles(LocalMasters local, int count) throws IOException {
+        share(local, count, "plugins");
+        var secret = local.directory(0).resolve("secret");
+        if (!Files.exists(secret)) {
+            ClusterSecret.create(secret);
+        }
+        for (int index = 1; index < count; index++) {
+            var copy = local.directory(index).resolve("secret");
+            Files.copy(secret, copy, StandardCopyOption.COPY_ATTRIBUTES, StandardCopyOption.REPLACE_EXISTING);
+            DiskFiles.sync(copy);
+            DiskFiles.sync(local.directory(index));
         }
     }
 
-    /** Without a cluster secret, masters neither accept each other's tokens nor copy plugins, so they share both on disk. */
-    private static void shareFiles(LocalMasters local, int count) throws IOException {
-        var plugins = Files.createDirectories(local.directory(0).resolve("plugins"));
-        var secret = local.directory(0).resolve("secret");
-        ClusterSecret.create(secret);
+    /** Links a directory of the first master into the other masters' data. */
+    private static void share(LocalMasters local, int count, String name) throws IOException {
+        var shared = Files.createDirectories(local.directory(0).resolve(name));
         for (int index = 1; index < count; index++) {
             var directory = Files.createDirectories(local.directory(index));
-            DiskFiles.sync(Files.copy(secret, directory.resolve("secret"), StandardCopyOption.COPY_ATTRIBUTES));
-            Files.createSymbolicLink(directory.resolve("plugins"), directory.relativize(plugins));
+            if (!Files.exists(directory.resolve(name), LinkOption.NOFOLLOW_LINKS)) {
+                Files.createSymbolicLink(directory.resolve(name), directory.relativize(shared));
+            }
         }
     }
 }
