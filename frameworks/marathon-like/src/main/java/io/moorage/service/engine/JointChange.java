@@ -39,6 +39,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Function;
+import java.util.function.IntPredicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
@@ -173,13 +174,7 @@ final class JointChange {
         if (refusal.isPresent()) {
             return this;
         }
-        var ownPorts = before.map(app -> app.networking().servicePorts()).orElse(List.of());
-        var assigned = ServicePorts.assign(
-                given,
-                before,
-                port -> addedPorts.contains(port)
-                        || state.servicePortUses(port) > Collections.frequency(ownPorts, port),
-                ownPorts.isEmpty() ? firstFreePort() : ServicePorts.FIRST);
+        var assigned = assignPorts(given, before);
         if (assigned.isEmpty()) {
             refuse(noPort());
         } else if (current.isEmpty()) {
@@ -392,6 +387,16 @@ final class JointChange {
         boolean same = steps.isEmpty() && changes.groupCount() == 0 && !unchanged.isEmpty();
         boolean created = steps.stream().anyMatch(step -> step.action() == Action.StartApplication);
         return new Result.Ok<>(new Change(same ? Collections.max(unchanged) : changes.version(), id, created));
+    }
+
+    /** Takes the ports of apps that are being removed only if no others are free. */
+    private Optional<AppDefinition> assignPorts(AppDefinition given, Optional<AppDefinition> before) {
+        var ownPorts = before.map(app -> app.networking().servicePorts()).orElse(List.of());
+        IntPredicate used = port ->
+                addedPorts.contains(port) || state.servicePortUses(port) > Collections.frequency(ownPorts, port);
+        int from = ownPorts.isEmpty() ? firstFreePort() : ServicePorts.FIRST;
+        return ServicePorts.assign(given, before, used.or(port -> state.isKeptForUndo(port, given.id())), from)
+                .or(() -> ServicePorts.assign(given, before, used, from));
     }
 
     /** Continues the previous search, so that a request with many apps scans the used ports once. */

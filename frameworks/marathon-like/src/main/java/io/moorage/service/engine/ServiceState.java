@@ -60,6 +60,8 @@ public final class ServiceState {
     private final Set<AppId> touched = new TreeSet<>();
     /** The roles of deleted apps that are still stopping. After a failover, tenants no longer see those. */
     private final Map<AppId, Role> deletedRoles = new HashMap<>();
+    /** The deleted app that last had each service port. */
+    private final Map<Integer, AppId> deletedPorts = new HashMap<>();
 
     private final StateStore volumeStore;
     private final PersistentVolumes volumes;
@@ -147,6 +149,15 @@ public final class ServiceState {
     /** How often a service port occurs in the current definitions. */
     int servicePortUses(int port) {
         return servicePortUses.getOrDefault(port, 0);
+    }
+
+    /** Returns whether another app would get the service port back if its removal were undone. */
+    boolean isKeptForUndo(int port, AppId asking) {
+        var owner = deletedPorts.get(port);
+        return owner != null
+                && !owner.equals(asking)
+                && deletedRoles.containsKey(owner)
+                && app(owner).isEmpty();
     }
 
     public Optional<Instance> instance(TaskId id) {
@@ -250,6 +261,7 @@ public final class ServiceState {
         lastRole(id).ifPresent(role -> deletedRoles.put(id, role));
         Optional.ofNullable(apps.remove(id.value())).ifPresent(app -> {
             release(app);
+            app.definition().networking().servicePorts().forEach(port -> deletedPorts.put(port, id));
             listeners.forEach(listener -> listener.appChanged(Optional.of(app), Optional.empty()));
         });
         notifyIfTerminated(id);
