@@ -57,7 +57,11 @@ final class NameState {
         this.virtual = VirtualAddresses.load(directory.path().resolve("addresses"));
         for (var file : list(directory.tasks())) {
             try {
-                tasks.put(new ContainerId(String.valueOf(file.getFileName())), NamedTask.load(file));
+                if (Files.size(file) == 0) {
+                    Files.delete(file); // A power loss has emptied it, and has also ended its task.
+                } else {
+                    tasks.put(new ContainerId(String.valueOf(file.getFileName())), NamedTask.load(file));
+                }
             } catch (IOException e) {
                 LOG.warn("Cannot read '{}': {}. Restart its task to restore service names.", file, e.getMessage());
             }

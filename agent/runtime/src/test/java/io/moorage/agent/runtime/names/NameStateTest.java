@@ -67,6 +67,18 @@ class NameStateTest {
     }
 
     @Test
+    void shouldDeleteTaskFilesThatAPowerLossEmptied() throws IOException {
+        Path file;
+        try (var files = Files.walk(directory)) {
+            file = files.filter(path -> path.endsWith("tasks/task")).findFirst().orElseThrow();
+        }
+        Files.writeString(file, "");
+
+        assertThat(state(book).tasks()).isEmpty();
+        assertThat(file).doesNotExist();
+    }
+
+    @Test
     void shouldKeepOtherNamesWhileTheForwarderFails() throws IOException {
         state.withdrawNames(true);
         Files.writeString(directory.resolve("original"), "127.0.0.1 localhost\n10.0.0.1 added\n");
