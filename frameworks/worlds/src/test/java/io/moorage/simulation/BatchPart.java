@@ -182,12 +182,32 @@ final class BatchPart implements MixedPart {
         for (var job : jobs) {
             // A task of the burst fails if nobody saw its exit.
             var ends = job.id().equals("burst") ? List.of("succeeded", "failed") : List.of("succeeded");
-            mixed.await("job '%s' has %s".formatted(job.id(), ends), () -> ends.contains(state(job)));
+            boolean rented = job.id().equals("rented");
+            mixed.await(
+                    "job '%s' has %s".formatted(job.id(), ends),
+                    () -> ends.contains(state(job)) || (rented && isPoolTaken()));
+            if (rented && isPoolTaken()) {
+                Http.require(cluster, BATCH, "DELETE", PATH + "/" + job.id(), "", 200, 404);
+            }
         }
         if (mixed.has(ARRAYS)) {
             mixed.await("the array has ended", array::ended);
             array.checkMixed(ARRAY_SIZE);
         }
+    }
+
+    /** Returns whether the pool is at its maximum, and other frameworks have left no CPU for the job on any machine. */
+    private boolean isPoolTaken() {
+        return cluster.agents().stream()
+                        .filter(agent -> agent.name().startsWith(PoolPart.POOL))
+                        .filter(agent -> agent.runningTasks().stream()
+                                        .map(config -> config.task())
+                                        .filter(task -> !task.name().equals("rented"))
+                                        .mapToLong(task -> task.resources().thousandths(Resources.CPUS))
+                                        .sum()
+                                > agent.info().resources().thousandths(Resources.CPUS) - 1000)
+                        .count()
+                >= PoolPart.MACHINES_MAX;
     }
 
     private String state(Job job) {

@@ -149,8 +149,15 @@ final class MixedWorld {
         while (!condition.getAsBoolean()) {
             var waited = Duration.between(start, world.now());
             if (waited.compareTo(PATIENCE) > 0) {
-                throw world.broken("I9: this is not true %s after the faults: %s. Disagreement: %s."
-                        .formatted(PATIENCE, what, cluster.disagreement().orElse("none")));
+                throw world.broken("I9: this is not true %s after the faults: %s. Disagreement: %s. Running: %s."
+                        .formatted(
+                                PATIENCE,
+                                what,
+                                cluster.disagreement().orElse("none"),
+                                running().stream()
+                                        .map(task -> task.name() + " on "
+                                                + task.agentId().value())
+                                        .toList()));
             }
             cluster.run(waited.dividedBy(2).plusSeconds(1));
         }

@@ -98,7 +98,8 @@ class MixedWorldsTest {
         "3106, the clock is stepped while a turn waits for its commit",
         "3144, the submission of a job has no response and is repeated",
         "3246, a machine joins after its pool has given it up",
-        "16706, the removal of a cron job has no response and is repeated"
+        "16706, the removal of a cron job has no response and is repeated",
+        "29094, other frameworks fill every machine of a pool"
     })
     @Tag("full")
     @Tag("simulation")

@@ -5,13 +5,14 @@ import java.time.Duration;
 /** A node pool with a faulty provider. {@link BatchPart} submits a job that only its machines can run. */
 final class PoolPart implements MixedPart {
     static final String POOL = "rental";
+    static final int MACHINES_MAX = 2;
 
     private final PoolWorld pools;
     private final PoolWorld.Pool pool;
 
     PoolPart(MixedWorld mixed) {
         pools = new PoolWorld(mixed.cluster);
-        pool = new PoolWorld.Pool(POOL, mixed.world.chance(0.5), 0, 2, 5, 5 + mixed.world.below(30));
+        pool = new PoolWorld.Pool(POOL, mixed.world.chance(0.5), 0, MACHINES_MAX, 5, 5 + mixed.world.below(30));
     }
 
     @Override
