@@ -36,9 +36,7 @@ final class SoakWrites implements SoakActivity {
         if (created.size() > KEPT) {
             var victim = new ArrayList<>(created).get(KEPT / 2);
             created.remove(victim);
-            if (api.write("DELETE", "/v2/apps" + victim + "?force=true", "")) {
-                deleted.add(victim);
-            }
+            delete(victim);
         }
     }
 
@@ -56,6 +54,14 @@ final class SoakWrites implements SoakActivity {
                 .toList();
 
         assertThat(stored).as("acknowledged apps").containsAll(created).noneMatch(deleted::contains);
+        // Requests without a response leave apps behind, which would look like a leak.
+        stored.stream().filter(id -> !created.contains(id)).forEach(this::delete);
+    }
+
+    private void delete(String id) {
+        if (api.write("DELETE", "/v2/apps" + id + "?force=true", "")) {
+            deleted.add(id);
+        }
     }
 
     @Override
