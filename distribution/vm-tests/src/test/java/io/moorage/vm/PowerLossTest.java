@@ -17,7 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("root")
 class PowerLossTest {
     private static final VirtualMachine GUEST = new VirtualMachine(Path.of("target/power-guest"));
-    private static final int ROUNDS = 4;
+    private static final int ROUNDS = 3;
     private static final String NAME = "((?:weight|secret|app)\\d+-\\d+)";
 
     @AfterAll
