@@ -166,12 +166,11 @@ final class FaultDriver {
                 () -> restoreReport().path("connectedAgents").asInt() == 1);
         cluster.moor("restore --confirm " + restoreReport().path("code").asText());
         for (int master : FaultNetwork.others(0)) {
+            int logged = cluster.master(master).output().length();
             cluster.startMaster(master, " --join " + FaultNetwork.address(0));
-        }
-        for (int master : FaultNetwork.others(0)) {
             FaultCluster.await(
                     "the new master listens",
-                    () -> client.send(master, "GET", "/health", "").status() != 0);
+                    () -> cluster.master(master).output().indexOf("Master listening", logged) >= 0);
             cluster.awaitMoor("masters add " + FaultNetwork.address(master));
         }
         awaitService(FaultNetwork.MASTERS);
