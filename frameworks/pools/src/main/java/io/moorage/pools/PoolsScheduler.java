@@ -37,7 +37,7 @@ final class PoolsScheduler extends TurnScheduler {
     private Optional<Boolean> labeled = Optional.empty();
 
     PoolsScheduler(Start start) {
-        fleet = new Fleet(start.state());
+        fleet = new Fleet(correctedState(start, Fleet.TIMES));
         controller = new Controller(fleet);
         kind = new PoolKind(
                 fleet,

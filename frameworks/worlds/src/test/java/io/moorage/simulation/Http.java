@@ -7,6 +7,7 @@ import io.moorage.api.scheduler.Response;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicReference;
 
 /** A client of the schedulers of a simulated cluster. */
@@ -78,8 +79,11 @@ final class Http {
     }
 
     private static Request request(String method, String pathAndQuery, String body) {
-        var parts = pathAndQuery.split("[?=]", -1);
-        var query = parts.length == 3 ? Map.of(parts[1], List.of(parts[2])) : Map.<String, List<String>>of();
+        var parts = pathAndQuery.split("[?=&]", -1);
+        var query = new TreeMap<String, List<String>>();
+        for (int i = 1; i + 1 < parts.length; i += 2) {
+            query.put(parts[i], List.of(parts[i + 1]));
+        }
         var headers = Map.of("content-type", "application/json");
         return new Request(method, parts[0], query, headers, Blob.utf8(body));
     }

@@ -26,7 +26,7 @@ final class PoolWorld {
     static final ClusterId ID = new ClusterId("11111111-2222-4333-8444-555555555555");
     static final Duration JOIN_TIMEOUT = Duration.ofMinutes(4);
 
-    private static final PluginId POOLS = new PluginId("pools");
+    static final PluginId POOLS = new PluginId("pools");
     private static final String PATH = "/moorage/v1/workloads/pool";
     private static final Duration QUIET = Duration.ofMinutes(20);
 

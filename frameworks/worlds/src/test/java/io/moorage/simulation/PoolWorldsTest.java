@@ -14,6 +14,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The pools plugin and the batch framework on the production engines, with a faulty provider. */
 @Tag("simulation")
@@ -100,6 +101,25 @@ class PoolWorldsTest {
         // then
         pools.awaitJobs();
         pools.requireNoLeak(pool);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {-30, 30})
+    void shouldChargeOnlyElapsedTimeAcrossAStepOfTheClock(int days) {
+        // given a machine that costs 2 per hour
+        var pools = new PoolWorld(1, 1);
+        pools.define(new Pool("plain", false, 1, 1, 2, 60));
+        pools.cluster.run(Duration.ofMinutes(6));
+
+        // when
+        pools.cluster.stepClock(Duration.ofDays(days));
+        pools.cluster.run(Duration.ofMinutes(6));
+
+        // then
+        var path = "/moorage/v1/pools/costs?from=2000-01-01T00:00:00Z&to=2100-01-01T00:00:00Z";
+        var costs = Http.require(pools.cluster, PoolWorld.POOLS, "GET", path, "", 200);
+        assertThat(CronWatch.json(costs.body().toUtf8()).at("/rows/0/cost").asDouble())
+                .isBetween(0.39, 0.4);
     }
 
     private static void runWithFaults(PoolWorld pools) {

@@ -32,7 +32,6 @@ public final class ClockCorrection {
     public static final Duration TOLERANCE = Duration.ofSeconds(5);
 
     private static final int BYTES_PER_TURN_MAX = 256 * 1024;
-    private static final int MILLIS_DIGITS = 13;
 
     private final NavigableMap<String, Blob> unwritten = new TreeMap<>();
     private Duration step = Duration.ZERO;
@@ -43,13 +42,13 @@ public final class ClockCorrection {
     public SortedMap<String, Blob> correct(Start start, List<StoredTime> times) {
         step = start.clockStep();
         startedAt = start.now();
-        long latest = startedAt.plus(TOLERANCE).toEpochMilli();
+        var latest = startedAt.plus(TOLERANCE);
         for (var prefix : times.stream().map(StoredTime::keyPrefix).distinct().toList()) {
             var fields = times.stream()
                     .filter(time -> time.keyPrefix().equals(prefix))
                     .toList();
             start.state().subMap(prefix, prefix + Character.MAX_VALUE).forEach((key, value) -> {
-                if (!step.isZero() || hasMillisAfter(value, latest)) {
+                if (!step.isZero() || TimeFields.mayHaveTimeAfter(value, latest)) {
                     correct(key, value, fields);
                 }
             });
@@ -62,21 +61,6 @@ public final class ClockCorrection {
         return state;
     }
 
-    /** Saves a failover from parsing every record twice. */
-    private static boolean hasMillisAfter(Blob json, long latest) {
-        long number = 0;
-        int digits = 0;
-        for (byte next : json.toBytes()) {
-            boolean digit = next >= '0' && next <= '9';
-            if (!digit && digits == MILLIS_DIGITS && number > latest) {
-                return true;
-            }
-            number = digit ? number * 10 + (next - '0') : 0;
-            digits = digit ? digits + 1 : 0;
-        }
-        return false;
-    }
-
     private void correct(String key, Blob value, List<StoredTime> fields) {
         if (!(JsonText.parse(value.toUtf8()) instanceof Parsed.Document document)) {
             return;
@@ -85,16 +69,16 @@ public final class ClockCorrection {
         boolean changed = false;
         for (var field : fields) {
             var pointer = JsonPointer.compile(field.pointer());
-            if (json.at(pointer).isLong() && json.at(pointer.head()) instanceof ObjectNode parent) {
-                long stored = json.at(pointer).longValue();
-                long corrected = stored + step.toMillis();
-                long latest = startedAt.plus(field.aheadMax().apply(json)).toEpochMilli();
-                if (corrected > latest + TOLERANCE.toMillis()) {
+            var stored = TimeFields.read(json.at(pointer));
+            if (stored.isPresent() && json.at(pointer.head()) instanceof ObjectNode parent) {
+                var corrected = stored.get().plusMillis(step.toMillis());
+                var latest = startedAt.plus(field.aheadMax().apply(json));
+                if (corrected.isAfter(latest.plus(TOLERANCE))) {
                     corrected = latest;
                     inFuture++;
                 }
-                parent.put(pointer.last().getMatchingProperty(), corrected);
-                changed |= corrected != stored;
+                TimeFields.replace(parent, pointer.last().getMatchingProperty(), corrected);
+                changed |= !corrected.equals(stored.get());
             }
         }
         if (changed) {

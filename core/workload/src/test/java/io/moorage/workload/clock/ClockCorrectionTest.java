@@ -55,6 +55,33 @@ class ClockCorrectionTest {
     }
 
     @Test
+    void shouldCorrectTimesThatAreStoredAsText() {
+        var stored = Map.of(
+                "t:far",
+                text(NOW.plus(DAY)),
+                "t:past",
+                text(NOW.minus(DAY)),
+                "t:never",
+                text(Instant.MAX),
+                "t:word",
+                text("2999-soon-T, or later"));
+
+        var limited = correction.correct(start(stored), TIMES);
+        var shifted = new ClockCorrection().correct(start(stored).withClockStep(DAY.negated()), TIMES);
+
+        var expected = new TreeMap<>(stored);
+        expected.put("t:far", text(NOW.plusSeconds(60)));
+        assertThat(limited).isEqualTo(expected);
+        expected.put("t:far", text(NOW));
+        expected.put("t:past", text(NOW.minus(DAY).minus(DAY)));
+        assertThat(shifted).isEqualTo(expected);
+    }
+
+    private static Blob text(Object time) {
+        return Blob.utf8("{\"at\":\"%s\"}".formatted(time));
+    }
+
+    @Test
     void shouldSpreadManyWritesOverTurns() {
         var stored = new TreeMap<String, Blob>();
         for (int i = 0; i < 15_000; i++) {

@@ -1,6 +1,7 @@
 package io.moorage.pools.cost;
 
 import io.moorage.api.machine.RentedAgent;
+import io.moorage.workload.clock.StoredTime;
 import io.moorage.workload.state.StateStore;
 import io.moorage.workload.state.StateTable;
 import java.time.Duration;
@@ -20,6 +21,10 @@ public final class CostLedger {
     public static final Duration RETENTION = Duration.ofDays(92);
     public static final int RECORDS_MAX = 20_000;
     public static final int ROLES_MAX = 100;
+
+    /** A step of the clock is not time that the machines have run. */
+    public static final StoredTime CHARGED_UNTIL = StoredTime.past("charged/", "/fields/until");
+
     private static final Duration STORE_EVERY = Duration.ofMinutes(5);
     private static final long HOUR_MILLIS = 3_600_000;
     private static final String PROGRESS = "all";

@@ -7,6 +7,7 @@ import io.moorage.api.machine.RentedAgent;
 import io.moorage.pools.cost.CostLedger;
 import io.moorage.pools.model.PoolSpec;
 import io.moorage.workload.Turn;
+import io.moorage.workload.clock.StoredTime;
 import io.moorage.workload.state.StateStore;
 import io.moorage.workload.state.StateTable;
 import java.time.Duration;
@@ -19,6 +20,12 @@ import java.util.Optional;
 
 /** All pools and machines: the stored records, this leader's observations and the costs. */
 public final class Fleet {
+    /** {@code joinBy} is not corrected: it is part of the join token, which a repeated create call must not change. */
+    public static final List<StoredTime> TIMES = List.of(
+            StoredTime.past("machine/", "/fields/requestedAt"),
+            StoredTime.past("machine/", "/fields/phaseSince"),
+            CostLedger.CHARGED_UNTIL);
+
     /** After a longer gap between surveys, such as a failover, the use of a machine is unknown. */
     private static final Duration SAMPLE_MAX = Duration.ofMinutes(2);
 

@@ -122,7 +122,7 @@ record Reconciler(Fleet fleet, ProviderCalls calls, Turn turn, Pool pool) {
                     "'%s' was interrupted while it started.".formatted(rental.id()),
                     now);
             enter(rental, Rental.Phase.TERMINATING);
-        } else if (ended(rental) || !now.isBefore(rental.joinBy())) {
+        } else if (ended(rental) || rental.isOverdue(pool.spec(), now)) {
             if (rental.phase() == Rental.Phase.STARTING) {
                 var cause = ended(rental) ? "ended before it joined" : "did not join within 'joinTimeoutSeconds'";
                 health.failed(

@@ -94,6 +94,11 @@ public record Rental(
         return phase == Phase.REQUESTED || phase == Phase.STARTING;
     }
 
+    /** Returns whether the join token has expired or the join timeout has passed. The two differ after a step of the clock. */
+    boolean isOverdue(PoolSpec spec, Instant now) {
+        return !now.isBefore(joinBy) || !now.isBefore(requestedAt.plus(spec.joinTimeout()));
+    }
+
     Rental in(Phase next, Instant now) {
         return new Rental(
                 id, pool, type, resources, pricePerHour, sequence, requestedAt, joinBy, next, now, providerId, listed);
