@@ -26,6 +26,7 @@ final class ExplanationCheck {
     private final SimWorld world;
     private final Map<Claimant, Integer> expected = new HashMap<>();
     private long askedThrough = NEVER;
+    private Instant askedAt = Instant.MIN;
     private boolean asking;
     private int cycles;
 
@@ -41,6 +42,7 @@ final class ExplanationCheck {
             return; // The planner may go first, and change what is free.
         }
         asking = true;
+        askedAt = now;
         expected.clear();
         for (var framework : current.released().live().frameworks().keySet()) {
             world.reach("command Explain");
@@ -68,7 +70,7 @@ final class ExplanationCheck {
         }
     }
 
-    /** The cycle's turn is the first after the answers. */
+    /** The cycle's turn is the first after the answers. A cycle without offers has no turn, so later offers are ignored. */
     void released(Turn turn) {
         if (asking) {
             askedThrough = turn.number();
@@ -81,7 +83,8 @@ final class ExplanationCheck {
         }
         var made = new HashMap<Claimant, Integer>(); // agents, of which some may be offered in slices
         turn.changes().stream()
-                .filter(OffersMade.class::isInstance)
+                .filter(change ->
+                        change instanceof OffersMade offers && offers.madeAt().equals(askedAt))
                 .flatMap(change -> ((OffersMade) change).columns().stream())
                 .forEach(column -> made.merge(column.claimant(), regularAgents(column), Integer::sum));
         expected.values().removeIf(count -> count == 0);

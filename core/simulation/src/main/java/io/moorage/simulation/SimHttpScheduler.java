@@ -36,6 +36,9 @@ final class SimHttpScheduler {
 
     private static final Duration RECONCILE_EVERY = Duration.ofSeconds(30);
 
+    /** As in Mesos, only this finds the tasks of an agent that returns while the framework is disconnected. */
+    private static final Duration RECONCILE_ALL_EVERY = Duration.ofMinutes(15);
+
     private final SimWorld world;
     private final SimMasters masters;
     private final String name;
@@ -138,6 +141,7 @@ final class SimHttpScheduler {
             }
         });
         world.after(RECONCILE_EVERY, () -> reconcile(mine));
+        world.after(RECONCILE_ALL_EVERY, () -> reconcileAll(mine));
     }
 
     /** Its connection breaks for good. */
@@ -210,6 +214,13 @@ final class SimHttpScheduler {
         if (mine == streams && stream.isPresent()) {
             reconcileNamed();
             world.after(RECONCILE_EVERY, () -> reconcile(mine));
+        }
+    }
+
+    private void reconcileAll(long mine) {
+        if (mine == streams && stream.isPresent()) {
+            call("RECONCILE", ",\"reconcile\":{}");
+            world.after(RECONCILE_ALL_EVERY, () -> reconcileAll(mine));
         }
     }
 

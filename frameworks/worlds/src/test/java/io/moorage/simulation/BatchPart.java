@@ -198,14 +198,17 @@ final class BatchPart implements MixedPart {
 
     /** Returns whether the pool is at its maximum, and other frameworks have left no CPU for the job on any machine. */
     private boolean isPoolTaken() {
-        return cluster.agents().stream()
-                        .filter(agent -> agent.name().startsWith(PoolPart.POOL))
-                        .filter(agent -> agent.runningTasks().stream()
-                                        .map(config -> config.task())
-                                        .filter(task -> !task.name().equals("rented"))
-                                        .mapToLong(task -> task.resources().thousandths(Resources.CPUS))
-                                        .sum()
-                                > agent.info().resources().thousandths(Resources.CPUS) - 1000)
+        if (cluster.master().released().isEmpty()) {
+            return false;
+        }
+        var view = cluster.master().released().orElseThrow();
+        return view.decided().agents().values().stream()
+                        .filter(agent -> agent.hostname().startsWith(PoolPart.POOL))
+                        .flatMap(agent -> view.live().agent(agent).stream())
+                        .filter(agent -> agent.tasks().values().stream()
+                                .noneMatch(task -> task.info().name().equals("rented")))
+                        .filter(agent -> agent.connected()
+                                && agent.unused().nonRevocable().thousandths(Resources.CPUS) < 1000)
                         .count()
                 >= PoolPart.MACHINES_MAX;
     }

@@ -99,7 +99,10 @@ class MixedWorldsTest {
         "3144, the submission of a job has no response and is repeated",
         "3246, a machine joins after its pool has given it up",
         "16706, the removal of a cron job has no response and is repeated",
-        "29094, other frameworks fill every machine of a pool"
+        "29094, other frameworks fill every machine of a pool",
+        "54396, the clock is stepped while a create call may still take effect",
+        "70457, an agent returns while its framework is disconnected",
+        "75706, offers follow an offer cycle that made none"
     })
     @Tag("full")
     @Tag("simulation")
