@@ -6,6 +6,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.Comparator;
+import java.util.concurrent.ThreadLocalRandom;
 
 /** The operations on files that {@link Files} lacks. */
 public final class DiskFiles {
@@ -18,9 +19,19 @@ public final class DiskFiles {
         }
     }
 
-    /** Replaces a file's text. After a loss of power, the file has either the old text or, once this has returned, the new. */
+    /**
+     * Replaces a file's text. After a loss of power, the file has either the old text or, once this has returned, the new.
+     * Several processes may replace the same file at once.
+     */
     public static void replace(Path file, String text) throws IOException {
-        replaceWith(Files.writeString(file.resolveSibling(file.getFileName() + ".new"), text), file);
+        // A random UUID would load the security providers, which slows every start.
+        var unique = Long.toHexString(ThreadLocalRandom.current().nextLong());
+        var draft = file.resolveSibling(file.getFileName() + "." + unique + ".new");
+        try {
+            replaceWith(Files.writeString(draft, text), file);
+        } finally {
+            Files.deleteIfExists(draft);
+        }
     }
 
     /** Like {@link #replace}, with the content of a draft in the same directory. The file gets the draft's permissions. */

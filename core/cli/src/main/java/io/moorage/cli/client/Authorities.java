@@ -11,7 +11,6 @@ import java.security.cert.X509Certificate;
 import java.util.HashSet;
 import java.util.Optional;
 import java.util.Set;
-import java.util.UUID;
 import javax.net.ssl.HttpsURLConnection;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLSocketFactory;
@@ -111,9 +110,7 @@ public final class Authorities {
         var file = folder().resolve(Certificates.fingerprint(authority).substring(0, NAME_LENGTH) + ".pem");
         try {
             Files.createDirectories(folder());
-            // Several commands may save the same certificate at once.
-            var draft = folder().resolve(UUID.randomUUID() + ".new");
-            DiskFiles.replaceWith(Files.writeString(draft, Certificates.pem(authority)), file);
+            DiskFiles.replace(file, Certificates.pem(authority));
             return file;
         } catch (IOException broken) {
             throw FailedException.refused(
