@@ -42,8 +42,11 @@ public enum ExtensionKind {
 
     private static <T> T inspect(PluginZip zip, Inspection<T> inspection) throws IOException, PluginRefusedException {
         var scratch = Files.createTempDirectory("moor-plugin-");
-        try (var pf4j = new SoloPf4j(ZipUnpacking.unpack(zip.file(), scratch))) {
-            return inspection.of(pf4j.index());
+        try {
+            ZipUnpacking.unpackTemporarily(zip.file(), scratch);
+            try (var pf4j = new SoloPf4j(scratch)) {
+                return inspection.of(pf4j.index());
+            }
         } finally {
             DiskFiles.deleteTree(scratch);
         }

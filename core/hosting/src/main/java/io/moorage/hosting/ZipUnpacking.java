@@ -48,6 +48,12 @@ public final class ZipUnpacking {
         }
     }
 
+    /** Unpacks into an empty directory that the caller deletes again, so nothing is synced. */
+    static void unpackTemporarily(Path zip, Path directory) throws IOException, PluginRefusedException {
+        checkSize(zip);
+        new ZipUnpacking(BYTES_MAX).copy(zip, directory);
+    }
+
     static void checkSize(Path zip) throws IOException, PluginRefusedException {
         if (Files.size(zip) > ZIP_BYTES_MAX) {
             throw new PluginRefusedException(
