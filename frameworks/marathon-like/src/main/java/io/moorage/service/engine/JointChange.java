@@ -39,7 +39,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Function;
-import java.util.function.IntPredicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
@@ -61,9 +60,9 @@ final class JointChange {
     private final AddressPolicy addresses;
     private final ChangeSet changes;
     private final VersionHistory history;
+    private final ServicePorts servicePorts;
     private final Set<AppId> listed = new HashSet<>();
     private final Set<Role> roles = new TreeSet<>(Role.BY_TREE);
-    private final Set<Integer> addedPorts = new HashSet<>();
 
     private Optional<Refusal> shrink = Optional.empty();
     private Optional<Refusal> refusal = Optional.empty();
@@ -72,7 +71,6 @@ final class JointChange {
     private boolean rollback;
     private boolean wipe;
     private int groups;
-    private int portCursor = ServicePorts.FIRST;
     private int apps;
     private int chars;
 
@@ -86,6 +84,7 @@ final class JointChange {
         groups = state.groups(GroupPath.ROOT).size();
         changes = new ChangeSet(state, turn);
         history = new VersionHistory(state);
+        servicePorts = new ServicePorts(state);
     }
 
     /** Marks the change as a rollback, which has no canaries. Call this first. */
@@ -174,9 +173,9 @@ final class JointChange {
         if (refusal.isPresent()) {
             return this;
         }
-        var assigned = assignPorts(given, before);
+        var assigned = servicePorts.assign(given, before);
         if (assigned.isEmpty()) {
-            refuse(noPort());
+            refuse(ServicePorts.exhausted());
         } else if (current.isEmpty()) {
             apps++;
             add(assigned.get(), Action.StartApplication, false, at -> App.created(assigned.get(), at));
@@ -389,26 +388,8 @@ final class JointChange {
         return new Result.Ok<>(new Change(same ? Collections.max(unchanged) : changes.version(), id, created));
     }
 
-    /** Takes the ports of apps that are being removed only if no others are free. */
-    private Optional<AppDefinition> assignPorts(AppDefinition given, Optional<AppDefinition> before) {
-        var ownPorts = before.map(app -> app.networking().servicePorts()).orElse(List.of());
-        IntPredicate used = port ->
-                addedPorts.contains(port) || state.servicePortUses(port) > Collections.frequency(ownPorts, port);
-        int from = ownPorts.isEmpty() ? firstFreePort() : ServicePorts.FIRST;
-        return ServicePorts.assign(given, before, used.or(port -> state.isKeptForUndo(port, given.id())), from)
-                .or(() -> ServicePorts.assign(given, before, used, from));
-    }
-
-    /** Continues the previous search, so that a request with many apps scans the used ports once. */
-    private int firstFreePort() {
-        while (addedPorts.contains(portCursor) || state.servicePortUses(portCursor) > 0) {
-            portCursor++;
-        }
-        return portCursor;
-    }
-
     private void add(AppDefinition app, Action action, boolean unproven, Function<Instant, App> inVersion) {
-        addedPorts.addAll(app.networking().servicePorts());
+        servicePorts.add(app);
         if (!listed.add(app.id())) {
             refuse(Refusal.of(Kind.INVALID, "App '%s' is listed twice. Remove the duplicate.".formatted(app.id())));
         }
@@ -450,13 +431,6 @@ final class JointChange {
         return Refusal.of(
                 Kind.INVALID,
                 "Cannot change %s at once (limit %d). Split the change into smaller requests.".formatted(what, max));
-    }
-
-    private static Refusal noPort() {
-        return Refusals.invalidObject(
-                "/portDefinitions",
-                "All service ports from %d to %d are in use. Specify a port explicitly."
-                        .formatted(ServicePorts.FIRST, ServicePorts.LAST));
     }
 
     private static Refusal locked(Collection<Deployment> locking) {

@@ -1,21 +1,60 @@
 package io.moorage.service.engine;
 
+import io.moorage.framework.model.Refusal;
 import io.moorage.service.model.AppDefinition;
 import io.moorage.service.model.Networking;
+import io.moorage.service.model.Refusals;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.IntPredicate;
 
-/** Gives each port without a service port one of its own; an app keeps those that it had. */
+/** Assigns service ports to the apps of one change. An app keeps the ports that it had. */
 final class ServicePorts {
     static final int FIRST = 10_000;
     static final int LAST = 20_000;
 
-    private ServicePorts() {}
+    private final ServiceState state;
+    private final Set<Integer> added = new HashSet<>();
+    private int cursor = FIRST;
 
-    /** Returns empty if all ports are taken. The search for a free one starts at {@code from}. */
-    static Optional<AppDefinition> assign(
+    ServicePorts(ServiceState state) {
+        this.state = state;
+    }
+
+    static Refusal exhausted() {
+        return Refusals.invalidObject(
+                "/portDefinitions",
+                "All service ports from %d to %d are in use. Specify a port explicitly.".formatted(FIRST, LAST));
+    }
+
+    /** Marks the ports of an app of this change as used. */
+    void add(AppDefinition app) {
+        added.addAll(app.networking().servicePorts());
+    }
+
+    /** Returns empty if all ports are used. Takes the ports of apps that are being removed only if no others are free. */
+    Optional<AppDefinition> assign(AppDefinition given, Optional<AppDefinition> before) {
+        var ownPorts = before.map(app -> app.networking().servicePorts()).orElse(List.of());
+        IntPredicate used =
+                port -> added.contains(port) || state.servicePortUses(port) > Collections.frequency(ownPorts, port);
+        int from = ownPorts.isEmpty() ? firstFree() : FIRST;
+        return assign(given, before, used.or(port -> state.isKeptForUndo(port, given.id())), from)
+                .or(() -> assign(given, before, used, from));
+    }
+
+    /** Continues the previous search, so that a request with many apps scans the used ports once. */
+    private int firstFree() {
+        while (added.contains(cursor) || state.servicePortUses(cursor) > 0) {
+            cursor++;
+        }
+        return cursor;
+    }
+
+    private static Optional<AppDefinition> assign(
             AppDefinition wanted, Optional<AppDefinition> before, IntPredicate usedByOthers, int from) {
         var networking = wanted.networking();
         if (!networking.servicePorts().contains(0)) {
