@@ -26,7 +26,6 @@ final class ExplanationCheck {
     private final SimWorld world;
     private final Map<Claimant, Integer> expected = new HashMap<>();
     private long askedThrough = NEVER;
-    private Instant askedAt = Instant.MIN;
     private boolean asking;
     private int cycles;
 
@@ -42,7 +41,6 @@ final class ExplanationCheck {
             return; // The planner may go first, and change what is free.
         }
         asking = true;
-        askedAt = now;
         expected.clear();
         for (var framework : current.released().live().frameworks().keySet()) {
             world.reach("command Explain");
@@ -70,7 +68,14 @@ final class ExplanationCheck {
         }
     }
 
-    /** The cycle's turn is the first after the answers. A cycle without offers has no turn, so later offers are ignored. */
+    /** A cycle without offers has no turn. If that was predicted, the next turn is not the cycle's. */
+    void cycleWasEmpty() {
+        if (expected.values().stream().allMatch(count -> count == 0)) {
+            askedThrough = NEVER;
+        }
+    }
+
+    /** The cycle's turn is the first after the answers. */
     void released(Turn turn) {
         if (asking) {
             askedThrough = turn.number();
@@ -83,8 +88,7 @@ final class ExplanationCheck {
         }
         var made = new HashMap<Claimant, Integer>(); // agents, of which some may be offered in slices
         turn.changes().stream()
-                .filter(change ->
-                        change instanceof OffersMade offers && offers.madeAt().equals(askedAt))
+                .filter(OffersMade.class::isInstance)
                 .flatMap(change -> ((OffersMade) change).columns().stream())
                 .forEach(column -> made.merge(column.claimant(), regularAgents(column), Integer::sum));
         expected.values().removeIf(count -> count == 0);

@@ -632,7 +632,9 @@ public final class SimMaster {
     private void makeOffers(Leadership current) {
         allocation.look(current); // what the cycle itself changed is looked at before the next
         explanations.ask(current, world.wallClock());
-        current.makeOffers(world.wallClock());
+        if (!current.makeOffers(world.wallClock())) {
+            explanations.cycleWasEmpty();
+        }
     }
 
     private void wake() {
