@@ -7,7 +7,7 @@ import java.util.stream.Stream;
 
 /** Submits arrays, revocable arrays, gangs and workflows, with the promises of {@link SoakJobs}. */
 final class SoakBatch implements SoakActivity {
-    private static final int SIZE = 3;
+    static final int SIZE = 3;
     private static final List<String> SHAPES = List.of("array", "gang", "workflow", "revocable");
 
     private final SoakJobs jobs;

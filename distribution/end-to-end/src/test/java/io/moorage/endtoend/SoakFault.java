@@ -32,9 +32,11 @@ enum SoakFault {
      *
      * @param hosts the agents whose tasks may be replaced
      * @param requests whether requests through the proxy may fail
+     * @param launches whether a launch may be lost on its way to an agent
      */
-    record Damage(Set<TestHost> hosts, boolean requests) {
-        static final Damage NONE = new Damage(Set.of(), false);
+    record Damage(Set<TestHost> hosts, boolean requests, boolean launches) {
+        static final Damage NONE = new Damage(Set.of(), false, false);
+        static final Damage LAUNCHES = new Damage(Set.of(), false, true);
     }
 
     boolean affectsLeader() {
@@ -57,7 +59,10 @@ enum SoakFault {
             }
             case PAUSE_LEADER -> pause(cluster.server(leader));
             case ISOLATE_LEADER -> isolate(cluster, leader);
-            case KILL_STANDBY -> crash(List.of(cluster.server(standby)));
+            case KILL_STANDBY -> {
+                crash(List.of(cluster.server(standby)));
+                yield Damage.NONE;
+            }
             case KILL_ALL_MASTERS ->
                 crash(cluster.masters().stream().map(cluster::server).toList());
             case KILL_AGENT -> crash(List.of(cluster.server(agent)));
@@ -68,17 +73,17 @@ enum SoakFault {
                 Keepers.endBelow(agent.home());
                 cluster.docker(agent).killContainers();
                 startLater(List.of(cluster.server(agent)));
-                yield new Damage(Set.of(agent), true);
+                yield new Damage(Set.of(agent), true, true);
             }
             case DRAIN_AGENT -> {
                 var output = cluster.operator().output("moor drain %s --deadline 60s".formatted(agent.name()));
                 assertThat(output).contains(agent.name());
                 cluster.operator().output("moor reactivate " + agent.name());
-                yield new Damage(Set.of(agent), false);
+                yield new Damage(Set.of(agent), false, true);
             }
             case KILL_PROXY -> {
                 crash(List.of(cluster.proxy()));
-                yield new Damage(Set.of(), true);
+                yield new Damage(Set.of(), true, false);
             }
         };
     }
@@ -95,20 +100,20 @@ enum SoakFault {
         for (var process : processes) {
             process.startAgain();
         }
-        return Damage.NONE;
+        return Damage.LAUNCHES;
     }
 
     private static Damage pause(MoorProcess process) throws IOException, InterruptedException {
         process.signal("STOP");
         Thread.sleep(HOLD);
         process.signal("CONT");
-        return Damage.NONE;
+        return Damage.LAUNCHES;
     }
 
     private static Damage isolate(MultiHostCluster cluster, TestHost host) throws IOException, InterruptedException {
         cluster.isolate(host);
         Thread.sleep(HOLD);
         cluster.heal();
-        return Damage.NONE;
+        return Damage.LAUNCHES;
     }
 }

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
 
 /** The batch jobs of a {@link SoakActivity}. Each accepted job must succeed, and repeat only what a fault interrupted. */
 final class SoakJobs {
@@ -53,6 +54,9 @@ final class SoakJobs {
                                 || run.key().contains("--first/")
                                 || host.address().equals(run.address())))
                 .forEach(interrupted::add);
+        if (damage.launches()) {
+            interrupted.addAll(partialGangs(runs));
+        }
         // An eviction repeats a task without a fault. A job that is not due yet is checked in the next round.
         assertThat(log.repeats(run -> interrupted.contains(run) || mayBeEvicted(run)))
                 .as("tasks that ran twice")
@@ -65,6 +69,18 @@ final class SoakJobs {
         });
         finished += due.size();
         return due.keySet();
+    }
+
+    /** Returns the runs of each launch of a gang in which a member has not run. A task's ID has the form JOB.TAG.INDEX.LAUNCH. */
+    private List<RunLog.Run> partialGangs(List<RunLog.Run> runs) {
+        return runs.stream()
+                .filter(run -> run.key().startsWith("gang") && !finishedKeys.contains(run.key()))
+                .collect(Collectors.groupingBy(run -> run.task().replaceFirst("[.]\\d+([.]\\d+)$", "$1")))
+                .values()
+                .stream()
+                .filter(members -> members.size() < SoakBatch.SIZE)
+                .flatMap(List::stream)
+                .toList();
     }
 
     private boolean mayBeEvicted(RunLog.Run run) {

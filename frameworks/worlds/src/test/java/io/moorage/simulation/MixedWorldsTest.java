@@ -102,7 +102,7 @@ class MixedWorldsTest {
         "29094, other frameworks fill every machine of a pool",
         "54396, the clock is stepped while a create call may still take effect",
         "70457, an agent returns while its framework is disconnected",
-        "75706, offers follow an offer cycle that made none"
+        "85884, offers follow an offer cycle that made none"
     })
     @Tag("full")
     @Tag("simulation")
