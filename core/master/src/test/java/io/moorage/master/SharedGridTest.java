@@ -68,6 +68,11 @@ class SharedGridTest {
             var standbys = masters.standbys().stream().map(masters::at).toList();
             standbys.forEach(SharedGridTest::awaitFollowing);
             assertThat(leader.json("/moorage/v1/grid").getInteger("members")).isEqualTo(3);
+            // A write during a join can wait 3 s for its backup, and a standby that lags so long closes its streams.
+            Await.eventually(
+                    "the grid has every turn",
+                    () -> leader.json("/moorage/v1/grid").getInteger("lagTurns") == 0);
+            standbys.forEach(SharedGridTest::awaitFollowing);
 
             // when a client writes to the leader, then it reads and streams that write from a standby
             var events = stream(standbys.getFirst());
