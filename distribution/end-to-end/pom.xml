@@ -41,6 +41,19 @@
       <type>pom</type>
       <scope>test</scope>
     </dependency>
+    <dependency>
+      <groupId>io.moorage</groupId>
+      <artifactId>moorage-example-crew</artifactId>
+      <version>${project.version}</version>
+      <type>pom</type>
+      <scope>test</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
     <!-- Not on the class path either: its target folder goes into the image of the tests with containers. -->
     <dependency>
       <groupId>io.moorage</groupId>

@@ -18,10 +18,23 @@
       <artifactId>jackson-databind</artifactId>
       <scope>test</scope>
     </dependency>
-    <!-- Not on the class path: this only builds the jar that the tests start. -->
+    <!-- Not on the class path: these only build the jars that the tests start. -->
     <dependency>
       <groupId>io.moorage</groupId>
       <artifactId>moorage-launcher</artifactId>
+      <version>${project.version}</version>
+      <type>pom</type>
+      <scope>test</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
+    <dependency>
+      <groupId>io.moorage</groupId>
+      <artifactId>moorage-spark</artifactId>
       <version>${project.version}</version>
       <type>pom</type>
       <scope>test</scope>
