@@ -200,14 +200,13 @@ final class MasterFeatures {
         resources.registry().start(image, context.loop().registryListener());
     }
 
-    /** Starts the plugins, the loop and the HTTP server, and returns the operations that it serves. */
+    /** Starts the plugins, the HTTP server and the loop, and returns the operations that it serves. */
     List<Operation<?, ?>> listen(ProcessLog log) throws IOException {
         var vertx = context.vertx();
         var http = config.http();
         var trust = resources.trust();
         loadPlugins();
         allocator.ifPresent(AllocatorHost::start);
-        context.loop().start();
         vertx.setPeriodic(TOKEN_CHECK_MILLIS, timer -> context.gate().endExpired());
         secrets.startReencryption(vertx, context.loop(), trust.isPresent());
 
@@ -220,6 +219,8 @@ final class MasterFeatures {
                         "%s:%d".formatted(http.localHost(), port),
                         trust.isPresent() ? resources.data().writeAuthority(trust.get()) : "");
         publication.ifPresent(node -> node.listening(port));
+        // Only now, because a leader gives its plugins the address that it listens on.
+        context.loop().start();
         replication.start(ready);
         vertx.setPeriodic(WARM_UP_MILLIS, this::warmUpIfStandby);
         return router.operations();
@@ -302,7 +303,7 @@ final class MasterFeatures {
         host.callProviders(providers, providerZips);
         allocator.ifPresent(host::allocates);
         config.plugins().schedulers().forEach(host::register);
-        host.reachedAt(config.http().hostname(), () -> port == 0 ? config.http().port() : port);
+        host.reachedAt(config.http().hostname(), this::port);
         host.describeMaster(
                 resources.scheme(), config.limits().engine().allocation().domain());
         host.load();
