@@ -29,7 +29,7 @@ final class EnginesScheduler extends BundledScheduler {
 
     EnginesScheduler(Start start, FrameworkInfo framework) {
         super("engines");
-        clusters = new Clusters(start.state());
+        clusters = new Clusters(correctedState(start, Clusters.TIMES));
         controller = new Controller(clusters, framework, HomeRegion.of(start));
     }
 

@@ -8,6 +8,7 @@ import io.moorage.api.StatusSource;
 import io.moorage.api.TaskState;
 import io.moorage.api.TaskStatus;
 import io.moorage.api.scheduler.Response;
+import io.moorage.api.scheduler.SchedulerFactory;
 import io.moorage.testkit.SchedulerHost;
 import io.moorage.testkit.SimTask;
 import java.util.List;
@@ -25,9 +26,14 @@ final class EngineHost {
                'worker': {'count': 2, 'scalable': true, 'after': ['head'], 'demandFrom': 'head', 'stop': 'leave'}},
              'endpoints': {'rpc': '{{HEAD_IP}}:{{HEAD_PORT_RPC}}'}, 'hints': {'Submit': 'moor exec {{HEAD_TASK}}'}}""";
 
-    final SchedulerHost host = new SchedulerHost(new EnginesSchedulerFactory(), 1);
+    final SchedulerHost host;
 
     EngineHost() {
+        this(new EnginesSchedulerFactory());
+    }
+
+    EngineHost(SchedulerFactory factory) {
+        host = new SchedulerHost(factory, 1);
         host.addAgent("a", 4);
         host.addAgent("b", 4);
     }

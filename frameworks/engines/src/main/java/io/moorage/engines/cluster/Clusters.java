@@ -7,6 +7,7 @@ import io.moorage.engines.model.ClusterSpec;
 import io.moorage.engines.model.Component;
 import io.moorage.engines.template.Supervisor;
 import io.moorage.workload.Turn;
+import io.moorage.workload.clock.StoredTime;
 import io.moorage.workload.json.Dialect;
 import io.moorage.workload.json.Problems;
 import io.moorage.workload.launch.RoleUse;
@@ -30,6 +31,11 @@ import java.util.stream.Stream;
 
 /** The plugin's durable state. It tracks which clusters have changed, so that a turn plans only those. */
 public final class Clusters implements VolumeOwner {
+    /** The stored times that a step of the clock must move. */
+    public static final List<StoredTime> TIMES = List.of(
+            StoredTime.past("task/", "/fields/since"),
+            new StoredTime("component/", "/fields/failure/backoff/notBefore", record -> TaskUpdates.BACKOFF.max()));
+
     private final StateStore store;
     private final StateTable<Cluster> clusters;
     private final StateTable<ComponentHistory> histories;

@@ -20,7 +20,7 @@ import java.util.Optional;
  */
 record TaskUpdates(Clusters clusters) implements InstanceListener<Instance> {
     private static final int ATTEMPTS_MAX = 3;
-    private static final BackoffPolicy BACKOFF = new BackoffPolicy(Duration.ofSeconds(1), 2, Duration.ofMinutes(1));
+    static final BackoffPolicy BACKOFF = new BackoffPolicy(Duration.ofSeconds(1), 2, Duration.ofMinutes(1));
 
     @Override
     public void reached(Turn turn, Instance task, TaskStatus status) {
