@@ -86,6 +86,17 @@ final class ReconciliationTest {
     }
 
     @Test
+    void shouldApplyAShorterJoinTimeoutToAMachineThatIsStarting() {
+        pools.waiting = 1;
+        pools.start("'max': 1, 'joinTimeoutSeconds': 600");
+        pools.run(70);
+        assertThat(pools.deletes).isEmpty();
+        pools.start("'max': 1, 'joinTimeoutSeconds': 60");
+        pools.run(10);
+        assertThat(pools.deletes).containsExactly(pools.creates.getFirst().machineId());
+    }
+
+    @Test
     void shouldAdoptUnknownMachinesThatJoinedAndTerminateOthersOnlyAfterACompleteSurvey() {
         pools.complete = false;
         pools.waiting = 1;
