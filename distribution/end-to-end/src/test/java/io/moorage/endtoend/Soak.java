@@ -81,8 +81,15 @@ final class Soak {
                 new SoakLevels(cluster.watched(), cluster.hosts().operator(), directory.resolve("histograms"), factor);
         repeat(levels::sample, Collections.max(List.of(length.dividedBy(SAMPLES), SAMPLES_APART_MIN)));
         var deck = new ArrayDeque<SoakFault>();
-        while (Instant.now().isBefore(end) || !levels.hasEnoughSamples()) {
-            runRound(draw(deck, faults), 1, 1);
+        try {
+            while (Instant.now().isBefore(end) || !levels.hasEnoughSamples()) {
+                runRound(draw(deck, faults), 1, 1);
+            }
+        } catch (Exception | AssertionError e) {
+            if (levels.hasEnoughSamples()) {
+                levels.report();
+            }
+            throw e;
         }
         return levels.report();
     }

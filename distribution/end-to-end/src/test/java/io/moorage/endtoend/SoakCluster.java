@@ -17,7 +17,7 @@ final class SoakCluster {
     private static final int SANDBOX_SECONDS = 60;
 
     private static final String RETENTION = "-Dmoorage.history.maxTasks=100 -Dmoorage.registry.snapshotBytes=262144"
-            + " -Djavax.net.ssl.sessionCacheSize=100";
+            + " -Dmoorage.history.maxTaskRoles=1000 -Djavax.net.ssl.sessionCacheSize=100";
 
     private final Path directory;
     private final MultiHostCluster hosts;

@@ -7,7 +7,7 @@ import java.util.Optional;
 
 /** The roles of recent tasks, which authorize a tenant's events and logs after a task has left the state. */
 final class TaskRoles {
-    static final int TASKS_MAX = 100_000;
+    static final int TASKS_MAX = Math.max(1, Integer.getInteger("moorage.history.maxTaskRoles", 100_000));
     /** Tasks in {@code *} rarely belong to a tenant, so they get little memory and displace no others. */
     static final int DEFAULT_ROLE_TASKS_MAX = 2_000;
 
