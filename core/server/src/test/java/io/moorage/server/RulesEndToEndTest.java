@@ -4,8 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.moorage.cli.client.Json;
-import io.moorage.cli.client.LocalMasters;
-import io.moorage.cli.client.MasterAddress;
 import io.moorage.testing.LocalCluster;
 import java.io.IOException;
 import java.net.URI;
@@ -68,7 +66,7 @@ class RulesEndToEndTest {
         assertThat(operator.send(CRON.replace("ID", "old") + ",'role':'blue'}")).startsWith("204");
         assertThat(blue.send(STORED.replace("ID", "red-old"))).startsWith("20");
         awaitRunning("red_old.", 1);
-        var leader = leader();
+        var leader = new MasterTrio(operator).awaitLeader();
 
         // when
         Files.writeString(file, "{\"roles\": {\n\"blue\": {\"user\": []}}}");
@@ -100,7 +98,7 @@ class RulesEndToEndTest {
         leader.destroyForcibly();
         // Until then, the list of masters can still describe the old term.
         leader.onExit().join();
-        assertThat(leader().pid()).isNotEqualTo(leader.pid());
+        assertThat(new MasterTrio(operator).awaitLeader().pid()).isNotEqualTo(leader.pid());
         up.await("the plugins run", () -> operator.moor("doctor").output().contains("'/red/old'"));
         assertThat(moor("rules")).contains("Version 1", "policy.json");
         assertThat(moor("rules", "show", "launch-policy")).contains("id_prefixes");
@@ -157,33 +155,9 @@ class RulesEndToEndTest {
         assertThat(tasks().toString()).doesNotContain("TASK_ERROR");
     }
 
-    private ProcessHandle leader() throws Exception {
-        up.await(
-                "two masters are on standby",
-                () -> operator.moor("masters", "-o", "json").output().split("STANDS_BY", -1).length == 3);
-        var address = leaderAddress();
-        var local = new LocalMasters(up.data());
-        int index = local.read().stream().map(MasterAddress::authority).toList().indexOf(address);
-        return ProcessHandle.of(
-                        Long.parseLong(Files.readString(local.directory(index).resolve("master.pid"))
-                                .strip()))
-                .orElseThrow();
-    }
-
-    private String leaderAddress() throws Exception {
-        return Json.read(operator.moor("masters", "-o", "json").output())
-                .path("masters")
-                .valueStream()
-                .filter(master -> master.path("state").asText().equals("LEADS"))
-                .findFirst()
-                .orElseThrow()
-                .path("address")
-                .asText();
-    }
-
     private JsonNode tasks() throws Exception {
-        var response =
-                operator.send(operator.request("GET /tasks").uri(URI.create("http://" + leaderAddress() + "/tasks")));
+        var response = operator.send(operator.request("GET /tasks")
+                .uri(URI.create("http://" + new MasterTrio(operator).leaderAddress() + "/tasks")));
         return Json.read(response.startsWith("200") ? response.substring(4) : "{}");
     }
 }

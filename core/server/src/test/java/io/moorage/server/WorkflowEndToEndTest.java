@@ -6,8 +6,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.moorage.api.TaskFiles;
 import io.moorage.cli.Terminal;
 import io.moorage.cli.client.Json;
-import io.moorage.cli.client.LocalMasters;
-import io.moorage.cli.client.MasterAddress;
 import io.moorage.testing.LocalCluster;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -55,7 +53,7 @@ class WorkflowEndToEndTest {
     })
     void shouldRunAnExampleThroughTheDeathOfTheLeader(String example, String middle, String last, String output)
             throws Exception {
-        var leader = leader();
+        var leader = new MasterTrio(operator).awaitLeader();
         var run = inBackground("run", "../../examples/%s.yaml".formatted(example));
         up.await(
                 "the middle step runs",
@@ -73,7 +71,7 @@ class WorkflowEndToEndTest {
 
     @Test
     void shouldStreamOneCommandThroughTheDeathOfTheLeader() throws Exception {
-        var leader = leader();
+        var leader = new MasterTrio(operator).awaitLeader();
         var run = inBackground(
                 "batch",
                 "run",
@@ -179,27 +177,6 @@ class WorkflowEndToEndTest {
                 () -> Json.read(moor("batch", "status", id, "-o", "json")).has("endedAt"));
         operator.moor("reactivate", producer);
         assertThat(moor("batch", "status", id)).startsWith(id + ": succeeded");
-    }
-
-    /** Waits until a master that an earlier test killed is back. */
-    private static ProcessHandle leader() throws Exception {
-        up.await(
-                "two masters are on standby",
-                () -> operator.moor("masters", "-o", "json").output().split("STANDS_BY", -1).length == 3);
-        var address = operator.json("/moorage/v1/masters")
-                .path("masters")
-                .valueStream()
-                .filter(master -> master.path("state").asText().equals("LEADS"))
-                .findFirst()
-                .orElseThrow()
-                .path("address")
-                .asText();
-        var local = new LocalMasters(up.data());
-        int index = local.read().stream().map(MasterAddress::authority).toList().indexOf(address);
-        return ProcessHandle.of(
-                        Long.parseLong(Files.readString(local.directory(index).resolve("master.pid"))
-                                .strip()))
-                .orElseThrow();
     }
 
     private static CompletableFuture<Terminal.Result> inBackground(String... arguments) {
