@@ -131,6 +131,17 @@
     <errorprone.version>2.50.0</errorprone.version>
     <nullaway.version>0.14.3</nullaway.version>
     <palantir-java-format.version>2.103.0</palantir-java-format.version>
+    <!-- The most expensive checks for libraries and annotations that no module uses. -->
+    <errorprone.unusedChecks>
+      -Xep:ASTHelpersSuggestions:OFF -Xep:AsyncCallableReturnsNull:OFF -Xep:AsyncFunctionReturnsNull:OFF
+      -Xep:AutoValueSubclassLeaked:OFF -Xep:ChainedAssertionLosesContext:OFF -Xep:CompileTimeConstant:OFF
+      -Xep:DirectInvocationOnMock:OFF -Xep:FloatingPointAssertionWithinEpsilon:OFF -Xep:FloggerArgumentToString:OFF
+      -Xep:FloggerFormatString:OFF -Xep:ForOverride:OFF -Xep:FutureTransformAsync:OFF -Xep:GuardedBy:OFF -Xep:Immutable:OFF
+      -Xep:JUnit3TestNotRun:OFF -Xep:JodaPlusMinusLong:OFF -Xep:JodaToSelf:OFF -Xep:JodaWithDurationAddedLong:OFF
+      -Xep:MemoizeConstantVisitorStateLookups:OFF -Xep:MisformattedTestData:OFF -Xep:MislabeledAndroidString:OFF
+      -Xep:MockNotUsedInProduction:OFF -Xep:PrivateSecurityContractProtoAccess:OFF -Xep:RestrictedApi:OFF -Xep:RuleNotRun:OFF
+      -Xep:RxReturnValueIgnored:OFF -Xep:TruthAssertExpected:OFF -Xep:TruthIncompatibleType:OFF
+    </errorprone.unusedChecks>
 
     <!-- JUnit tags and test tiers: docs/extend/development.md. -->
     <moorage.test.excludedGroups>full</moorage.test.excludedGroups>
@@ -670,7 +681,7 @@
                 <arg>--should-stop=ifError=FLOW</arg>
                 <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
                 <arg>-Xlint:all,-processing,-serial,-options,-classfile,-exports</arg>
-                <arg>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -Xep:NullAway:ERROR -XepOpt:NullAway:AnnotatedPackages=io.moorage -XepOpt:NullAway:TreatGeneratedAsUnannotated=true -XepExcludedPaths:.*/target/generated.*</arg>
+                <arg>-Xplugin:ErrorProne ${errorprone.unusedChecks} -XepDisableWarningsInGeneratedCode -Xep:NullAway:ERROR -XepOpt:NullAway:AnnotatedPackages=io.moorage -XepOpt:NullAway:TreatGeneratedAsUnannotated=true -XepExcludedPaths:.*/target/generated.*</arg>
               </compilerArgs>
               <annotationProcessorPaths>
                 <path>
@@ -696,7 +707,7 @@
                     <arg>10000</arg>
                     <arg>--should-stop=ifError=FLOW</arg>
                     <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
-                    <arg>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -Xep:NullAway:OFF</arg>
+                    <arg>-Xplugin:ErrorProne ${errorprone.unusedChecks} -XepDisableWarningsInGeneratedCode -Xep:NullAway:OFF</arg>
                   </compilerArgs>
                 </configuration>
               </execution>
