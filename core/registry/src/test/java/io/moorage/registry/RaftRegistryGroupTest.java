@@ -21,6 +21,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.stream.Stream;
+import org.apache.ratis.grpc.metrics.GrpcServerMetrics;
+import org.apache.ratis.metrics.MetricRegistries;
+import org.apache.ratis.protocol.RaftGroupId;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -196,6 +199,52 @@ class RaftRegistryGroupTest {
         var next = leader(without(without(lives, leader), follower));
         next.append("after");
         assertThat(next.image.size()).isEqualTo(commands + 1);
+    }
+
+    @Test
+    @Tag("full")
+    @Tag("faults")
+    void shouldSendASnapshotOnlyOnceAStoppedFollowerIsBackAndLeaveItsMembershipAlone() throws Exception {
+        // given
+        var group = beginAll();
+        var leader = leader(group);
+        var follower = without(group, leader).getFirst();
+        var name = members.get(group.indexOf(follower)).name();
+        leader.append("first");
+        Await.until("the command is applied", () -> follower.image.size() == 1);
+        follower.close();
+        var membership = folder.resolve(name).resolve(clusterId.value()).resolve("current/raft-meta.conf");
+        var stored = Files.readAllBytes(membership);
+        Await.until(
+                "the follower is silent",
+                () -> leader.registry.status().silences().get(name).toMillis() > RaftSettings.ELECTION_MILLIS_MIN);
+
+        // when: large commands fill a segment, which is purged
+        for (int i = 0; i < SNAPSHOT_ENTRIES + 5; i++) {
+            leader.append("x".repeat(500_000));
+        }
+        long retries = count(GrpcServerMetrics.RATIS_GRPC_METRICS_REQUEST_RETRY_COUNT);
+        Await.until(
+                "the leader has tried the follower again",
+                () -> count(GrpcServerMetrics.RATIS_GRPC_METRICS_REQUEST_RETRY_COUNT) > retries + 8);
+        long sentWhileStopped = count(GrpcServerMetrics.RATIS_GRPC_INSTALL_SNAPSHOT_COUNT);
+        var back = begin(name);
+        Await.until("the member has caught up", () -> back.image.size() == leader.image.size());
+
+        // then
+        assertThat(sentWhileStopped).isZero();
+        assertThat(count(GrpcServerMetrics.RATIS_GRPC_INSTALL_SNAPSHOT_COUNT)).isPositive();
+        // Ratis stores a snapshot's membership without its term.
+        assertThat(membership).hasBinaryContent(stored);
+    }
+
+    /** Sums one of Ratis' counters over this group. */
+    private long count(String counter) {
+        var group = RaftGroupId.valueOf(UUID.fromString(clusterId.value())).toString();
+        return MetricRegistries.global().getMetricRegistries().stream()
+                .filter(metrics -> metrics.getMetricRegistryInfo().getPrefix().contains(group))
+                .mapToLong(metrics -> metrics.counter(counter).getCount())
+                .sum();
     }
 
     @Test

@@ -5,24 +5,27 @@ import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
+import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
 import org.apache.ratis.server.RaftServer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Passes requests with log entries to a Ratis server one at a time. A follower that resumes after a pause reads several
- * streams at once. Ratis 3.3 can then queue their entries out of order, and fails every later append until it restarts.
- * Heartbeats do not wait, and nobody waits for the disk.
+ * Passes other members' requests to a Ratis server, snapshot chunks through the {@link MembershipGuard}.
+ *
+ * <p>Requests with log entries pass one at a time. A follower that resumes after a pause reads several streams at once.
+ * Ratis 3.3 can then queue their entries out of order, and fails every later append until it restarts. Heartbeats do not
+ * wait, and nobody waits for the disk.
  */
-final class SerialAppends implements InvocationHandler {
+final class InboundRequests implements InvocationHandler {
     private final RaftServer server;
 
-    private SerialAppends(RaftServer server) {
+    private InboundRequests(RaftServer server) {
         this.server = server;
     }
 
     static RaftServer around(RaftServer server) {
         return (RaftServer) Proxy.newProxyInstance(
-                RaftServer.class.getClassLoader(), new Class<?>[] {RaftServer.class}, new SerialAppends(server));
+                RaftServer.class.getClassLoader(), new Class<?>[] {RaftServer.class}, new InboundRequests(server));
     }
 
     @Override
@@ -34,6 +37,9 @@ final class SerialAppends implements InvocationHandler {
                 synchronized (this) {
                     return method.invoke(server, arguments);
                 }
+            }
+            if (arguments != null && arguments[0] instanceof InstallSnapshotRequestProto chunk) {
+                return method.invoke(server, MembershipGuard.filter(chunk, server));
             }
             return method.invoke(server, arguments);
         } catch (InvocationTargetException thrown) {

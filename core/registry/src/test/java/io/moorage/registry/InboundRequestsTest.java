@@ -16,7 +16,7 @@ import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.server.RaftServer;
 import org.junit.jupiter.api.Test;
 
-class SerialAppendsTest {
+class InboundRequestsTest {
 
     @Test
     void shouldHoldEntriesButNotHeartbeatsWhileOtherEntriesAreQueued() throws Exception {
@@ -53,7 +53,7 @@ class SerialAppendsTest {
     }
 
     private static RaftServer serial(InvocationHandler server) {
-        return SerialAppends.around((RaftServer)
+        return InboundRequests.around((RaftServer)
                 Proxy.newProxyInstance(RaftServer.class.getClassLoader(), new Class<?>[] {RaftServer.class}, server));
     }
 
