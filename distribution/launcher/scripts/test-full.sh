@@ -4,8 +4,8 @@
 # shellcheck source=distribution/launcher/scripts/test-state.sh
 . "$root/distribution/launcher/scripts/test-state.sh"
 
-# These two mostly wait or use one core, and each needs a core of its own. They run side by side, one class of each at a time.
-SIDE_BY_SIDE="soak vm"
+# Each class of these suites needs the whole machine.
+ONE_AT_A_TIME="soak vm"
 # The exit code of record_results if the code has changed, also if that change was undone later.
 CODE_CHANGED=99
 
@@ -45,15 +45,15 @@ record_crashes() {
     while read -r suite class; do record "$suite" "$class" result 1 1 0; done
 }
 
-# Runs Maven for the suites in $step, and sets code to its exit code. Failing tests do not stop Maven; the journal has them.
+# Runs Maven for the suite in $step, and sets code to its exit code. Failing tests do not stop Maven; the journal has them.
 run_step_with() {
-  local suite first_line
+  local first_line
   [ -z "$seeds" ] || set -- "-Dmoorage.simulation.seeds=$seeds" "$@"
   first_line=$(($(wc -l <"$state/journal") + 1))
-  for suite in $step; do record "$suite" - maven; done
-  say "moor: running $step (log: ${state#"$root"/}/${step// /-}.log)."
+  record "$step" - maven
+  say "moor: running $step (log: ${state#"$root"/}/$step.log)."
   code=0
-  maven -Dmaven.test.failure.ignore "$@" 2>&1 </dev/null | tee "$root/.build/test.log" | tee -a "$state/${step// /-}.log" |
+  maven -Dmaven.test.failure.ignore "$@" 2>&1 </dev/null | tee "$root/.build/test.log" | tee -a "$state/$step.log" |
     record_results || code=$?
   if [ "$code" -ge 128 ]; then
     say "moor: the test run was interrupted. Run the same command to resume it."
@@ -90,28 +90,27 @@ run_default_tier() {
   record default "$ANALYSIS" result 1 $((code != 0)) 0
 }
 
-run_suites() {
-  local parallelism=(-DforkCount=2)
-  case " $SIDE_BY_SIDE " in *" $step "*) parallelism=(-T2 -DforkCount=1) ;; esac
-  run_step_with "${parallelism[@]}" -Dmoorage.skipAnalysis -Dmoorage.test.full=true -Dmoorage.test.jit= \
+run_suite() {
+  local forks=2
+  case " $ONE_AT_A_TIME " in *" $step "*) forks=1 ;; esac
+  run_step_with "-DforkCount=$forks" -Dmoorage.skipAnalysis -Dmoorage.test.full=true -Dmoorage.test.jit= \
     -Dmoorage.test.excludedGroups= "-Dgroups=${SUITES// /,}" "-Dtest=$(pending_list 3)" -Dsurefire.failIfNoSpecifiedTests=false \
     -pl "$(pending_list 2)" -am package
 }
 
-# Runs the pending classes of the suites in $1. A suite that lacks a tool stays pending, so that nothing is skipped.
+# Runs the pending classes of suite $1. A suite that lacks a tool stays pending, so that nothing is skipped.
 run_step() {
-  local step='' suite module pending code left_out reasons
+  local step=$1 suite=$1 module pending code left_out reasons
   hash_documents
-  for suite in $1; do
-    pending=$(classes_in "$suite" pending)
-    [ -n "$pending" ] || continue
-    if [ "$suite" = default ]; then module=; else module=$(pending_list 2 | tr , ' '); fi
-    meet_needs
-    if [ -z "$left_out" ]; then step="$step${step:+ }$suite"; else unmet="$unmet  $suite:"$'\n'$reasons; fi
-  done
-  [ -n "$step" ] || return 0
   pending=$(classes_in "$step" pending)
-  if [ "$step" = default ]; then run_default_tier; else run_suites; fi
+  [ -n "$pending" ] || return 0
+  if [ "$step" = default ]; then module=; else module=$(pending_list 2 | tr , ' '); fi
+  meet_needs
+  if [ -n "$left_out" ]; then
+    unmet="$unmet  $step:"$'\n'$reasons
+    return 0
+  fi
+  if [ "$step" = default ]; then run_default_tier; else run_suite; fi
   # Maven failed although every class has a result, for example because a JVM crashed as it exited. That must not look green.
   if [ "$code" != 0 ] && [ -z "$(classes_in "$step" 'pending|failed')" ]; then
     tail -n 1 "$state/journal" | { read -r suite class _ && record "$suite" "$class" result 1 1 0; }
@@ -119,16 +118,14 @@ run_step() {
 }
 
 run_selected_suites() {
-  local suite class together=''
+  local suite class
   if [ -n "$rerun" ]; then
     hash_documents
     classes_in "$suites" failed | while read -r suite _ class _; do record "$suite" "$class" rerun; done
   fi
   for suite in default $SUITES; do
-    case " $suites " in *" $suite "*) ;; *) continue ;; esac
-    case " $SIDE_BY_SIDE " in *" $suite "*) together="$together $suite" ;; *) run_step "$suite" ;; esac
+    case " $suites " in *" $suite "*) run_step "$suite" ;; esac
   done
-  run_step "$together"
 }
 
 run_full() {

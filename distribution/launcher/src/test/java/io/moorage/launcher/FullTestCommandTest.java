@@ -76,7 +76,8 @@ class FullTestCommandTest {
                 .satisfiesExactly(
                         call -> assertThat(call).contains(" verify").doesNotContain("skipAnalysis"),
                         call -> assertThat(call).contains("-Dtest=a.FirstTest,a.SecondTest ", "-pl core/cli "),
-                        call -> assertThat(call).contains("-T2 -DforkCount=1", "-Dtest=a.GuestTest,a.SoakTest "));
+                        call -> assertThat(call).contains("-DforkCount=1", "-Dtest=a.SoakTest "),
+                        call -> assertThat(call).contains("-DforkCount=1", "-Dtest=a.GuestTest "));
 
         moor.write("README.md", "changed\n");
         var afterDocument = run(Map.of());
