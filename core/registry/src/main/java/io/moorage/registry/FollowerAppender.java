@@ -6,6 +6,7 @@ import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.leader.FollowerInfo;
 import org.apache.ratis.server.leader.LeaderState;
+import org.apache.ratis.server.raftlog.RaftLog;
 import org.apache.ratis.server.raftlog.RaftLogIOException;
 import org.apache.ratis.statemachine.SnapshotInfo;
 import org.jspecify.annotations.Nullable;
@@ -43,13 +44,22 @@ final class FollowerAppender extends GrpcLogAppender {
     @Override
     public @Nullable AppendEntriesRequestProto newAppendEntriesRequest(long callId, boolean heartbeat)
             throws RaftLogIOException {
-        return super.newAppendEntriesRequest(callId, heartbeat || awaitsSnapshot);
+        if (!awaitsSnapshot) {
+            return super.newAppendEntriesRequest(callId, heartbeat);
+        }
+        if (getHeartbeatWaitTimeMs() > 0) {
+            return null;
+        }
+        // Otherwise the follower would apply entry 0, and could store that first membership over the snapshot's.
+        return super.newAppendEntriesRequest(callId, true).toBuilder()
+                .setLeaderCommit(RaftLog.INVALID_LOG_INDEX)
+                .build();
     }
 
     /** Without this, the appender would not wait between those heartbeats. */
     @Override
     public long getWaitTimeMs() {
-        return awaitsSnapshot ? RaftSettings.HEARTBEAT_MILLIS : super.getWaitTimeMs();
+        return awaitsSnapshot ? Math.max(1, getHeartbeatWaitTimeMs()) : super.getWaitTimeMs();
     }
 
     /**

@@ -39,7 +39,7 @@ final class InboundRequests implements InvocationHandler {
                 }
             }
             if (arguments != null && arguments[0] instanceof InstallSnapshotRequestProto chunk) {
-                return method.invoke(server, MembershipGuard.filter(chunk, server));
+                return MembershipGuard.install(chunk, server);
             }
             return method.invoke(server, arguments);
         } catch (InvocationTargetException thrown) {

@@ -1,6 +1,7 @@
 package io.moorage.registry;
 
 import java.io.IOException;
+import org.apache.ratis.proto.RaftProtos.InstallSnapshotReplyProto;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.raftlog.LogProtoUtils;
@@ -15,20 +16,27 @@ import org.apache.ratis.util.ProtoUtils;
 final class MembershipGuard {
     private MembershipGuard() {}
 
-    /** Returns the chunk without its membership if the follower has stored the same one, or if the sender is deposed. */
-    static InstallSnapshotRequestProto filter(InstallSnapshotRequestProto chunk, RaftServer server) throws IOException {
-        if (!chunk.hasLastRaftConfigurationLogEntryProto()) {
-            return chunk;
-        }
+    /** Installs the chunk, but not its membership if the follower has the same one or the sender is deposed. */
+    static InstallSnapshotReplyProto install(InstallSnapshotRequestProto chunk, RaftServer server) throws IOException {
         var division = server.getDivision(
                 ProtoUtils.toRaftGroupId(chunk.getServerRequest().getRaftGroupId()));
-        var sent = LogProtoUtils.toRaftConfiguration(chunk.getLastRaftConfigurationLogEntryProto());
-        // A membership that is only in the log would be lost when the snapshot replaces the log.
-        boolean stored = sent.equals(division.getRaftConf())
-                && division.getRaftStorage() instanceof RaftStorageImpl storage
-                && sent.equals(storage.readRaftConfiguration());
-        return stored || chunk.getLeaderTerm() < division.getInfo().getCurrentTerm()
-                ? chunk.toBuilder().clearLastRaftConfigurationLogEntryProto().build()
-                : chunk;
+        var withoutMembership =
+                chunk.toBuilder().clearLastRaftConfigurationLogEntryProto().build();
+        if (!chunk.hasLastRaftConfigurationLogEntryProto()
+                || chunk.getLeaderTerm() < division.getInfo().getCurrentTerm()) {
+            return server.installSnapshot(withoutMembership);
+        }
+        var entry = chunk.getLastRaftConfigurationLogEntryProto();
+        var sent = LogProtoUtils.toRaftConfiguration(entry);
+        if (!sent.equals(division.getRaftConf())) {
+            return server.installSnapshot(chunk);
+        }
+        var reply = server.installSnapshot(withoutMembership);
+        // The membership may be only in the log, which the snapshot replaces.
+        var storage = (RaftStorageImpl) division.getRaftStorage();
+        if (!sent.equals(storage.readRaftConfiguration())) {
+            storage.writeRaftConfiguration(entry);
+        }
+        return reply;
     }
 }
