@@ -17,6 +17,7 @@ import java.util.concurrent.locks.LockSupport;
 record ConfinedProcess(ProcessHandle handle) {
     private static final Duration START_MAX = Duration.ofSeconds(10);
     private static final Duration POLL = Duration.ofMillis(20);
+    private static final Duration EXEC_POLL = Duration.ofMillis(1);
 
     /** Finds the process at or below the keeper's child. Waits while only wrappers run. */
     static ConfinedProcess below(long pid) throws IOException {
@@ -63,13 +64,27 @@ record ConfinedProcess(ProcessHandle handle) {
     /** Returns its initial environment, which includes what isolators added. */
     Map<String, String> environment() throws IOException {
         var environment = new TreeMap<String, String>();
-        for (var entry : strings("environ")) {
+        for (var entry : environmentEntries()) {
             int equals = entry.indexOf('=');
             if (equals > 0) {
                 environment.put(entry.substring(0, equals), entry.substring(equals + 1));
             }
         }
         return environment;
+    }
+
+    /** During an exec, the kernel shows no command line, and an empty or partial environment. */
+    private List<String> environmentEntries() throws IOException {
+        long deadline = System.nanoTime() + START_MAX.toNanos();
+        while (handle.isAlive() && System.nanoTime() - deadline < 0) {
+            var argv = strings("cmdline");
+            var entries = strings("environ");
+            if (!argv.isEmpty() && argv.equals(strings("cmdline")) && entries.equals(strings("environ"))) {
+                return entries;
+            }
+            LockSupport.parkNanos(EXEC_POLL.toNanos());
+        }
+        throw new IOException("the task's command is not running");
     }
 
     Path directory() {
