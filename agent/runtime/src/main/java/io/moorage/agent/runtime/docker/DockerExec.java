@@ -31,8 +31,9 @@ final class DockerExec implements ExecProcess {
     private static final int SIGKILL = 9;
     private static final Duration STATE_MAX = Duration.ofSeconds(30);
     private static final Duration POLL = Duration.ofMillis(20);
-    private static final String SIGNAL_MARKED =
-            "cd /proc; for p in [0-9]*; do case $(cat $p/environ) in *\"$1\"*) kill -$2 $p;; esac; done";
+    /** An empty environment is read again, because a process that is calling exec shows none. */
+    private static final String SIGNAL_MARKED = "cd /proc; for p in [0-9]*; do e=$(cat $p/environ); "
+            + "case ${e:-$(cat $p/environ)} in *\"$1\"*) kill -$2 $p;; esac; done";
 
     private final DockerEngine engine;
     private final String name;

@@ -3,21 +3,17 @@ package io.moorage.agent.runtime.process;
 import io.moorage.agent.runtime.HandedOver;
 import io.moorage.agent.runtime.isolation.ShellEntry;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.concurrent.locks.LockSupport;
 
 /** The first process of a task that has passed through all command wrappers, and so has all of its restrictions. */
 record ConfinedProcess(ProcessHandle handle) {
     private static final Duration START_MAX = Duration.ofSeconds(10);
     private static final Duration POLL = Duration.ofMillis(20);
-    private static final Duration EXEC_POLL = Duration.ofMillis(1);
 
     /** Finds the process at or below the keeper's child. Waits while only wrappers run. */
     static ConfinedProcess below(long pid) throws IOException {
@@ -42,57 +38,34 @@ record ConfinedProcess(ProcessHandle handle) {
 
     /** Wrappers and their children still have the task's variables in the packed form of {@code HandedOver}. */
     boolean pastWrappers() {
+        return Invocation.of(handle.pid(), POLL)
+                .filter(started -> started.argv().indexOf("enter-cgroup") != 3
+                        && started.entries().stream().noneMatch(entry -> entry.startsWith(HandedOver.CARRIER))
+                        && joinedCgroups(started)
+                        && handle.isAlive())
+                .isPresent();
+    }
+
+    private boolean joinedCgroups(Invocation started) {
+        var script = started.environment().get(ShellEntry.VARIABLE);
         try {
-            var argv = strings("cmdline");
-            return !argv.isEmpty()
-                    && argv.indexOf("enter-cgroup") != 3
-                    && strings("environ").stream().noneMatch(entry -> entry.startsWith(HandedOver.CARRIER))
-                    && joinedCgroups()
-                    && argv.equals(strings("cmdline"))
-                    && handle.isAlive();
+            return script == null
+                    || ShellEntry.finished(
+                            script, Files.readAllLines(directory().resolve("cgroup")));
         } catch (IOException exited) {
             return false;
         }
     }
 
-    private boolean joinedCgroups() throws IOException {
-        var script = environment().get(ShellEntry.VARIABLE);
-        return script == null
-                || ShellEntry.finished(script, Files.readAllLines(directory().resolve("cgroup")));
-    }
-
     /** Returns its initial environment, which includes what isolators added. */
     Map<String, String> environment() throws IOException {
-        var environment = new TreeMap<String, String>();
-        for (var entry : environmentEntries()) {
-            int equals = entry.indexOf('=');
-            if (equals > 0) {
-                environment.put(entry.substring(0, equals), entry.substring(equals + 1));
-            }
-        }
-        return environment;
-    }
-
-    /** During an exec, the kernel shows no command line, and an empty or partial environment. */
-    private List<String> environmentEntries() throws IOException {
-        long deadline = System.nanoTime() + START_MAX.toNanos();
-        while (handle.isAlive() && System.nanoTime() - deadline < 0) {
-            var argv = strings("cmdline");
-            var entries = strings("environ");
-            if (!argv.isEmpty() && argv.equals(strings("cmdline")) && entries.equals(strings("environ"))) {
-                return entries;
-            }
-            LockSupport.parkNanos(EXEC_POLL.toNanos());
-        }
-        throw new IOException("the task's command is not running");
+        return Invocation.of(handle.pid(), START_MAX)
+                .filter(started -> handle.isAlive())
+                .orElseThrow(() -> new IOException("the task's command is not running"))
+                .environment();
     }
 
     Path directory() {
         return Path.of("/proc/" + handle.pid());
-    }
-
-    List<String> strings(String file) throws IOException {
-        var text = new String(Files.readAllBytes(directory().resolve(file)), StandardCharsets.UTF_8);
-        return text.isEmpty() ? List.of() : List.of(text.split("\0", -1));
     }
 }

@@ -54,7 +54,7 @@ final class MainProcess {
 
     /** True for the command's shell and its subshells, until they call exec. */
     private static boolean isShell(ConfinedProcess process) throws IOException {
-        var argv = process.strings("cmdline");
+        var argv = Invocation.strings(process.directory().resolve("cmdline"));
         return argv.size() > 2 && argv.subList(0, 2).equals(List.of("/bin/sh", "-c"));
     }
 

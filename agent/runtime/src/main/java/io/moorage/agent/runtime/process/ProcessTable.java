@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -20,6 +21,8 @@ import org.slf4j.LoggerFactory;
 final class ProcessTable {
     private static final Logger LOG = LoggerFactory.getLogger(ProcessTable.class);
     private static final Path PROC = Path.of("/proc");
+    /** How long one process that is calling exec may delay the snapshot. */
+    private static final Duration EXEC_MAX = Duration.ofMillis(500);
 
     /** One process. Its handle includes the start time, so it never signals a later process with the same pid. */
     record Entry(ProcessHandle handle, long parent, long session) {}
@@ -39,7 +42,7 @@ final class ProcessTable {
             for (var directory : directories) {
                 long pid = Long.parseLong(directory.getFileName().toString());
                 if (pid > 1 && pid != self) {
-                    entry(pid).ifPresent(entry -> table.add(entry, token(directory, variable)));
+                    entry(pid).ifPresent(entry -> table.add(entry, token(pid, variable)));
                 }
             }
         } catch (IOException e) {
@@ -87,11 +90,14 @@ final class ProcessTable {
         byToken.computeIfAbsent(token, key -> new ArrayList<>()).add(entry);
     }
 
-    private static String token(Path directory, String variable) {
-        var environment = "\0" + text(directory.resolve("environ")) + "\0";
-        var prefix = "\0" + variable + "=";
-        int at = environment.indexOf(prefix);
-        return at < 0 ? "" : environment.substring(at + prefix.length(), environment.indexOf('\0', at + 1));
+    private static String token(long pid, String variable) {
+        var prefix = variable + "=";
+        return Invocation.of(pid, EXEC_MAX).stream()
+                .flatMap(started -> started.entries().stream())
+                .filter(entry -> entry.startsWith(prefix))
+                .map(entry -> entry.substring(prefix.length()))
+                .findFirst()
+                .orElse("");
     }
 
     private static String text(Path file) {

@@ -1,0 +1,55 @@
+package io.moorage.agent.runtime.process;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Set;
+import java.util.UUID;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** Readers of a process that keeps calling exec. */
+class InvocationTest {
+    private final String seat = UUID.randomUUID().toString();
+    private Process process;
+
+    @BeforeEach
+    void start() throws Exception {
+
+        var script = "exec /bin/sh -c \"$0\" \"$0\" $(($1 + 1))";
+        var builder = new ProcessBuilder("/bin/sh", "-c", script, script, "0");
+        builder.environment().put("SEAT", seat);
+        process = builder.start();
+    }
+
+    @AfterEach
+    void stop() throws Exception {
+        process.destroyForcibly().waitFor();
+    }
+
+    @Test
+    void shouldReadTheWholeEnvironment() throws Exception {
+        var confined = new ConfinedProcess(process.toHandle());
+        for (int read = 0; read < 200; read++) {
+            assertThat(confined.environment().get("SEAT")).isEqualTo(seat);
+        }
+    }
+
+    @Test
+    void shouldFindTheProcessByItsTokenInEveryScan() {
+        for (int scan = 0; scan < 50; scan++) {
+            assertThat(ProcessTable.read("SEAT").find(Set.of(seat), Set.of(), List.of()))
+                    .extracting(ProcessTable.Entry::handle)
+                    .containsExactly(process.toHandle());
+        }
+    }
+
+    @Test
+    void shouldNotWaitForAProcessThatHasExited() throws Exception {
+        stop();
+
+        assertThat(Invocation.of(process.pid(), Duration.ofDays(1))).isEmpty();
+    }
+}
