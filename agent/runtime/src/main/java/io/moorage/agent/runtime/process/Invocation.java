@@ -14,10 +14,12 @@ import java.util.concurrent.locks.LockSupport;
 /** The arguments and the initial environment of a process, as {@code /proc} shows them. */
 record Invocation(List<String> argv, List<String> entries) {
     private static final Duration POLL = Duration.ofMillis(1);
+    /** Field 26 of {@code stat} in proc(5), counted from the end of the name, which may contain spaces. */
+    private static final int START_CODE = 23;
 
     /**
-     * Reads both. During an exec, the kernel shows no command line and an empty or partial environment, so this reads until
-     * two results agree. Empty for a process that has exited or may not be inspected, for a kernel thread, and on timeout.
+     * Reads both. During an exec, either can be empty or partial, so this reads until two results agree. Empty for a
+     * process that has exited or may not be inspected, for a kernel thread, and on timeout.
      */
     static Optional<Invocation> of(long pid, Duration timeout) {
         var directory = Path.of("/proc/" + pid);
@@ -25,7 +27,7 @@ record Invocation(List<String> argv, List<String> entries) {
         try {
             while (true) {
                 var first = read(directory);
-                if (!first.argv().isEmpty() && first.equals(read(directory))) {
+                if (!first.argv().isEmpty() && execFinished(directory) && first.equals(read(directory))) {
                     return Optional.of(first);
                 }
                 // Zombies and kernel threads have no executable.
@@ -48,6 +50,13 @@ record Invocation(List<String> argv, List<String> entries) {
             }
         }
         return environment;
+    }
+
+    /** An exec sets {@code startcode} after the environment, which tells an unfinished environment from an empty one. */
+    private static boolean execFinished(Path directory) throws IOException {
+        var stat = Files.readString(directory.resolve("stat"), StandardCharsets.ISO_8859_1);
+        var fields = stat.substring(stat.lastIndexOf(')') + 1).strip().split(" ", -1);
+        return fields.length > START_CODE && !fields[START_CODE].equals("0");
     }
 
     private static Invocation read(Path directory) throws IOException {

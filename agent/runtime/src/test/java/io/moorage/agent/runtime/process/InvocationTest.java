@@ -6,6 +6,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import java.util.UUID;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -21,6 +22,8 @@ class InvocationTest {
         var script = "exec /bin/sh -c \"$0\" \"$0\" $(($1 + 1))";
         var builder = new ProcessBuilder("/bin/sh", "-c", script, script, "0");
         builder.environment().put("SEAT", seat);
+        // Each variable lengthens the time in which the kernel shows the arguments but no environment.
+        IntStream.range(0, 1000).forEach(i -> builder.environment().put("V" + i, "x"));
         process = builder.start();
     }
 
@@ -44,6 +47,16 @@ class InvocationTest {
                     .extracting(ProcessTable.Entry::handle)
                     .containsExactly(process.toHandle());
         }
+    }
+
+    @Test
+    void shouldAcceptAnEmptyEnvironment() throws Exception {
+        stop();
+        var builder = new ProcessBuilder("/bin/cat");
+        builder.environment().clear();
+        process = builder.start();
+
+        assertThat(new ConfinedProcess(process.toHandle()).environment()).isEmpty();
     }
 
     @Test
