@@ -5,6 +5,7 @@ import io.moorage.cli.client.Json;
 import io.moorage.cli.client.Surroundings;
 import io.moorage.cli.command.HostVersion;
 import io.moorage.cli.command.Verb;
+import io.moorage.endpoints.BuildInfo;
 import picocli.CommandLine.Command;
 
 @Command(name = "version", description = "Print the Moorage version.")
@@ -16,8 +17,15 @@ final class VersionVerb extends Verb {
     @Override
     protected ExitCode run() {
         String java = Runtime.version().toString();
-        answer(Json.object().put("moorage", HostVersion.text()).put("java", java));
+        String commit = BuildInfo.CURRENT.commit();
+        answer(Json.object()
+                .put("moorage", HostVersion.text())
+                .put("java", java)
+                .put("commit", commit));
         say("Moorage %s (Java %s)".formatted(HostVersion.text(), java));
+        if (!commit.isEmpty()) {
+            say("Built from commit %s.".formatted(commit));
+        }
         return ExitCode.OK;
     }
 }

@@ -109,6 +109,29 @@ class UpEndToEndTest {
     @Test
     @Tag("full")
     @Tag("scenarios")
+    void shouldWarnAboutTheHoldAfterARestore() throws Exception {
+        // given
+        var backup = data.resolveSibling("backup").toString();
+        var missing = data.resolveSibling("missing");
+        assertThat(up().output()).contains("Moorage is ready").doesNotContain("on hold");
+        assertThat(terminal.run("backup", missing + "/backup").errors()).contains("'" + missing + "' does not exist.");
+        assertThat(terminal.run("backup", backup).exitCode()).isZero();
+        terminal.run("down", "--purge", "--data", data.toString());
+        var restore =
+                terminal.run("restore", backup, "--data", data.resolve("master").toString());
+        assertThat(restore.exitCode()).isZero();
+
+        // when
+        var up = up();
+
+        // then
+        assertThat(up.output()).contains("Warning: The cluster is on hold after a restore");
+        assertThat(terminal.run("restore", "--confirm", "wrong").errors()).contains("its current code");
+    }
+
+    @Test
+    @Tag("full")
+    @Tag("scenarios")
     void shouldNotLeaveTasksOfAgentsBehindThatItDoesNotStart() throws Exception {
         // given
         assertThat(up("--agents", "2").exitCode()).isZero();

@@ -159,6 +159,9 @@ class ArchiveTest {
         assertThat(version.output())
                 .startsWith("Moorage ")
                 .contains(Runtime.version().toString());
+        // Only a build by the launcher knows its commit.
+        Optional.ofNullable(System.getProperty("moorage.commit"))
+                .ifPresent(commit -> assertThat(version.output()).contains("Built from commit " + commit));
         assertThat(moorage.root().getFileName().toString())
                 .isEqualTo("moorage-" + version.output().split(" ", -1)[1]);
         assertThat(help.output()).contains("Usage: moor", "up ", "describe ", "bench ");

@@ -68,7 +68,7 @@ public final class BackupVerb extends AskingVerb {
     }
 
     private static BackupManifest save(InputStream in, Path target) throws IOException {
-        var directory = target.resolveSibling(".").toRealPath();
+        var directory = target.resolveSibling("").toRealPath();
         var partial = Files.createTempFile(directory, ".backup-", ".tmp");
         try {
             try (var out = Files.newOutputStream(partial)) {

@@ -85,7 +85,9 @@ public final class RestoreVerb extends AskingVerb {
 
     private JsonNode send(ApiRequest<?, ?> request, String failure) {
         return master().send(request)
-                .orFail(failure, "Run 'moor restore --status' as an administrator.")
+                .orFail(
+                        failure,
+                        "As an administrator, run 'moor restore --status' to see the report and its current code.")
                 .json();
     }
 

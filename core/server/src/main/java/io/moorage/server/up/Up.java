@@ -21,10 +21,12 @@ import io.moorage.cli.workload.service.App;
 import io.moorage.cli.workload.service.Services;
 import io.moorage.discovery.catalog.MasterApi;
 import io.moorage.endpoints.ProcessLog;
+import io.moorage.engine.state.RestoreHold;
 import io.moorage.protocol.api.AgentApi;
 import io.moorage.server.agent.AgentMasters;
 import io.moorage.server.agent.AgentPart;
 import io.moorage.server.agent.LeftTasks;
+import io.moorage.server.backup.RestoreVerb;
 import io.moorage.server.process.HostLog;
 import io.moorage.server.tokens.OwnerToken;
 import java.io.IOException;
@@ -40,6 +42,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.stream.Stream;
 
 /** Agents in this process, and their masters. */
 public final class Up implements AutoCloseable {
@@ -80,7 +83,10 @@ public final class Up implements AutoCloseable {
         }
         awaitReady();
         recovered = String.join("\n", findRecovered(), earlier.sentence()).strip();
-        warnings = AgentRuntimes.warnings(connectedAgents());
+        warnings = Stream.concat(
+                        AgentRuntimes.warnings(connectedAgents()).stream(),
+                        RestoreVerb.isHeld(client()) ? Stream.of(RestoreHold.MESSAGE) : Stream.empty())
+                .toList();
         // First: whoever waits for 'ready' looks here next.
         current.write(surroundings);
         files.write(record(true, recovered));

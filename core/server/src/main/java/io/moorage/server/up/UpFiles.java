@@ -32,7 +32,7 @@ public record UpFiles(Path data) {
      *
      * @param ready whether it has said so
      * @param recovered what it found of an earlier life, as a sentence; empty if nothing
-     * @param warnings its agents' missing runtimes and unenforced limits
+     * @param warnings its agents' missing runtimes and unenforced limits, and a hold after a restore
      */
     public record Record(
             long pid,
