@@ -23,6 +23,7 @@ class ClientClassPathTest {
 
     /** Only commands and addresses for which the launcher uses all jars reach these. */
     private static final Set<String> WITH_ALL_JARS = Set.of(
+            "io/moorage/cli/VersionVerb",
             "io/moorage/cli/membership/ClusterVerb",
             "io/moorage/cli/migration/ImportVerb",
             "io/moorage/hosting/HostTimeZones",
@@ -32,7 +33,7 @@ class ClientClassPathTest {
     void shouldListEveryCommandOfThisModuleThatNeedsNoOtherJars() throws IOException {
         // given
         var commands = new HashSet<>(Moor.commands(Surroundings.ofThisProcess()).keySet());
-        commands.removeAll(Set.of("batch run", "cluster", "import", "help", "completion"));
+        commands.removeAll(Set.of("batch run", "cluster", "import", "version", "help", "completion"));
 
         // then
         assertThat(launcherList("CLIENT_COMMANDS")).containsExactlyInAnyOrderElementsOf(commands);
