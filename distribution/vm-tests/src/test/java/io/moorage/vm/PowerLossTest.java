@@ -18,6 +18,9 @@ import org.junit.jupiter.api.io.TempDir;
 class PowerLossTest {
     private static final VirtualMachine GUEST = new VirtualMachine(Path.of("target/power-guest"));
     private static final int ROUNDS = 3;
+    /** Of each kind and round. The guest waits for more, since the console can lack its last lines. */
+    private static final int ACKNOWLEDGED_MIN = 15;
+
     private static final String NAME = "((?:weight|secret|app)\\d+-\\d+)";
 
     @AfterAll
@@ -47,7 +50,13 @@ class PowerLossTest {
             GUEST.check("power", "check_start");
             GUEST.check("package", "after_reboot");
             var acknowledged = find("response 2\\d\\d \\S+/" + NAME + "\\r?\\n", GUEST.console());
-            assertThat(acknowledged).contains("weight" + round + "-1", "secret" + round + "-1", "app" + round + "-1");
+            // On the emulated CPU, the first request after a start can time out. It is then not acknowledged.
+            for (var kind : List.of("weight", "secret", "app")) {
+                var prefix = kind + round + "-";
+                assertThat(acknowledged)
+                        .filteredOn(name -> name.startsWith(prefix))
+                        .hasSizeGreaterThanOrEqualTo(ACKNOWLEDGED_MIN);
+            }
             assertThat(storedNames()).containsAll(acknowledged);
             assertThat(succeededTasks()).isGreaterThan(succeeded);
             assertThat(agentIds()).isEqualTo(agents);
