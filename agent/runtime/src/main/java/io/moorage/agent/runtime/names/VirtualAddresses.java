@@ -51,9 +51,9 @@ final class VirtualAddresses {
         }
     }
 
-    /** Returns the address that belongs to no service. */
+    /** Returns an address for the forwarder to listen on, which belongs to no service. Java refuses to bind 127.x.y.255. */
     String reserved() {
-        return format(base);
+        return format((base & 0xff) == 0xff ? base - 1 : base);
     }
 
     boolean isEmpty() {

@@ -84,6 +84,15 @@ class ForwarderTest {
         assertThat(greetings).containsOnly("a", "b");
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"127.200.0.255", "127.200.1.0"})
+    void shouldServeAnAddressThatLooksLikeABroadcastOrNetworkAddress(String address) throws Exception {
+        var service = new Endpoint(address, DB.port());
+        serve(service, Set.of(new Grant(new User(0), "red")), greeting("a"));
+
+        assertThat(readAll(connect(service))).isEqualTo("a");
+    }
+
     @Test
     void shouldKeepAConnectionAndItsHalfCloseWhenTheTableChanges() throws Exception {
         var server = listen("127.0.0.1", 0);
@@ -202,11 +211,15 @@ class ForwarderTest {
     }
 
     private static void serve(Set<Grant> grants, Endpoint... instances) throws Exception {
+        serve(DB, grants, instances);
+    }
+
+    private static void serve(Endpoint service, Set<Grant> grants, Endpoint... instances) throws Exception {
         var table = new ForwardingTable(
                 "127.200.0.0",
                 ProcessHandle.current().pid(),
-                Map.of(DB, List.of(instances)),
-                Map.of("red", Set.of(DB.host())),
+                Map.of(service, List.of(instances)),
+                Map.of("red", Set.of(service.host())),
                 grants);
         inside(() -> {
             forwarder.serve(table);
