@@ -97,6 +97,8 @@ final class MemberConfig {
         var endpoint = (ServerSocketEndpointConfig)
                 Objects.requireNonNull(network.getEndpointConfigs().get(EndpointQualifier.MEMBER));
         endpoint.setPublicAddress(TransportNetworking.addressOf(transport.self()));
+        // Outgoing sockets would bind to that address. On a host without IPv6, Java refuses one that ends in .255.
+        config.setProperty("hazelcast.socket.client.bind", "false");
         network.getJoin().getTcpIpConfig().setEnabled(true).setConnectionTimeoutSeconds(JOIN_SECONDS);
         // Only a fallback for HeartbeatTimeout.
         config.setProperty("hazelcast.max.no.heartbeat.seconds", "60");
