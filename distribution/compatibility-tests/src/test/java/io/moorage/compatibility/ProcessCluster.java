@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.moorage.testing.Await;
+import io.moorage.testing.Keepers;
 import io.moorage.testing.Poller;
 import io.moorage.testing.Ports;
 import java.io.IOException;
@@ -174,11 +175,8 @@ final class ProcessCluster implements AutoCloseable {
         return home.resolve("agent/keeper");
     }
 
-    Optional<ProcessHandle> keeper() throws IOException {
-        var file = keeperDirectory().resolve("keeper.pid");
-        return Files.exists(file)
-                ? ProcessHandle.of(Long.parseLong(Files.readString(file).strip()))
-                : Optional.empty();
+    Optional<ProcessHandle> keeper() {
+        return Keepers.running(keeperDirectory());
     }
 
     JsonNode get(String path) throws IOException, InterruptedException {

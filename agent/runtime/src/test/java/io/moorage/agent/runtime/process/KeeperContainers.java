@@ -11,6 +11,7 @@ import io.moorage.agent.keeper.StartRequest;
 import io.moorage.agent.runtime.isolation.CgroupIsolator;
 import io.moorage.api.containerizer.ContainerConfig;
 import io.moorage.testing.Await;
+import io.moorage.testing.Keepers;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -25,12 +26,7 @@ public final class KeeperContainers {
     private KeeperContainers() {}
 
     static Optional<ProcessHandle> keeper(Path directory) {
-        try {
-            var text = Files.readString(directory.resolve("keeper/keeper.pid")).trim();
-            return text.isEmpty() ? Optional.empty() : ProcessHandle.of(Long.parseLong(text));
-        } catch (IOException e) {
-            return Optional.empty();
-        }
+        return Keepers.running(directory.resolve("keeper"));
     }
 
     public static void end(Path directory, List<ContainerConfig> all) {
