@@ -13,10 +13,10 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Keeps a second agent off a data directory: two on one journal would destroy it. {@code agent.pid} tells people the process;
- * the lock is on {@code agent.lock}, which nobody else opens, for closing any descriptor of a file gives up the process' locks on it
+ * the lock is on {@code agent.lock}, which nothing else opens, for closing any descriptor of a file gives up the process' locks on it
  * (fcntl(2)). For the same reason agents of this very process are told apart without opening it.
  */
-final class DataLock implements AutoCloseable {
+public final class DataLock implements AutoCloseable {
     private static final Set<Path> HERE = ConcurrentHashMap.newKeySet();
 
     private final Path directory;
@@ -32,15 +32,14 @@ final class DataLock implements AutoCloseable {
      *
      * @throws IOException with a sentence if another agent uses it
      */
-    static DataLock take(Path dataDirectory) throws IOException {
+    public static synchronized DataLock take(Path dataDirectory) throws IOException {
         var directory = Files.createDirectories(dataDirectory).toRealPath();
         if (!HERE.add(directory)) {
             throw used(directory);
         }
         FileChannel channel = null;
         try {
-            channel = FileChannel.open(
-                    directory.resolve("agent.lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
+            channel = FileChannel.open(lockFile(directory), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
             FileLock lock = channel.tryLock();
             if (lock == null) {
                 throw used(directory);
@@ -51,6 +50,21 @@ final class DataLock implements AutoCloseable {
             HERE.remove(directory);
             close(channel);
             throw e;
+        }
+    }
+
+    /** Returns whether an agent uses the directory. The pid file cannot tell, because a dead agent's pid is reused. */
+    public static synchronized boolean isTaken(Path dataDirectory) {
+        try {
+            var directory = dataDirectory.toRealPath();
+            if (HERE.contains(directory)) {
+                return true;
+            }
+            try (var channel = FileChannel.open(lockFile(directory), StandardOpenOption.READ)) {
+                return channel.tryLock(0, Long.MAX_VALUE, true) == null;
+            }
+        } catch (IOException missingOrUnreadable) {
+            return false;
         }
     }
 
@@ -85,6 +99,10 @@ final class DataLock implements AutoCloseable {
         return new IOException(
                 "The data directory '%s' is in use by another agent (process %s). Stop that agent, or use a different --data directory."
                         .formatted(directory, pid));
+    }
+
+    private static Path lockFile(Path directory) {
+        return directory.resolve("agent.lock");
     }
 
     private static Path pidFile(Path directory) {

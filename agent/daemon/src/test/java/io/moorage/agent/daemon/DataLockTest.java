@@ -34,6 +34,7 @@ class DataLockTest {
 
             // then
             for (int attempt = 0; attempt < 2; attempt++) {
+                assertThat(DataLock.isTaken(directory)).isTrue();
                 assertThatThrownBy(() -> DataLock.take(directory))
                         .isInstanceOf(IOException.class)
                         .hasMessageContaining("is in use by another agent (process %d)".formatted(process.pid()));
@@ -45,6 +46,7 @@ class DataLockTest {
         }
 
         // then
+        assertThat(DataLock.isTaken(directory)).isFalse();
         DataLock.take(directory).close();
         assertThat(directory.resolve("agent.pid")).doesNotExist();
     }

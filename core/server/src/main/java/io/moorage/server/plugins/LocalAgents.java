@@ -1,5 +1,6 @@
 package io.moorage.server.plugins;
 
+import io.moorage.agent.daemon.DataLock;
 import io.moorage.agent.daemon.plugins.PluginDirectory;
 import io.moorage.agent.daemon.plugins.RequestSpool;
 import io.moorage.agent.runtime.extension.ReclaimExtensions;
@@ -37,18 +38,8 @@ public record LocalAgents(Path data, List<Path> directories) {
         return new LocalAgents(
                 data,
                 Stream.concat(Stream.of(data), ofUp.stream())
-                        .filter(LocalAgents::isRunning)
+                        .filter(DataLock::isTaken)
                         .toList());
-    }
-
-    private static boolean isRunning(Path directory) {
-        try {
-            return ProcessHandle.of(Long.parseLong(
-                            Files.readString(directory.resolve("agent.pid")).strip()))
-                    .isPresent();
-        } catch (IOException | NumberFormatException noAgent) {
-            return false;
-        }
     }
 
     /** Returns the agents that have a plugin, or may have it built in. */
@@ -103,7 +94,7 @@ public record LocalAgents(Path data, List<Path> directories) {
             var name = spool.submit(request, zip);
             try {
                 long start = System.nanoTime();
-                while (isRunning(agent) && System.nanoTime() - start < RESPONSE_TIMEOUT.toNanos()) {
+                while (DataLock.isTaken(agent) && System.nanoTime() - start < RESPONSE_TIMEOUT.toNanos()) {
                     var response = spool.response(name);
                     if (response.isPresent()) {
                         return response.get();

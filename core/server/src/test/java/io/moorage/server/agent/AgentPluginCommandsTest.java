@@ -3,23 +3,27 @@ package io.moorage.server.agent;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.moorage.agent.daemon.DataLock;
 import io.moorage.agent.daemon.plugins.AgentPlugins;
 import io.moorage.agent.daemon.plugins.RequestSpool;
 import io.moorage.agent.runtime.extension.AgentExtensions;
 import io.moorage.api.AgentPluginStatus;
 import io.moorage.api.PluginId;
 import io.moorage.cli.client.FailedException;
+import io.moorage.cli.client.Surroundings;
 import io.moorage.hosting.SettingChanges;
 import io.moorage.server.plugins.LocalAgents;
 import java.io.IOException;
 import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -28,11 +32,18 @@ class AgentPluginCommandsTest {
     @TempDir
     private Path data;
 
+    private final List<DataLock> locks = new ArrayList<>();
+
+    @AfterEach
+    void unlock() throws IOException {
+        for (var lock : locks) {
+            lock.close();
+        }
+    }
+
     private AgentPlugins agent(String name, Map<String, String> settings) throws IOException {
         var directory = Files.createDirectories(data.resolve(name));
-        Files.writeString(
-                directory.resolve("agent.pid"),
-                String.valueOf(ProcessHandle.current().pid()));
+        locks.add(DataLock.take(directory));
         var plugins = new AgentPlugins(
                 directory,
                 Map.of(new PluginId("quiet"), settings),
@@ -54,6 +65,20 @@ class AgentPluginCommandsTest {
             Files.copy(Path.of("target/test-classes", compiled), zip.getPath("classes", compiled));
         }
         return file;
+    }
+
+    @Test
+    void shouldNotFindADeadAgentWhosePidIsReused() throws Exception {
+        var surroundings = Surroundings.ofThisProcess();
+        try (var unused = DataLock.take(data)) {
+            assertThat(LocalAgents.find(Optional.of(data), surroundings).directories())
+                    .containsExactly(data);
+        }
+
+        Files.writeString(data.resolve("agent.pid"), ProcessHandle.current().pid() + "\n");
+
+        assertThat(LocalAgents.find(Optional.of(data), surroundings).directories())
+                .isEmpty();
     }
 
     @Test
