@@ -2,22 +2,25 @@ package io.moorage.agent.daemon;
 
 import java.io.IOException;
 import java.nio.channels.FileChannel;
-import java.nio.channels.FileLock;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.time.Duration;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
 
 /**
  * Keeps a second agent off a data directory: two on one journal would destroy it. {@code agent.pid} tells people the process;
- * the lock is on {@code agent.lock}, which nothing else opens, for closing any descriptor of a file gives up the process' locks on it
+ * the lock is on {@code agent.lock}, which only this class opens, for closing any descriptor of a file gives up the process' locks on it
  * (fcntl(2)). For the same reason agents of this very process are told apart without opening it.
  */
 public final class DataLock implements AutoCloseable {
     private static final Set<Path> HERE = ConcurrentHashMap.newKeySet();
+    private static final int ATTEMPTS = 20;
+    private static final Duration PAUSE = Duration.ofMillis(10);
 
     private final Path directory;
     private final FileChannel channel;
@@ -40,8 +43,7 @@ public final class DataLock implements AutoCloseable {
         FileChannel channel = null;
         try {
             channel = FileChannel.open(lockFile(directory), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
-            FileLock lock = channel.tryLock();
-            if (lock == null) {
+            if (!lock(channel)) {
                 throw used(directory);
             }
             writePid(directory);
@@ -51,6 +53,17 @@ public final class DataLock implements AutoCloseable {
             close(channel);
             throw e;
         }
+    }
+
+    /** Tries several times, because {@link #isTaken} in another process holds the lock for a moment. */
+    private static boolean lock(FileChannel channel) throws IOException {
+        for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
+            if (channel.tryLock() != null) {
+                return true;
+            }
+            LockSupport.parkNanos(PAUSE.toNanos());
+        }
+        return false;
     }
 
     /** Returns whether an agent uses the directory. The pid file cannot tell, because a dead agent's pid is reused. */
