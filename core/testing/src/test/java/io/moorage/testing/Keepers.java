@@ -45,7 +45,7 @@ public final class Keepers {
             return Files.isSameFile(Path.of("/proc", pid, "cwd"), directory)
                     ? ProcessHandle.of(Long.parseLong(pid))
                     : Optional.empty();
-        } catch (IOException notRunning) {
+        } catch (IOException | IllegalArgumentException notRunning) {
             return Optional.empty();
         }
     }

@@ -15,7 +15,9 @@ import io.moorage.master.MasterConfig;
 import io.moorage.master.RunningMaster;
 import io.moorage.master.TestFramework;
 import io.moorage.testing.Await;
+import io.moorage.testing.Keepers;
 import io.moorage.testing.MoorProcess;
+import io.moorage.testing.Processes;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -90,7 +92,9 @@ class TwoLevelSchedulingTest {
     @AfterEach
     void end() throws Exception {
         for (int task = 1; task <= 4; task++) {
-            process("task-" + task).ifPresent(ProcessHandle::destroyForcibly);
+            process("task-" + task)
+                    .filter(process -> Processes.worksBelow(home, process))
+                    .ifPresent(ProcessHandle::destroyForcibly);
         }
         agent.stop();
         keeper().ifPresent(ProcessHandle::destroyForcibly);
@@ -256,8 +260,8 @@ class TwoLevelSchedulingTest {
         return written(home.resolve(taskId + ".pid"));
     }
 
-    private Optional<ProcessHandle> keeper() throws IOException {
-        return written(home.resolve("a/keeper/keeper.pid"));
+    private Optional<ProcessHandle> keeper() {
+        return Keepers.running(home.resolve("a/keeper"));
     }
 
     private static Optional<ProcessHandle> written(Path pidFile) throws IOException {
