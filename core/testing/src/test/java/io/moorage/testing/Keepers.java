@@ -27,7 +27,7 @@ public final class Keepers {
                 return FileVisitResult.CONTINUE;
             }
 
-            /** Tasks and Docker engines that still run may delete files during the walk. */
+            // Tasks and Docker engines that still run may delete files during the walk.
             @Override
             public FileVisitResult visitFileFailed(Path file, IOException error) throws IOException {
                 if (error instanceof NoSuchFileException) {
