@@ -27,17 +27,31 @@ final class OpenAnswers {
                 return open.isEmpty() ? null : open;
             });
             if (!valid.test(token)) {
-                byToken.getOrDefault(token, Set.of()).forEach(OpenAnswers::end);
+                byToken.getOrDefault(token, Set.of()).stream()
+                        .filter(context -> !awaitsResultOfChange(context))
+                        .forEach(OpenAnswers::end);
             }
         }
+    }
+
+    /** Closing would not stop the change, which may be this token's revocation. The caller would only miss the result. */
+    private static boolean awaitsResultOfChange(RoutingContext context) {
+        return !Gate.reads(context)
+                && context.request().isEnded()
+                && !context.response().headWritten();
     }
 
     static boolean over(HttpServerResponse response) {
         return response.ended() || response.closed();
     }
 
+    /** Closes the connection, unless the response is complete by then and the connection may carry another request. */
     static void end(RoutingContext context) {
         var connection = context.request().connection();
-        context.vertx().runOnContext(nothing -> connection.close());
+        context.vertx().runOnContext(nothing -> {
+            if (!over(context.response())) {
+                connection.close();
+            }
+        });
     }
 }
