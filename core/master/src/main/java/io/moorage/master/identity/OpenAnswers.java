@@ -22,10 +22,12 @@ final class OpenAnswers {
     /** Forgets what is over, too: a response has room for one listener, and that is its route's. */
     void endUnless(Predicate<String> valid) {
         for (var token : byToken.keySet()) {
-            byToken.computeIfPresent(token, (id, open) -> {
-                open.removeIf(context -> over(context.response()));
-                return open.isEmpty() ? null : open;
-            });
+            // Outside the map's lock: this takes a connection's lock, whose holder may be calling opened().
+            var contexts = byToken.get(token);
+            if (contexts != null) {
+                contexts.removeIf(context -> over(context.response()));
+            }
+            byToken.computeIfPresent(token, (id, open) -> open.isEmpty() ? null : open);
             if (!valid.test(token)) {
                 byToken.getOrDefault(token, Set.of()).stream()
                         .filter(context -> !awaitsResultOfChange(context))

@@ -33,6 +33,14 @@ class OpenAnswersTest {
     }
 
     @Test
+    void shouldDeliverTheResultOfAChangeWithoutABody() throws IOException {
+        var logout = POST.replace("Content-Length: 2", "Content-Length: 0");
+
+        assertThat(exchange(logout, context -> vertx.runOnContext(nothing -> revokeThenRespond(context))))
+                .endsWith("result");
+    }
+
+    @Test
     void shouldCloseAChangeThatIsStillBeingSent() throws IOException {
         assertThat(exchange(POST + "{", this::revokeThenRespond)).isEmpty();
     }
