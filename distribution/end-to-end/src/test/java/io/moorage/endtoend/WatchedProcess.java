@@ -16,10 +16,19 @@ import java.util.stream.Stream;
 record WatchedProcess(String name, long pid, Path data) {
     private static final Pattern TOTAL = Pattern.compile("(?m)^Total +\\d+ +(\\d+)$");
 
-    /** Collects the garbage, and returns the live objects by class. */
+    /**
+     * Collects the garbage, and returns the live objects by class. That pauses the JVM, on a busy machine for longer than
+     * an election timeout, so the threads that do the work get the highest priority meanwhile. The other threads keep
+     * theirs, because the processes that they start would inherit it.
+     */
     String histogram(TestHost shell) {
-        return shell.output("%s/bin/jcmd -J-XX:TieredStopAtLevel=1 -J-XX:+UseSerialGC %d GC.class_histogram"
-                .formatted(System.getProperty("java.home"), pid));
+        return shell.output("""
+                pid=%d
+                collectors() { grep -lsE '^(VM Thread|GC Thread#)' /proc/$pid/task/*/comm | cut -d/ -f5; }
+                renice --priority -20 --pid $(collectors) >/dev/null
+                %s/bin/jcmd -J-XX:TieredStopAtLevel=1 -J-XX:+UseSerialGC $pid GC.class_histogram
+                renice --priority 0 --pid $(collectors) >/dev/null
+                """.formatted(pid, System.getProperty("java.home")));
     }
 
     static long liveKib(String histogram) {
