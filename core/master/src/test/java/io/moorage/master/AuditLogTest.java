@@ -1,17 +1,25 @@
 package io.moorage.master;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.moorage.api.Resources;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.platform.commons.support.ReflectionSupport;
 
 /** What operators change is written down with how it ended, and goes on after a restart. */
 class AuditLogTest {
@@ -74,6 +82,42 @@ class AuditLogTest {
             // then
             assertThat(lines()).hasSize(6);
             said(lines().get(5), "DELETE", "/quota/eng", 200);
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"PUT, /weights/eng, 400", "POST, /no-such-path, 404", "POST, /weights, 405", "POST, /logout, 409"})
+    void shouldRejectARequestOnlyOnceItsLineIsWritten(String method, String path, int status) throws Exception {
+        try (var master = RunningMaster.start(data, Map.of())) {
+            // given a writer that is busy
+            var resources = (MasterResources)
+                    ReflectionSupport.tryToReadFieldValue(Master.class.getDeclaredField("resources"), master.master)
+                            .get();
+            var busy = new CountDownLatch(1);
+            var release = new CountDownLatch(1);
+            resources.vertx().createSharedWorkerExecutor("audit-log").executeBlocking(() -> {
+                busy.countDown();
+                return release.await(1, TimeUnit.MINUTES);
+            });
+            assertThat(busy.await(1, TimeUnit.MINUTES)).isTrue();
+
+            // when
+            var response = RunningMaster.HTTP.sendAsync(
+                    HttpRequest.newBuilder(master.uri("/moorage/v1" + path))
+                            .method(method, HttpRequest.BodyPublishers.ofString("{\"wait\": 1}"))
+                            .build(),
+                    HttpResponse.BodyHandlers.discarding());
+
+            // then
+            try {
+                assertThatThrownBy(() -> response.get(300, TimeUnit.MILLISECONDS))
+                        .isInstanceOf(TimeoutException.class);
+            } finally {
+                release.countDown();
+            }
+            assertThat(response.get(1, TimeUnit.MINUTES).statusCode()).isEqualTo(status);
+            assertThat(lines()).hasSize(1);
+            said(lines().getFirst(), method, path, status);
         }
     }
 }

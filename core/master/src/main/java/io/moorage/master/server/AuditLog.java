@@ -85,9 +85,14 @@ public final class AuditLog implements AutoCloseable {
     /** From here on the request has a line, for it asks for a change. */
     public void owe(RoutingContext context) {
         context.put(OWED, this);
-        // What is answered at once, such as a body that is too large or a path that is not there.
+        // What is answered at once, such as a body that is too large.
         context.addHeadersEndHandler(
                 nothing -> written(context, context.response().getStatusCode()));
+    }
+
+    /** Returns whether the request needs a line that is not written yet. */
+    static boolean isOwed(RoutingContext context) {
+        return context.get(OWED) != null;
     }
 
     /** Writes no line for the request. */

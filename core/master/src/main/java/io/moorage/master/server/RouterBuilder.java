@@ -4,6 +4,7 @@ import io.moorage.master.server.Routes.Route;
 import io.moorage.protocol.Operation;
 import io.moorage.protocol.Permission;
 import io.moorage.protocol.StandbyMode;
+import io.vertx.core.Handler;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.ext.web.Router;
 import io.vertx.ext.web.RoutingContext;
@@ -12,6 +13,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -30,6 +32,15 @@ public final class RouterBuilder {
     private final Routes routes;
     private final RequestPipeline pipeline;
     private final Router router;
+    private final Map<Integer, Handler<RoutingContext>> errorHandlers = Map.of(
+            400,
+            context -> fail(context, 400, "The request is malformed."),
+            404,
+            this::notFound,
+            405,
+            context -> fail(context, 405, "Method not allowed for this path."),
+            500,
+            RouterBuilder::failed);
 
     /** Mounts the features. Vert.x tries paths in order, so the feature with the most requests should come first. */
     public RouterBuilder(MasterContext master, Standby standby, List<Feature> features) {
@@ -46,6 +57,7 @@ public final class RouterBuilder {
 
     /** Throws {@link IllegalStateException} if an included route has no operation. */
     public Router build(HttpConfig config) throws IOException {
+        router.route().failureHandler(this::failAudited);
         router.head()
                 .handler(context ->
                         context.reroute(HttpMethod.GET, context.request().uri()));
@@ -64,10 +76,7 @@ public final class RouterBuilder {
         byPattern.forEach((pattern, ofPath) -> addPath(ofPath, byPattern.getOrDefault(pattern + "/*", List.of())));
         routes.inclusions.forEach(this::include);
         UNKNOWN_PATHS.forEach(route -> addPath(List.of(route), List.of()));
-        router.errorHandler(400, context -> fail(context, 400, "The request is malformed."));
-        router.errorHandler(404, this::notFound);
-        router.errorHandler(405, context -> fail(context, 405, "Method not allowed for this path."));
-        router.errorHandler(500, RouterBuilder::failed);
+        errorHandlers.forEach(router::errorHandler);
         return router;
     }
 
@@ -149,13 +158,24 @@ public final class RouterBuilder {
         }
     }
 
-    /** An error handler must respond before it returns, or Vert.x does. */
-    private static void fail(RoutingContext context, int status, String message) {
-        AuditLog.message(context, message);
-        if (status == 503) {
-            Answers.later(context.response(), message);
+    /**
+     * Handles the failure of a request whose response must wait for the audit log. An error handler cannot do that: it
+     * must respond before it returns, or Vert.x does.
+     */
+    private void failAudited(RoutingContext context) {
+        var handler = errorHandlers.get(context.statusCode());
+        if (handler != null && AuditLog.isOwed(context)) {
+            handler.handle(context);
         } else {
-            Answers.message(context.response(), status, message);
+            context.next();
+        }
+    }
+
+    private static void fail(RoutingContext context, int status, String message) {
+        if (status == 503) {
+            Answers.later(context, message);
+        } else {
+            Answers.refuse(context, status, message);
         }
     }
 }

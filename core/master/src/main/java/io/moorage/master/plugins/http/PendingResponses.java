@@ -81,8 +81,8 @@ public final class PendingResponses implements RequestWatcher {
                 answerTimeout.toMillis(),
                 timer -> take(
                         id,
-                        done -> Answers.message(
-                                request.response(),
+                        done -> Answers.refuse(
+                                routing,
                                 504,
                                 "Plugin '%s' did not respond within %s.".formatted(answerer.name(), answerTimeout))));
         request.response().exceptionHandler(error -> take(id, done -> {}));
@@ -110,7 +110,7 @@ public final class PendingResponses implements RequestWatcher {
         take(
                 id,
                 entry -> Answers.later(
-                        entry.request.response(),
+                        entry.routing,
                         "Plugin '%s' is not accepting requests; try again later.".formatted(entry.answerer.name())));
     }
 
@@ -129,7 +129,7 @@ public final class PendingResponses implements RequestWatcher {
                         timer -> take(
                                 id,
                                 done -> Answers.unknown(
-                                        done.request.response(),
+                                        done.routing,
                                         "The response from plugin '%s' has not been committed yet."
                                                 .formatted(done.answerer.name()))));
             });
@@ -141,9 +141,9 @@ public final class PendingResponses implements RequestWatcher {
         Optional.ofNullable(internal.get(id)).ifPresent(own -> own.completeExceptionally(new IOException(sentence)));
         take(id, entry -> {
             if (status == 503) {
-                Answers.unknown(entry.request.response(), sentence);
+                Answers.unknown(entry.routing, sentence);
             } else {
-                Answers.message(entry.request.response(), status, sentence);
+                Answers.refuse(entry.routing, status, sentence);
             }
         });
     }

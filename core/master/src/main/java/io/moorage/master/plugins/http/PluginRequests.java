@@ -63,7 +63,7 @@ record PluginRequests(MasterContext master, PluginHost plugins, PendingResponses
         }
         master.audit().oweIfChanging(context);
         if (!master.loop().published().leads()) {
-            Answers.later(context.response(), "This master is not the leader.");
+            Answers.later(context, "This master is not the leader.");
         } else if (!HoldGuard.rejectsEdit(context, master.loop())) {
             BoundedBody.read(
                     master.vertx(),
