@@ -86,8 +86,15 @@ class AuditLogTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"PUT, /weights/eng, 400", "POST, /no-such-path, 404", "POST, /weights, 405", "POST, /logout, 409"})
-    void shouldRejectARequestOnlyOnceItsLineIsWritten(String method, String path, int status) throws Exception {
+    @CsvSource(delimiter = '|', textBlock = """
+            PUT  | /moorage/v1/weights/eng  | {"wait": 1}                                          | 400
+            POST | /moorage/v1/no-such-path | {}                                                   | 404
+            POST | /moorage/v1/weights      | {}                                                   | 405
+            POST | /moorage/v1/logout       | {}                                                   | 409
+            POST | /api/v1/scheduler        | {"type": "TEARDOWN", "framework_id": {"value": "x"}} | 400
+            """)
+    void shouldRejectARequestOnlyOnceItsLineIsWritten(String method, String path, String body, int status)
+            throws Exception {
         try (var master = RunningMaster.start(data, Map.of())) {
             // given a writer that is busy
             var resources = (MasterResources)
@@ -103,8 +110,9 @@ class AuditLogTest {
 
             // when
             var response = RunningMaster.HTTP.sendAsync(
-                    HttpRequest.newBuilder(master.uri("/moorage/v1" + path))
-                            .method(method, HttpRequest.BodyPublishers.ofString("{\"wait\": 1}"))
+                    HttpRequest.newBuilder(master.uri(path))
+                            .header("content-type", "application/json")
+                            .method(method, HttpRequest.BodyPublishers.ofString(body))
                             .build(),
                     HttpResponse.BodyHandlers.discarding());
 
@@ -117,7 +125,7 @@ class AuditLogTest {
             }
             assertThat(response.get(1, TimeUnit.MINUTES).statusCode()).isEqualTo(status);
             assertThat(lines()).hasSize(1);
-            said(lines().getFirst(), method, path, status);
+            assertThat(lines().getFirst().getMap()).containsEntry("path", path).containsEntry("status", status);
         }
     }
 }

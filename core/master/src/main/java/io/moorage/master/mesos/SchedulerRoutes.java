@@ -186,7 +186,9 @@ public final class SchedulerRoutes implements Feature {
                                 incarnation, subscribe.frameworkId(), subscribe.info(), subscribe.suppressed()));
                 if (!taken || !loop.published().epoch().equals(Optional.of(epoch))) {
                     streams.ended(incarnation);
-                    later(context, "The master is overloaded.");
+                    // The stream owns the response, so this cannot wait for the audit log.
+                    new Refused(503, "The master is overloaded.")
+                            .answer(context.response().putHeader("retry-after", "1"));
                 }
             }
             case Verdict.Submit submit -> throw new IllegalStateException("Unexpected result for a SUBSCRIBE call.");
@@ -306,6 +308,6 @@ public final class SchedulerRoutes implements Feature {
     }
 
     private static void refuse(RoutingContext context, int status, String sentence) {
-        new Refused(status, sentence).answer(context.response());
+        AuditLog.before(context, status, () -> new Refused(status, sentence).answer(context.response()));
     }
 }
