@@ -82,6 +82,13 @@ final class ImageStateMachine extends BaseStateMachine {
         getLifeCycle().startAndTransition(() -> {});
     }
 
+    /** Ratis calls this before it closes the log, also when it shuts itself down. */
+    @Override
+    public void close() throws IOException {
+        var log = getServer().join().getDivision(getGroupId()).getRaftLog();
+        RatisCacheEviction.of(log).close();
+    }
+
     /** The leader is about to install a snapshot here. */
     @Override
     public void pause() {
