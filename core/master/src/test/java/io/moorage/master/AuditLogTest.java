@@ -125,7 +125,10 @@ class AuditLogTest {
             }
             assertThat(response.get(1, TimeUnit.MINUTES).statusCode()).isEqualTo(status);
             assertThat(lines()).hasSize(1);
-            assertThat(lines().getFirst().getMap()).containsEntry("path", path).containsEntry("status", status);
+            assertThat(lines().getFirst().getMap())
+                    .containsEntry("path", path)
+                    .containsEntry("status", status)
+                    .containsKey("message");
         }
     }
 }

@@ -308,6 +308,7 @@ public final class SchedulerRoutes implements Feature {
     }
 
     private static void refuse(RoutingContext context, int status, String sentence) {
+        AuditLog.message(context, sentence);
         AuditLog.before(context, status, () -> new Refused(status, sentence).answer(context.response()));
     }
 }

@@ -20,8 +20,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Writes down who changes something, through the native API, a plugin's routes or as in Mesos, what they asked for and how it ended: {@code DATA/audit.log}, one JSON object
- * a line, and the file before it. A line is written before its request is answered; it survives the death of the process, not a loss of
- * power.
+ * a line, and the file before it. A response sent through {@link #before} waits for its line. A line survives the death of the process,
+ * not a loss of power.
  *
  * <pre>
  *   {"v":1,"at":"2026-01-01T00:00:00Z","who":"127.0.0.1","method":"POST","path":"/moorage/v1/agents/ID/drain","asked":{...},"status":200}
