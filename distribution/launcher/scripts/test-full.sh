@@ -49,6 +49,7 @@ record_crashes() {
 run_step_with() {
   local first_line
   [ -z "$seeds" ] || set -- "-Dmoorage.simulation.seeds=$seeds" "$@"
+  [ "$step$seeds" != default ] || set -- "${HANG_OPTIONS[@]}" "$@"
   first_line=$(($(wc -l <"$state/journal") + 1))
   record "$step" - maven
   say "moor: running $step (log: ${state#"$root"/}/$step.log)."

@@ -11,6 +11,9 @@
 # Each suite is a JUnit tag.
 SUITES="simulation faults soak scenarios console replay packaging upgrade spark engines vm"
 
+# In the default tier, a test that hangs fails and prints all threads. A test's own @Timeout takes precedence.
+HANG_OPTIONS=(-Djunit.jupiter.execution.timeout.default=10m -Djunit.jupiter.execution.timeout.threaddump.enabled=true)
+
 test_usage_error() {
   fail "$1" "$2" "Use './moor test [MODULE [TEST]]' or './moor test --full [SUITE...]', with --no-setup or --seeds N."
 }
@@ -86,6 +89,7 @@ is_ci() { [ "${CI:-}" = true ]; }
 select_tests() {
   local file excluded=$left_out
   [ -z "$seeds" ] || options+=("-Dmoorage.simulation.seeds=$seeds")
+  [ -n "$full$pattern$seeds" ] || options+=("${HANG_OPTIONS[@]}")
   # A test that is requested by name runs whatever its tier.
   [ -n "$full$pattern" ] || excluded=full${excluded:+,}$excluded
   options+=("-Dmoorage.test.excludedGroups=$excluded")

@@ -74,9 +74,13 @@ class FullTestCommandTest {
                         "total 12 12 0 0 passed");
         assertThat(moor.callsOfMaven())
                 .satisfiesExactly(
-                        call -> assertThat(call).contains(" verify").doesNotContain("skipAnalysis"),
+                        call -> assertThat(call)
+                                .contains(" verify", "timeout.default")
+                                .doesNotContain("skipAnalysis"),
                         call -> assertThat(call).contains("-Dtest=a.FirstTest,a.SecondTest ", "-pl core/cli "),
-                        call -> assertThat(call).contains("-DforkCount=1", "-Dtest=a.SoakTest "),
+                        call -> assertThat(call)
+                                .contains("-DforkCount=1", "-Dtest=a.SoakTest ")
+                                .doesNotContain("timeout.default"),
                         call -> assertThat(call).contains("-DforkCount=1", "-Dtest=a.GuestTest "));
 
         moor.write("README.md", "changed\n");

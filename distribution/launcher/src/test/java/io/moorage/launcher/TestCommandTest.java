@@ -101,6 +101,7 @@ class TestCommandTest {
 
     @ParameterizedTest
     @CsvSource({
+        "test, junit.jupiter.execution.timeout.default=10m, verify",
         "test cli, excludedGroups=full, -pl core/cli -am",
         "test core/cli/ MoorTest#one, -Dtest=MoorTest#one, moduleWithFile=src/test/java/MoorTest.java"
     })
