@@ -11,7 +11,7 @@
 # Each suite is a JUnit tag.
 SUITES="simulation faults soak scenarios console replay packaging upgrade spark engines vm"
 
-# In the default tier, a test that hangs fails and prints all threads. A test's own @Timeout takes precedence.
+# In the default tier, a test that hangs is interrupted, and all threads are printed. A test's own @Timeout takes precedence.
 HANG_OPTIONS=(-Djunit.jupiter.execution.timeout.default=10m -Djunit.jupiter.execution.timeout.threaddump.enabled=true)
 
 test_usage_error() {
