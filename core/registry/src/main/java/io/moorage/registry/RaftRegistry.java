@@ -32,6 +32,7 @@ import org.apache.ratis.protocol.RaftClientRequest;
 import org.apache.ratis.protocol.SnapshotManagementRequest;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.thirdparty.com.google.protobuf.UnsafeByteOperations;
+import org.apache.ratis.util.LifeCycle;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -120,7 +121,7 @@ public final class RaftRegistry implements Registry {
         if (!started.compareAndSet(false, true)) {
             throw new IllegalStateException("This registry was already started; create a new instance.");
         }
-        Thread.ofPlatform().name("registry-pause-detector").daemon().start(this::detectPauses);
+        Thread.ofPlatform().name("registry-monitor").daemon().start(this::monitor);
         try {
             Files.createDirectories(config.dir());
             lock = DirectoryLock.take(config.dir());
@@ -182,7 +183,9 @@ public final class RaftRegistry implements Registry {
     private void restart(Running now, RegistryConfig next) throws IOException {
         restarting = true;
         now.voice().notLeading();
-        stop(now);
+        if (!stop(now)) {
+            throw new IOException("The Raft server did not shut down.");
+        }
         new StoredMembers(config.dir(), now.clusterId()).renameSoleMember(next.self());
         open(new RaftGroupOnDisk(next, now.clusterId()), now.image(), now.listener());
         restarting = false;
@@ -202,10 +205,24 @@ public final class RaftRegistry implements Registry {
         notifyObservers();
     }
 
-    private void detectPauses() {
+    private void monitor() {
         while (!closing.get()) {
             timeouts.tick();
+            reportIfClosed();
             LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(ElectionTimeouts.TICK_MILLIS));
+        }
+    }
+
+    /** Ratis sends no event when an error in applying the log or in a snapshot closes its server. */
+    private void reportIfClosed() {
+        var now = running;
+        if (now != null
+                && admin.isPresent()
+                && !failed
+                && now.division().getInfo().getLifeCycleState() == LifeCycle.State.CLOSED
+                && !restarting
+                && now.equals(running)) {
+            new Events().serverClosed();
         }
     }
 
@@ -358,21 +375,18 @@ public final class RaftRegistry implements Registry {
             return;
         }
         var now = running;
-        if (now != null) {
-            stop(now);
+        if (now == null || stop(now)) {
+            unlock();
         }
-        unlock();
     }
 
-    private void stop(Running now) {
-        try {
-            now.server().close();
-        } catch (IOException | RuntimeException e) {
-            LOG.warn("The Raft server did not shut down cleanly; its log will need crash recovery.", e);
-        }
+    /** Returns false if the Raft server may still write to the directory. */
+    private boolean stop(Running now) {
+        boolean stopped = RaftServerShutdown.close(now.server());
         giveUpFlight(now, "The registry was closed.");
         now.voice().notLeading();
         awaitLastWords(now);
+        return stopped;
     }
 
     private void unlock() {
