@@ -32,7 +32,6 @@ import org.apache.ratis.protocol.RaftClientRequest;
 import org.apache.ratis.protocol.SnapshotManagementRequest;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.thirdparty.com.google.protobuf.UnsafeByteOperations;
-import org.apache.ratis.util.LifeCycle;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -219,7 +218,7 @@ public final class RaftRegistry implements Registry {
         if (now != null
                 && admin.isPresent()
                 && !failed
-                && now.division().getInfo().getLifeCycleState() == LifeCycle.State.CLOSED
+                && now.division().getInfo().getLifeCycleState().isClosingOrClosed()
                 && !restarting
                 && now.equals(running)) {
             new Events().serverClosed();
@@ -382,7 +381,7 @@ public final class RaftRegistry implements Registry {
 
     /** Returns false if the Raft server may still write to the directory. */
     private boolean stop(Running now) {
-        boolean stopped = RaftServerShutdown.close(now.server());
+        boolean stopped = RaftServerShutdown.close(now.division());
         giveUpFlight(now, "The registry was closed.");
         now.voice().notLeading();
         awaitLastWords(now);

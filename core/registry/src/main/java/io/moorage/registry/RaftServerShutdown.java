@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.util.LifeCycle;
 import org.slf4j.Logger;
@@ -13,20 +14,20 @@ import org.slf4j.LoggerFactory;
 final class RaftServerShutdown {
     private static final Logger LOG = LoggerFactory.getLogger(RaftServerShutdown.class);
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
+    private static final Duration POLL = Duration.ofMillis(20);
 
     private RaftServerShutdown() {}
 
-    /** Returns whether the server is closed. An interruption does not end the wait. */
-    static boolean close(RaftServer server) {
-        CompletableFuture.runAsync(
-                        () -> closeWithoutLimit(server),
+    /** Returns whether the server has closed in time. An interruption does not end the wait. */
+    static boolean close(RaftServer.Division division) {
+        boolean closed = CompletableFuture.supplyAsync(
+                        () -> closeWithoutLimit(division),
                         task -> Thread.ofPlatform()
                                 .name("registry-close")
                                 .daemon()
                                 .start(task))
-                .completeOnTimeout(null, TIMEOUT.toSeconds(), TimeUnit.SECONDS)
+                .completeOnTimeout(false, TIMEOUT.toSeconds(), TimeUnit.SECONDS)
                 .join();
-        boolean closed = server.getLifeCycleState() == LifeCycle.State.CLOSED;
         if (!closed) {
             LOG.warn(
                     "The Raft server did not shut down within {} s; its log will need crash recovery.",
@@ -35,11 +36,16 @@ final class RaftServerShutdown {
         return closed;
     }
 
-    private static void closeWithoutLimit(RaftServer server) {
+    private static boolean closeWithoutLimit(RaftServer.Division division) {
         try {
-            server.close();
+            division.getRaftServer().close();
         } catch (IOException | RuntimeException e) {
             LOG.warn("The Raft server did not shut down cleanly; its log will need crash recovery.", e);
         }
+        // Ratis does not wait for a close that another thread has begun.
+        while (division.getInfo().getLifeCycleState() == LifeCycle.State.CLOSING) {
+            LockSupport.parkNanos(POLL.toNanos());
+        }
+        return true;
     }
 }
