@@ -144,8 +144,8 @@ public final class FileRoutes implements Feature {
             Answers.refuse(
                     context,
                     403,
-                    "You are not authorized to read task files of framework '%s'. Ask an administrator to update the master's ACLs."
-                            .formatted(frameworkId.value()));
+                    "You are not authorized to read task files of framework '%s'. %s"
+                            .formatted(frameworkId.value(), Caller.of(context).denialAdvice()));
             return Optional.empty();
         }
         var published = loop.published();

@@ -277,9 +277,8 @@ public final class Authority {
                 signsOut || (!(caller.readOnly() && !(command instanceof Command.Explain)) && allows(caller, command));
         return allowed
                 ? Optional.empty()
-                : Optional.of(
-                        "'%s' is not authorized to perform this action. Ask an administrator to update the master's ACLs."
-                                .formatted(caller.principal().orElse("anonymous")));
+                : Optional.of("'%s' is not authorized to perform this action. %s"
+                        .formatted(caller.principal().orElse("anonymous"), caller.denialAdvice()));
     }
 
     private boolean allows(Caller caller, Command command) {

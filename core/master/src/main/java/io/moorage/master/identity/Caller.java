@@ -62,6 +62,14 @@ public record Caller(
         return principal.filter(name -> name.startsWith(IssuedToken.SSO_PREFIX)).isPresent();
     }
 
+    /** Tells a caller who was denied access what to ask for. */
+    public String denialAdvice() {
+        return confined()
+                ? "Your token is limited to the roles %s. Ask an administrator for another token, or to check the master's ACLs."
+                        .formatted(roles.stream().map(Role::value).toList())
+                : "Ask an administrator to update the master's ACLs.";
+    }
+
     boolean confined() {
         return !roles.isEmpty();
     }

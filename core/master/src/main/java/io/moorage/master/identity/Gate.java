@@ -163,8 +163,8 @@ public final class Gate {
             case MANAGE_PLUGINS ->
                 unless(
                         authority.manages(caller, Optional.ofNullable(context.pathParam("pluginId"))),
-                        "'%s' is not authorized to manage plugins. Ask an administrator to update the master's ACLs."
-                                .formatted(caller.principal().orElse("anonymous")));
+                        "'%s' is not authorized to manage plugins. %s"
+                                .formatted(caller.principal().orElse("anonymous"), caller.denialAdvice()));
             case MANAGE_MASTERS ->
                 unless(
                         authority.manages(caller, Optional.empty()),

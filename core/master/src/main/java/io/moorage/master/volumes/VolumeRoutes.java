@@ -99,8 +99,8 @@ public final class VolumeRoutes implements Feature {
             Answers.refuse(
                     context,
                     403,
-                    "'%s' is not authorized to change these volumes. Ask an administrator to update the master's ACLs."
-                            .formatted(caller.principal().orElse("anonymous")));
+                    "'%s' is not authorized to change these volumes. %s"
+                            .formatted(caller.principal().orElse("anonymous"), caller.denialAdvice()));
             return;
         }
         var body = JsonText.object().put("workload", workload);

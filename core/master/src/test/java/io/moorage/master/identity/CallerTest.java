@@ -33,4 +33,12 @@ class CallerTest {
         assertThat(ENG.within(framework("bob"))).isFalse();
         assertThat(ENG.within(framework("ann"))).isTrue();
     }
+
+    @Test
+    void shouldNameTheRolesOfAConfinedTokenInADenial() {
+        var confined = new Caller(Optional.of("ann"), List.of(new Role("red")), false, false, Optional.of("t1"));
+
+        assertThat(confined.denialAdvice()).contains("limited to the roles [red]");
+        assertThat(Caller.of("ops").denialAdvice()).contains("ACLs").doesNotContain("token");
+    }
 }

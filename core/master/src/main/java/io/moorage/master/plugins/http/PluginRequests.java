@@ -88,11 +88,12 @@ record PluginRequests(MasterContext master, PluginHost plugins, PendingResponses
             Answers.refuse(
                     context,
                     403,
-                    "'%s' is not authorized to %s plugin '%s'. Ask an administrator to update the master's ACLs."
+                    "'%s' is not authorized to %s plugin '%s'. %s"
                             .formatted(
                                     caller.principal().orElse("anonymous"),
                                     reads ? "view the workloads of" : "make changes through",
-                                    plugin.value()));
+                                    plugin.value(),
+                                    caller.denialAdvice()));
         } else {
             Answers.later(context, "This master is not the leader and cannot authorize the request yet.");
         }
