@@ -563,6 +563,7 @@ final class MasterLink implements AutoCloseable {
 
     private void lost(Open connection) {
         if (open == connection) {
+            LOG.info("Disconnected from master {} (connection {}).", connection.master, connection.id);
             forget(connection);
             dialLater();
         }
