@@ -30,12 +30,11 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Removes the sandboxes of tasks that are long over. When a task is first seen to be over, an empty file beside its sandbox says since
- * when, for the agent may die meanwhile. On a thread of its own, which spends one part in a hundred of its time at most.
+ * when, for the agent may die meanwhile. It runs on its own thread.
  */
 final class OldSandboxes implements AutoCloseable {
     static final String OVER = ".over";
 
-    private static final int REST_TIMES = 100;
     private static final Logger LOG = LoggerFactory.getLogger(OldSandboxes.class);
 
     private final Path workDirectory;
@@ -93,8 +92,7 @@ final class OldSandboxes implements AutoCloseable {
             LOG.warn("Failed to clean up old sandboxes in '{}'.", workDirectory, e);
         }
         if (!thread.isShutdown()) {
-            var rest = Duration.ofNanos((System.nanoTime() - from) * REST_TIMES);
-            lookAfter(rest.compareTo(retention.every()) > 0 ? rest : retention.every());
+            lookAfter(retention.pauseAfter(Duration.ofNanos(System.nanoTime() - from), last.allowed));
         }
     }
 

@@ -1,6 +1,8 @@
 package io.moorage.agent.daemon;
 
 import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
 
 /**
  * How long sandboxes are kept after their tasks, by Mesos' rule: the fuller the disk, the shorter.
@@ -13,6 +15,9 @@ import java.time.Duration;
 public record SandboxRetention(Duration delay, double diskHeadroom, Duration every, SandboxLimits limits) {
     /** Mesos' own: a week, a tenth of the disk, a minute. */
     public static final SandboxRetention DEFAULT = new SandboxRetention(Duration.ofDays(7), 0.1, Duration.ofMinutes(1));
+
+    private static final int PAUSE_PER_CHECK = 100;
+    private static final int CHECKS_PER_AGE_MIN = 100;
 
     public SandboxRetention {
         if (delay.isNegative() || !(diskHeadroom >= 0 && diskHeadroom <= 1) || !every.isPositive()) {
@@ -30,5 +35,15 @@ public record SandboxRetention(Duration delay, double diskHeadroom, Duration eve
     Duration allowed(double diskUsage) {
         double part = Math.max(0, 1 - diskHeadroom - diskUsage);
         return Duration.ofMillis((long) (delay.toMillis() * part));
+    }
+
+    /**
+     * Returns the pause after a check that took {@code length}. Slow checks run less often to save CPU time, but only up to
+     * a small part of the {@code allowed} age: a longer pause leaves more to delete, which slows the next check.
+     */
+    Duration pauseAfter(Duration length, Duration allowed) {
+        var rest =
+                Collections.min(List.of(length.multipliedBy(PAUSE_PER_CHECK), allowed.dividedBy(CHECKS_PER_AGE_MIN)));
+        return Collections.max(List.of(every, rest));
     }
 }

@@ -2,14 +2,19 @@ package io.moorage.agent.daemon;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.moorage.agent.engine.AgentImage;
 import io.moorage.api.FrameworkId;
 import io.moorage.api.containerizer.ContainerConfig;
+import io.moorage.testing.Await;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.InstantSource;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -72,6 +77,50 @@ class OldSandboxesTest {
             assertThat(running.resolve("deep/er/file")).exists();
             assertThat(precious).hasContent("precious");
         }
+    }
+
+    @Test
+    void shouldCheckAgainSoonAfterASlowCheck() throws Exception {
+        try (var agent = new RunningAgent(directory)) {
+            var ended = agent.launch(FRAMEWORK, "ended", Map.of());
+            var over = filled(ended);
+            agent.end(ended);
+            var slow = new AtomicBoolean(true);
+            Supplier<AgentImage> image = () -> {
+                if (slow.getAndSet(false)) {
+                    sleep(Duration.ofSeconds(1));
+                }
+                return agent.image();
+            };
+            var retention = new SandboxRetention(Duration.ZERO, 0, Duration.ofMillis(10));
+
+            // The first check only marks the sandbox, and the second removes it.
+            try (var old = new OldSandboxes(directory.resolve("data/work"), retention, image, InstantSource.system())) {
+                old.start();
+                Await.until("the sandbox is removed", () -> !Files.exists(over));
+            }
+
+            assertThat(slow).isFalse();
+        }
+    }
+
+    private static void sleep(Duration length) {
+        try {
+            Thread.sleep(length);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    @Test
+    void shouldLengthenThePauseAfterASlowCheckUpToAPercentOfTheAge() {
+        var retention = SandboxRetention.DEFAULT;
+        var day = Duration.ofDays(1);
+
+        assertThat(retention.pauseAfter(Duration.ofMillis(5), day)).hasSeconds(60);
+        assertThat(retention.pauseAfter(Duration.ofSeconds(3), day)).hasSeconds(300);
+        assertThat(retention.pauseAfter(Duration.ofHours(1), day)).hasSeconds(864);
+        assertThat(retention.pauseAfter(Duration.ofHours(1), Duration.ZERO)).hasSeconds(60);
     }
 
     @Test
