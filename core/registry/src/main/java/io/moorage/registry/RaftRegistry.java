@@ -220,6 +220,7 @@ public final class RaftRegistry implements Registry {
                 && !failed
                 && now.division().getInfo().getLifeCycleState().isClosingOrClosed()
                 && !restarting
+                // A restart may have replaced the server and ended since the first read.
                 && now.equals(running)) {
             new Events().serverClosed();
         }
