@@ -17,6 +17,7 @@ public record SandboxRetention(Duration delay, double diskHeadroom, Duration eve
     public static final SandboxRetention DEFAULT = new SandboxRetention(Duration.ofDays(7), 0.1, Duration.ofMinutes(1));
 
     private static final int PAUSE_PER_CHECK = 100;
+    private static final int INTERVALS_PER_PAUSE_MAX = 10;
     private static final int CHECKS_PER_AGE_MIN = 100;
 
     public SandboxRetention {
@@ -38,12 +39,16 @@ public record SandboxRetention(Duration delay, double diskHeadroom, Duration eve
     }
 
     /**
-     * Returns the pause after a check that took {@code length}. Slow checks run less often to save CPU time, but only up to
-     * a small part of the {@code allowed} age: a longer pause leaves more to delete, which slows the next check.
+     * Returns the pause after a check that took {@code length}. Slow checks run less often to save CPU time. The pause is
+     * limited because the disk may fill meanwhile, and because a longer one leaves more to delete, which slows the next check.
+     *
+     * @param allowed the age up to which that check kept sandboxes
      */
     Duration pauseAfter(Duration length, Duration allowed) {
-        var rest =
-                Collections.min(List.of(length.multipliedBy(PAUSE_PER_CHECK), allowed.dividedBy(CHECKS_PER_AGE_MIN)));
+        var rest = Collections.min(List.of(
+                length.multipliedBy(PAUSE_PER_CHECK),
+                every.multipliedBy(INTERVALS_PER_PAUSE_MAX),
+                allowed.dividedBy(CHECKS_PER_AGE_MIN)));
         return Collections.max(List.of(every, rest));
     }
 }

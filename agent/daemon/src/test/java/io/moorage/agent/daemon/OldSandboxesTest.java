@@ -113,13 +113,15 @@ class OldSandboxesTest {
     }
 
     @Test
-    void shouldLengthenThePauseAfterASlowCheckUpToAPercentOfTheAge() {
+    void shouldLengthenThePauseAfterASlowCheckWithinLimits() {
         var retention = SandboxRetention.DEFAULT;
         var day = Duration.ofDays(1);
 
         assertThat(retention.pauseAfter(Duration.ofMillis(5), day)).hasSeconds(60);
         assertThat(retention.pauseAfter(Duration.ofSeconds(3), day)).hasSeconds(300);
-        assertThat(retention.pauseAfter(Duration.ofHours(1), day)).hasSeconds(864);
+        assertThat(retention.pauseAfter(Duration.ofHours(1), day)).hasSeconds(600);
+        assertThat(retention.pauseAfter(Duration.ofHours(1), Duration.ofHours(2)))
+                .hasSeconds(72);
         assertThat(retention.pauseAfter(Duration.ofHours(1), Duration.ZERO)).hasSeconds(60);
     }
 
