@@ -21,6 +21,7 @@ class WaitingRulesTest {
             // They pace a load or hold a fault.
             "FollowerProcessTest",
             "HttpLoad",
+            "OldSandboxesTest",
             "Soak",
             "SoakFault",
             "StarvationTest",
