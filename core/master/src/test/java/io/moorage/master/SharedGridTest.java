@@ -158,7 +158,12 @@ class SharedGridTest {
                 masters.end(standbys.getLast());
                 masters.end(leader);
 
-                assertThat(standby.get(STATE).statusCode()).isEqualTo(503);
+                // The stopping leader may hand over to the standby, which then responds as leader until its lease ends.
+                Await.until("the remaining master rejects reads", () -> {
+                    var response = standby.get(STATE);
+                    assertThat(response.headers().firstValue(SERVED_BY)).isEmpty();
+                    return response.statusCode() == 503;
+                });
                 assertThat(CompletableFuture.supplyAsync(events::count)).succeedsWithin(Await.TIMEOUT);
             }
         }
