@@ -1,9 +1,7 @@
 package io.moorage.registry;
 
-import io.moorage.api.ClusterId;
 import io.moorage.api.Epoch;
 import io.moorage.engine.registry.AppendCallback;
-import io.moorage.engine.registry.AppendResult;
 import io.moorage.engine.registry.CommittedImage;
 import io.moorage.engine.registry.Registry;
 import io.moorage.engine.registry.RegistryListener;
@@ -21,24 +19,16 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Collectors;
 import org.apache.ratis.proto.RaftProtos.RoleInfoProto;
-import org.apache.ratis.protocol.ClientId;
-import org.apache.ratis.protocol.Message;
-import org.apache.ratis.protocol.RaftClientReply;
-import org.apache.ratis.protocol.RaftClientRequest;
-import org.apache.ratis.protocol.SnapshotManagementRequest;
-import org.apache.ratis.server.RaftServer;
-import org.apache.ratis.thirdparty.com.google.protobuf.UnsafeByteOperations;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The registry on a Raft log. One writer thread submits, for Ratis' submit may block; one voice calls back. Every thread is a
- * daemon: none of them keeps the process alive.
+ * The registry on a Raft log. This class starts, monitors and stops the Raft server; {@link LogWriter} submits to it. All
+ * threads are daemons, so none keeps the process alive.
  */
 public final class RaftRegistry implements Registry {
     private static final Logger LOG = LoggerFactory.getLogger(RaftRegistry.class);
@@ -50,11 +40,10 @@ public final class RaftRegistry implements Registry {
         GRPC.setLevel(java.util.logging.Level.WARNING);
     }
 
-    private static final long SNAPSHOT_TIMEOUT_MILLIS = 60_000;
     private static final long LAST_WORDS_SECONDS = 10;
 
     private final RegistryConfig config;
-    private final DaemonThread writer;
+    private final LogWriter writer;
     private final DaemonThread speaker;
     private final Lease lease = new Lease(RaftSettings.LEASE_MILLIS);
     private final ElectionTimeouts timeouts = new ElectionTimeouts(System::nanoTime);
@@ -62,9 +51,6 @@ public final class RaftRegistry implements Registry {
 
     private final AtomicBoolean started = new AtomicBoolean();
     private final AtomicBoolean closing = new AtomicBoolean();
-    private final AtomicReference<@Nullable Flight> inFlight = new AtomicReference<>();
-    private final AtomicLong commands = new AtomicLong();
-    private final ClientId clientId = ClientId.randomId();
 
     /** The first commit index seen from a leader, or -1. It stays fixed so that a busy leader cannot outrun it. */
     private final AtomicLong catchUpIndex = new AtomicLong(-1);
@@ -73,38 +59,12 @@ public final class RaftRegistry implements Registry {
     private volatile Optional<GroupAdmin> admin = Optional.empty();
     private volatile boolean restarting;
     private volatile boolean failed;
-    private volatile @Nullable Running running;
+    private volatile @Nullable RunningServer running;
     private volatile @Nullable DirectoryLock lock;
-
-    /** What exists from a start on. */
-    private record Running(
-            ClusterId clusterId,
-            RaftServer server,
-            RaftServer.Division division,
-            Voice voice,
-            CommittedImage image,
-            RegistryListener listener) {
-        boolean leadsIn(long term) {
-            return RaftRegistry.leadsIn(division, term);
-        }
-    }
-
-    /** One append on its way. */
-    private static final class Flight {
-        final CommandId id;
-        final AppendCallback callback;
-        final AtomicBoolean settled = new AtomicBoolean();
-        volatile boolean logged;
-
-        Flight(CommandId id, AppendCallback callback) {
-            this.id = id;
-            this.callback = callback;
-        }
-    }
 
     public RaftRegistry(RegistryConfig config) {
         this.config = config;
-        this.writer = new DaemonThread("registry-writer");
+        this.writer = new LogWriter(() -> failed || closing.get());
         this.speaker = new DaemonThread("registry-voice");
         this.diskUsage = new DiskUsage(config.dir());
     }
@@ -179,7 +139,7 @@ public final class RaftRegistry implements Registry {
         }
     }
 
-    private void restart(Running now, RegistryConfig next) throws IOException {
+    private void restart(RunningServer now, RegistryConfig next) throws IOException {
         restarting = true;
         now.voice().notLeading();
         if (!stop(now)) {
@@ -233,19 +193,14 @@ public final class RaftRegistry implements Registry {
         try {
             var division = server.getDivision(group.id());
             RatisTimeouts.install(division, timeouts);
-            var voice = new Voice(group.clusterId(), listener, speaker, term -> leadsIn(division, term));
-            running = new Running(group.clusterId(), server, division, voice, image, listener);
+            var voice = new Voice(group.clusterId(), listener, speaker, term -> RunningServer.leadsIn(division, term));
+            running = new RunningServer(group.clusterId(), server, division, voice, image, listener);
         } catch (IOException | RuntimeException e) {
             server.close();
             throw e;
         }
         server.start();
         return null;
-    }
-
-    private static boolean leadsIn(RaftServer.Division division, long term) {
-        var info = division.getInfo();
-        return info.isLeader() && info.getCurrentTerm() == term && info.isAlive();
     }
 
     @Override
@@ -259,58 +214,7 @@ public final class RaftRegistry implements Registry {
             throw new IllegalArgumentException("A command for cluster '%s' was sent to the registry of cluster '%s'."
                     .formatted(epoch.clusterId().value(), now.clusterId().value()));
         }
-        var flight = new Flight(new CommandId(epoch.term(), commands.incrementAndGet()), callback);
-        if (!inFlight.compareAndSet(null, flight)) {
-            throw new IllegalStateException("A command is in flight; the next one has to wait for its callback.");
-        }
-        var bytes = new CommandEnvelope(flight.id, command).encode();
-        writer.execute(() -> submit(now, flight, bytes));
-    }
-
-    /** On the writer's thread. */
-    private void submit(Running now, Flight flight, byte[] bytes) {
-        if (failed || closing.get()) {
-            settle(now, flight, new AppendResult.NotLeader("This registry is closed."));
-            return;
-        }
-        try {
-            var request = RaftClientRequest.newBuilder()
-                    .setServerId(now.division().getId())
-                    .setGroupId(now.division().getMemberId().getGroupId())
-                    .setClientId(clientId)
-                    .setCallId(flight.id.sequence())
-                    .setMessage(Message.valueOf(UnsafeByteOperations.unsafeWrap(bytes)))
-                    .setType(RaftClientRequest.writeRequestType())
-                    .build();
-            now.server()
-                    .submitClientRequestAsync(request)
-                    .whenComplete((reply, error) -> settle(now, flight, resultOf(flight, reply, error)));
-        } catch (IOException | RuntimeException e) {
-            settle(now, flight, resultOf(flight, null, e));
-        }
-    }
-
-    private static AppendResult resultOf(Flight flight, @Nullable RaftClientReply reply, @Nullable Throwable error) {
-        if (reply != null && reply.isSuccess()) {
-            return ImageStateMachine.STALE
-                            .getContent()
-                            .equals(reply.getMessage().getContent())
-                    ? new AppendResult.NotLeader(
-                            "Term %d was superseded; the command had no effect.".formatted(flight.id.term()))
-                    : new AppendResult.Committed(reply.getLogIndex());
-        }
-        var reason = String.valueOf(reply == null ? error : reply.getException());
-        // A leader that steps down answers every command with "not leader", also those that the next one will commit.
-        return flight.logged ? new AppendResult.Unknown(reason) : new AppendResult.NotLeader(reason);
-    }
-
-    private void settle(Running now, Flight flight, AppendResult result) {
-        if (flight.settled.compareAndSet(false, true)) {
-            now.voice().say(() -> {
-                inFlight.compareAndSet(flight, null);
-                flight.callback.done(result);
-            });
-        }
+        writer.append(now, epoch.term(), command, callback);
     }
 
     @Override
@@ -361,7 +265,7 @@ public final class RaftRegistry implements Registry {
                                 timeouts.withoutOwnPause(Math.min(longest, follower.getLastRpcElapsedTimeMs())))));
     }
 
-    private Running running() {
+    private RunningServer running() {
         var now = running;
         if (now == null) {
             throw new IllegalStateException("This registry was not started.");
@@ -381,9 +285,9 @@ public final class RaftRegistry implements Registry {
     }
 
     /** Returns false if the Raft server may still write to the directory. */
-    private boolean stop(Running now) {
+    private boolean stop(RunningServer now) {
         boolean stopped = RaftServerShutdown.close(now.division());
-        giveUpFlight(now, "The registry was closed.");
+        writer.abandon(now, "The registry was closed.");
         now.voice().notLeading();
         awaitLastWords(now);
         return stopped;
@@ -400,14 +304,7 @@ public final class RaftRegistry implements Registry {
         }
     }
 
-    private void giveUpFlight(Running now, String reason) {
-        var flight = inFlight.get();
-        if (flight != null) {
-            settle(now, flight, new AppendResult.Unknown(reason));
-        }
-    }
-
-    private void awaitLastWords(Running now) {
+    private void awaitLastWords(RunningServer now) {
         if (speaker.isCurrent()) {
             return;
         }
@@ -426,10 +323,7 @@ public final class RaftRegistry implements Registry {
     private final class Events implements ImageStateMachine.Events {
         @Override
         public void logged(CommandId id) {
-            var flight = inFlight.get();
-            if (flight != null && flight.id.equals(id)) {
-                flight.logged = true;
-            }
+            writer.logged(id);
         }
 
         @Override
@@ -456,27 +350,7 @@ public final class RaftRegistry implements Registry {
 
         @Override
         public void snapshotDue() {
-            writer.execute(this::snapshot);
-        }
-
-        private void snapshot() {
-            var now = running();
-            try {
-                now.server()
-                        .snapshotManagementAsync(SnapshotManagementRequest.newCreate(
-                                clientId,
-                                now.division().getId(),
-                                now.division().getMemberId().getGroupId(),
-                                commands.incrementAndGet(),
-                                SNAPSHOT_TIMEOUT_MILLIS))
-                        .whenComplete((reply, error) -> {
-                            if (error != null) {
-                                LOG.warn("Cannot take a registry snapshot.", error);
-                            }
-                        });
-            } catch (RuntimeException e) {
-                LOG.warn("Cannot take a registry snapshot.", e);
-            }
+            writer.requestSnapshot(RaftRegistry.this::running);
         }
 
         @Override
@@ -484,7 +358,7 @@ public final class RaftRegistry implements Registry {
             var now = running();
             failed = true;
             now.voice().failed(sentence, cause);
-            giveUpFlight(now, sentence);
+            writer.abandon(now, sentence);
         }
 
         @Override
