@@ -21,7 +21,6 @@ class WaitingRulesTest {
             // They pace a load or hold a fault.
             "FollowerProcessTest",
             "HttpLoad",
-            "OldSandboxesTest",
             "Soak",
             "SoakFault",
             "StarvationTest",

@@ -24,6 +24,8 @@ import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
+import java.util.function.DoubleSupplier;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -85,15 +87,23 @@ final class OldSandboxes implements AutoCloseable {
     }
 
     private void lookAndGoOn() {
-        long from = System.nanoTime();
+        var pause = check(() -> DiskSpace.read(workDirectory).usage(), System::nanoTime);
+        if (!thread.isShutdown()) {
+            lookAfter(pause);
+        }
+    }
+
+    /** Removes expired sandboxes and returns the pause before the next check, even if this one fails. */
+    Duration check(DoubleSupplier diskUsage, LongSupplier nanos) {
+        long from = nanos.getAsLong();
+        double usage = 1; // An unreadable disk counts as full, which gives the shortest pause.
         try {
-            look(DiskSpace.read(workDirectory).usage());
+            usage = diskUsage.getAsDouble();
+            look(usage);
         } catch (IOException | RuntimeException e) {
             LOG.warn("Failed to clean up old sandboxes in '{}'.", workDirectory, e);
         }
-        if (!thread.isShutdown()) {
-            lookAfter(retention.pauseAfter(Duration.ofNanos(System.nanoTime() - from), last.allowed));
-        }
+        return retention.pauseAfter(Duration.ofNanos(nanos.getAsLong() - from), retention.allowed(usage));
     }
 
     /** Once through all sandboxes, those of earlier ids of this agent, too. Removal under disk pressure continues meanwhile. */

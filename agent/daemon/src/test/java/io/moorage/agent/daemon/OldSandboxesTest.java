@@ -13,7 +13,10 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Map;
-import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.DoubleSupplier;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -80,35 +83,41 @@ class OldSandboxesTest {
     }
 
     @Test
-    void shouldCheckAgainSoonAfterASlowCheck() throws Exception {
+    void shouldCheckRepeatedlyOnceStarted() throws Exception {
         try (var agent = new RunningAgent(directory)) {
             var ended = agent.launch(FRAMEWORK, "ended", Map.of());
             var over = filled(ended);
             agent.end(ended);
-            var slow = new AtomicBoolean(true);
-            Supplier<AgentImage> image = () -> {
-                if (slow.getAndSet(false)) {
-                    sleep(Duration.ofSeconds(1));
-                }
-                return agent.image();
-            };
             var retention = new SandboxRetention(Duration.ZERO, 0, Duration.ofMillis(10));
 
             // The first check only marks the sandbox, and the second removes it.
-            try (var old = new OldSandboxes(directory.resolve("data/work"), retention, image, InstantSource.system())) {
+            try (var old =
+                    new OldSandboxes(directory.resolve("data/work"), retention, agent::image, InstantSource.system())) {
                 old.start();
                 Await.until("the sandbox is removed", () -> !Files.exists(over));
             }
-
-            assertThat(slow).isFalse();
         }
     }
 
-    private static void sleep(Duration length) {
-        try {
-            Thread.sleep(length);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
+    @Test
+    void shouldLimitThePauseByTheCurrentRetentionEvenIfTheCheckFails() {
+        var retention = new SandboxRetention(Duration.ofSeconds(1000), 0, Duration.ofSeconds(1));
+        var nanos = new AtomicLong();
+        LongSupplier slow = () -> nanos.addAndGet(Duration.ofMinutes(1).toNanos());
+        DoubleSupplier unreadable = () -> {
+            throw new IllegalStateException("The disk is unreadable.");
+        };
+        var image = new AtomicReference<Supplier<AgentImage>>(() -> AgentImage.EMPTY);
+        try (var old = new OldSandboxes(directory, retention, () -> image.get().get(), () -> now)) {
+            assertThat(old.check(() -> HALF_FULL, () -> 0)).hasSeconds(1);
+            assertThat(old.check(() -> HALF_FULL, slow)).hasSeconds(5);
+            assertThat(old.check(unreadable, slow)).hasSeconds(1);
+
+            image.set(() -> {
+                throw new IllegalStateException("The state is unavailable.");
+            });
+
+            assertThat(old.check(() -> 0.75, slow)).hasMillis(2500);
         }
     }
 
