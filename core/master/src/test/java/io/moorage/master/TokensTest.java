@@ -87,6 +87,20 @@ class TokensTest {
     }
 
     @Test
+    void shouldTellAReadOnlyTokenWhyItIsDenied() throws IOException {
+        try (var master = Asker.start(data, Acls.NONE, "ops")) {
+            var ops = Asker.basic(master, "ops");
+            var reader = Asker.bearer(
+                    master,
+                    issue(ops, ",\"readOnly\":true,\"roles\":[\"team\"]").getString("token"));
+
+            assertThat(reader.ask("POST", "/board/x", "{}").body()).contains("Your token is read-only.");
+            assertThat(reader.ask("GET", "/moorage/v1/rules", "").body()).contains("Your token is read-only.");
+            assertThat(reader.ask("GET", "/board/x", "").body()).contains("limited to the roles [team]");
+        }
+    }
+
+    @Test
     void shouldConfineItsBearer() throws IOException {
         try (var master = Asker.start(data, Acls.NONE, "ops")) {
             // given

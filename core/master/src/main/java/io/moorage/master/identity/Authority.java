@@ -273,12 +273,14 @@ public final class Authority {
         boolean signsOut = caller.signedIn()
                 && command instanceof Command.RevokeToken revoke
                 && caller.token().equals(Optional.of(revoke.id()));
-        boolean allowed =
-                signsOut || (!(caller.readOnly() && !(command instanceof Command.Explain)) && allows(caller, command));
+        boolean reads = command instanceof Command.Explain;
+        boolean allowed = signsOut || ((reads || !caller.readOnly()) && allows(caller, command));
         return allowed
                 ? Optional.empty()
                 : Optional.of("'%s' is not authorized to perform this action. %s"
-                        .formatted(caller.principal().orElse("anonymous"), caller.denialAdvice()));
+                        .formatted(
+                                caller.principal().orElse("anonymous"),
+                                reads ? caller.denialAdvice() : caller.writeDenialAdvice()));
     }
 
     private boolean allows(Caller caller, Command command) {

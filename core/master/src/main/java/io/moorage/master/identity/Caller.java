@@ -28,6 +28,8 @@ public record Caller(
     /** Whoever can read the key of a master on its own host. */
     static final Caller OWNER = new Caller(Optional.of("owner"), List.of(), false, true, Optional.empty());
 
+    static final String READ_ONLY_ADVICE = "Your token is read-only. Request a token with write access.";
+
     private static final String KEY = "identity.caller";
 
     public Caller {
@@ -68,6 +70,15 @@ public record Caller(
                 ? "Your token is limited to the roles %s. Ask an administrator for another token, or to check the master's ACLs."
                         .formatted(roles.stream().map(Role::value).toList())
                 : "Ask an administrator to update the master's ACLs.";
+    }
+
+    /** Like {@link #denialAdvice}, for an action that a read-only token never allows. */
+    public String writeDenialAdvice() {
+        return hasReadOnlyToken() ? READ_ONLY_ADVICE : denialAdvice();
+    }
+
+    boolean hasReadOnlyToken() {
+        return readOnly && token.isPresent();
     }
 
     boolean confined() {

@@ -145,7 +145,7 @@ public final class Gate {
         } else if (permission == Permission.METRICS && !authority.reads(caller, path)) {
             json(context, 403, "The 'get_endpoints' ACLs do not allow you to read '%s'.".formatted(path));
         } else if (changes && caller.readOnly()) {
-            json(context, 403, "Your token is read-only. Request a token with write access.");
+            json(context, 403, Caller.READ_ONLY_ADVICE);
         } else {
             return false;
         }
@@ -155,6 +155,7 @@ public final class Gate {
     /** Returns why the authenticated caller lacks the permission; empty if it has it. */
     public Optional<String> denial(RoutingContext context, Permission permission) {
         var caller = Caller.of(context);
+        var advice = caller.hasReadOnlyToken() ? " " + Caller.READ_ONLY_ADVICE : "";
         return switch (permission) {
             case AGENT_METRICS ->
                 unless(
@@ -164,19 +165,21 @@ public final class Gate {
                 unless(
                         authority.manages(caller, Optional.ofNullable(context.pathParam("pluginId"))),
                         "'%s' is not authorized to manage plugins. %s"
-                                .formatted(caller.principal().orElse("anonymous"), caller.denialAdvice()));
+                                .formatted(caller.principal().orElse("anonymous"), caller.writeDenialAdvice()));
             case MANAGE_MASTERS ->
                 unless(
                         authority.manages(caller, Optional.empty()),
-                        "Changing the masters requires permission to manage all plugins.");
+                        "Changing the masters requires permission to manage all plugins." + advice);
             case MANAGE_BACKUPS ->
                 unless(
                         authority.managesBackups(caller),
-                        "Backups, restores and key rotations require an administrator, who may view everything and manage all plugins and tokens.");
+                        "Backups, restores and key rotations require an administrator, who may view everything and manage all plugins and tokens."
+                                + advice);
             case MANAGE_RULES ->
                 unless(
                         authority.managesBackups(caller),
-                        "The rules require an administrator, who may view everything and manage all plugins and tokens.");
+                        "The rules require an administrator, who may view everything and manage all plugins and tokens."
+                                + advice);
             // No default, so that a new permission does not compile until it is checked.
             case PUBLIC, OWN_CREDENTIAL, MASTER, READ, WRITE, OWN_TOKEN, METRICS, PLUGIN -> Optional.empty();
             case MESOS_READ, MESOS_WRITE, MESOS_FRAMEWORK, MESOS_READ_ENDPOINT, MESOS_WRITE_ENDPOINT, MESOS_LOGS ->

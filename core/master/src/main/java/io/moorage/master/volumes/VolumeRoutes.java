@@ -100,7 +100,7 @@ public final class VolumeRoutes implements Feature {
                     context,
                     403,
                     "'%s' is not authorized to change these volumes. %s"
-                            .formatted(caller.principal().orElse("anonymous"), caller.denialAdvice()));
+                            .formatted(caller.principal().orElse("anonymous"), caller.writeDenialAdvice()));
             return;
         }
         var body = JsonText.object().put("workload", workload);

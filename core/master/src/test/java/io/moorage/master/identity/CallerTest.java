@@ -41,4 +41,16 @@ class CallerTest {
         assertThat(confined.denialAdvice()).contains("limited to the roles [red]");
         assertThat(Caller.of("ops").denialAdvice()).contains("ACLs").doesNotContain("token");
     }
+
+    @Test
+    void shouldNameAReadOnlyTokenAsTheCauseOfADeniedWriteOnly() {
+        var roles = List.of(new Role("red"));
+        var reader = new Caller(Optional.of("ann"), roles, true, false, Optional.of("t1"));
+        var writer = new Caller(Optional.of("ann"), roles, false, false, Optional.of("t2"));
+
+        assertThat(reader.writeDenialAdvice()).contains("read-only").doesNotContain("red");
+        assertThat(reader.denialAdvice()).contains("[red]").doesNotContain("read-only");
+        assertThat(writer.writeDenialAdvice()).contains("[red]");
+        assertThat(Caller.VISITOR.writeDenialAdvice()).doesNotContain("token");
+    }
 }

@@ -93,7 +93,7 @@ record PluginRequests(MasterContext master, PluginHost plugins, PendingResponses
                                     caller.principal().orElse("anonymous"),
                                     reads ? "view the workloads of" : "make changes through",
                                     plugin.value(),
-                                    caller.denialAdvice()));
+                                    reads ? caller.denialAdvice() : caller.writeDenialAdvice()));
         } else {
             Answers.later(context, "This master is not the leader and cannot authorize the request yet.");
         }
