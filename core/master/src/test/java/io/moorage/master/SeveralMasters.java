@@ -5,15 +5,13 @@ import io.moorage.master.server.HttpConfig;
 import io.moorage.testing.Await;
 import io.moorage.testing.Ports;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 
 /** Three masters of one cluster in this process. */
 final class SeveralMasters implements AutoCloseable {
@@ -39,20 +37,10 @@ final class SeveralMasters implements AutoCloseable {
     }
 
     /** Each with a free port two above it, for the registry. */
-    static List<MasterAddress> freePlaces(int count) throws IOException {
-        var free = new ArrayList<MasterAddress>();
-        while (free.size() < count) {
-            int port = Ports.free();
-            try (var registry = new ServerSocket(port + 2, 1, InetAddress.getLoopbackAddress())) {
-                var place = new MasterAddress("127.0.0.1", registry.getLocalPort() - 2);
-                if (free.stream().allMatch(other -> Math.abs(other.port() - place.port()) > 2)) {
-                    free.add(place);
-                }
-            } catch (IOException taken) {
-                // another one, then
-            }
-        }
-        return free;
+    static List<MasterAddress> freePlaces(int count) {
+        return Stream.generate(() -> new MasterAddress("127.0.0.1", Ports.freeForMaster()))
+                .limit(count)
+                .toList();
     }
 
     RunningMaster start(MasterAddress place) throws IOException {

@@ -7,8 +7,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
@@ -157,11 +157,7 @@ class MasterGroupUpgradeTest {
         assertThat(output).containsPattern("leader +\\d+ +0");
     }
 
-    private static List<String> addresses(int count) throws IOException {
-        var addresses = new ArrayList<String>();
-        while (addresses.size() < count) {
-            addresses.add(ProcessCluster.freeMasterAddress());
-        }
-        return addresses;
+    private static List<String> addresses(int count) {
+        return Stream.generate(ProcessCluster::freeMasterAddress).limit(count).toList();
     }
 }

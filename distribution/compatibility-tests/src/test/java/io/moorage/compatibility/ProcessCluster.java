@@ -8,10 +8,6 @@ import io.moorage.testing.Keepers;
 import io.moorage.testing.Poller;
 import io.moorage.testing.Ports;
 import java.io.IOException;
-import java.net.BindException;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
-import java.net.ServerSocket;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -25,16 +21,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 
 /** Masters and an agent on loopback, each a process that can be replaced by one from another installation. */
 final class ProcessCluster implements AutoCloseable {
     /** Waits through the restarts of an upgrade. */
     static final Poller AWAIT = Await.atMost(Duration.ofMinutes(3)).retryingOn(IOException.class);
-
-    private static final AtomicInteger NEXT_PORT =
-            new AtomicInteger(10_000 + (int) (ProcessHandle.current().pid() % 90) * 100);
 
     private final Path home;
     private final Path jdk;
@@ -50,19 +42,8 @@ final class ProcessCluster implements AutoCloseable {
         jdk = Files.createSymbolicLink(home.resolve("jdk"), Path.of(System.getProperty("java.home")));
     }
 
-    /** An address whose registry port is free too. Both are below the ephemeral range, so they stay free during restarts. */
-    static String freeMasterAddress() throws IOException {
-        while (true) {
-            int port = NEXT_PORT.getAndAdd(10);
-            try (var api = new ServerSocket();
-                    var registry = new ServerSocket()) {
-                api.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), port));
-                registry.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), port + 2));
-                return "127.0.0.1:" + port;
-            } catch (BindException taken) {
-                // Try the next pair.
-            }
-        }
+    static String freeMasterAddress() {
+        return "127.0.0.1:" + Ports.freeForMaster();
     }
 
     /** Starts or restarts one of several masters, whose name is its address. */

@@ -8,8 +8,8 @@ import io.moorage.cli.client.MasterAddress;
 import io.moorage.cli.client.MasterClient;
 import io.moorage.testing.Keepers;
 import io.moorage.testing.MoorProcess;
+import io.moorage.testing.Ports;
 import java.io.IOException;
-import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;
@@ -75,15 +75,8 @@ class LostLeaderTest {
     }
 
     /** With a free port two above it, where the registry will listen. */
-    static String freeAddress() throws IOException {
-        while (true) {
-            try (var http = new ServerSocket(0);
-                    var registry = new ServerSocket(http.getLocalPort() + 2)) {
-                return "127.0.0.1:" + (registry.getLocalPort() - 2);
-            } catch (IOException | IllegalArgumentException taken) {
-                // another one, then
-            }
-        }
+    static String freeAddress() {
+        return "127.0.0.1:" + Ports.freeForMaster();
     }
 
     @AfterEach

@@ -28,7 +28,6 @@ import io.moorage.testing.Ports;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.NetworkInterface;
-import java.net.ServerSocket;
 import java.net.Socket;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
@@ -219,10 +218,7 @@ class DockerContainerizerTest extends ContainerizerContract {
     @Test
     void shouldShareOneNetworkInAGroupUntilItsLastMemberExits() throws IOException {
         // given
-        int port;
-        try (var free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            port = free.getLocalPort();
-        }
+        int port = Ports.free();
         info = container(Network.BRIDGE, IN_SANDBOX);
         var client = member("until wget -qO- http://127.0.0.1:80/page; do sleep 0.1; done", port);
         var server = member("echo shared > page; exec httpd -f -p 80", port);
