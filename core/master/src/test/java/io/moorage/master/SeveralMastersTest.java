@@ -228,15 +228,12 @@ class SeveralMastersTest {
     void shouldSayThatNobodyLeadsWithoutAMajority(@TempDir Path data) throws Exception {
         try (var masters = new SeveralMasters(data, place -> Map.of(), UnaryOperator.identity())) {
             // given
-            var leader = masters.leader();
-            var standbys = masters.standbys();
+            var last = masters.at(masters.leader());
 
-            // when
-            masters.end(leader);
-            masters.end(standbys.getFirst());
+            // when the standbys stop: a stopping leader would hand over, and its successor would lead for a moment
+            masters.standbys().forEach(masters::end);
 
             // then
-            var last = masters.at(standbys.getLast());
             Await.eventually(
                     "nobody leads", () -> last.get("/moorage/v1/ready").body().contains("no leader"));
             assertThat(last.get("/moorage/v1/ready").statusCode()).isEqualTo(503);
