@@ -122,8 +122,10 @@ class TokensTest {
                     .isEqualTo(403);
             assertThat(ofTeam.ask("PUT", "/moorage/v1/quota/team/web", limit).statusCode())
                     .isEqualTo(200);
-            assertThat(ofTeam.ask("PUT", "/moorage/v1/quota/other", limit).statusCode())
-                    .isEqualTo(403);
+            var denied = ofTeam.ask("PUT", "/moorage/v1/quota/other", limit);
+            assertThat(denied.statusCode()).isEqualTo(403);
+            assertThat(denied.body())
+                    .contains("is not authorized to perform this action", "limited to the roles [team]");
             assertThat(ofTeam.ask("GET", STATE, "").body()).doesNotContain("\"board\"");
             assertThat(status(ofTeam, "GET", "/board/x")).isEqualTo(403);
             assertThat(ofTeam.ask("POST", TOKENS, "{\"principal\":\"ann\",\"ttlSeconds\":600}")

@@ -8,13 +8,11 @@ import io.moorage.api.TaskKey;
 import io.moorage.api.tenancy.Requester;
 import io.moorage.api.tenancy.Tenancy;
 import io.moorage.engine.command.Command;
-import io.moorage.engine.explain.Question.Subject;
 import io.moorage.engine.state.ClusterState;
 import io.moorage.engine.state.DecidedFramework;
 import io.moorage.engine.state.LiveTask;
 import io.moorage.engine.state.Sight;
 import io.moorage.master.loop.MasterLoop;
-import io.moorage.wire.scheduler.OperationAccess;
 import io.moorage.wire.scheduler.Permissions;
 import java.util.List;
 import java.util.Optional;
@@ -176,7 +174,7 @@ public final class Authority {
         return acls().allow(action, caller.principal(), Optional.of(framework.user()));
     }
 
-    private boolean shares(Sight sight, FrameworkId id) {
+    boolean shares(Sight sight, FrameworkId id) {
         return loop.published()
                 .state()
                 .decided()
@@ -207,7 +205,7 @@ public final class Authority {
                         rules.current().launchPolicy(), caller, loop.published().state(), task));
     }
 
-    private Optional<FrameworkInfo> framework(FrameworkId id) {
+    Optional<FrameworkInfo> framework(FrameworkId id) {
         return loop.published().state().decided().framework(id).map(DecidedFramework::info);
     }
 
@@ -262,112 +260,9 @@ public final class Authority {
         return id.isEmpty() ? manages(caller, Optional.empty()) : mayUse(caller, new PluginId(id), true);
     }
 
-    /** Why a command is not theirs to give; a sentence. */
+    /** Returns why the caller may not submit the command; empty if it may. */
     public Optional<String> refusal(Caller caller, Command command) {
-        if (caller.signedIn()
-                && command instanceof Command.IssueToken issue
-                && issue.loginId().isEmpty()) {
-            return Optional.of(
-                    "A token from single sign-on cannot create tokens, which could outlive it. Run 'moor token create' on a master's host.");
-        }
-        boolean signsOut = caller.signedIn()
-                && command instanceof Command.RevokeToken revoke
-                && caller.token().equals(Optional.of(revoke.id()));
-        boolean reads = command instanceof Command.Explain;
-        boolean allowed = signsOut || ((reads || !caller.readOnly()) && allows(caller, command));
-        return allowed
-                ? Optional.empty()
-                : Optional.of("'%s' is not authorized to perform this action. %s"
-                        .formatted(
-                                caller.principal().orElse("anonymous"),
-                                reads ? caller.denialAdvice() : caller.writeDenialAdvice()));
-    }
-
-    private boolean allows(Caller caller, Command command) {
-        var state = loop.published().state();
-        return switch (command) {
-            case Command.TearDownFramework c ->
-                framework(c.frameworkId())
-                        .map(info -> tearsDown(caller, info))
-                        .orElse(true); // what is not there is refused as such
-            case Command.SetQuotas c ->
-                c.quotas().entrySet().stream()
-                        .allMatch(quota -> changesShare(
-                                caller,
-                                Action.UPDATE_QUOTA,
-                                quota.getKey(),
-                                quota.getValue().guarantees().isEmpty()));
-            case Command.SetWeights c ->
-                c.weights().keySet().stream().allMatch(role -> changesShare(caller, Action.UPDATE_WEIGHT, role, true));
-            case Command.SetPriorities c ->
-                c.priorities().keySet().stream()
-                        .allMatch(role -> changesShare(caller, Action.UPDATE_WEIGHT, role, false));
-            case Command.Explain c -> sees(caller, c.question().subject());
-            // Agents have no name that lists could speak of: Mesos' rules are for any or none.
-            case Command.DeactivateAgent c -> allows(caller, Action.DEACTIVATE_AGENT, Optional.empty());
-            case Command.DrainAgent c ->
-                allows(caller, Action.DRAIN_AGENT, Optional.empty())
-                        && (!c.config().markGone() || allows(caller, Action.MARK_AGENT_GONE, Optional.empty()));
-            case Command.MarkAgentGone c -> allows(caller, Action.MARK_AGENT_GONE, Optional.empty());
-            case Command.ReactivateAgent c -> allows(caller, Action.REACTIVATE_AGENT, Optional.empty());
-            case Command.ConvertResources c -> OperationAccess.allowed(c.change(), permissions(caller));
-            case Command.UpdateMaintenanceSchedule c ->
-                // As in Mesos each machine is judged; those that would lose their window, too.
-                (c.schedule().windows().isEmpty()
-                                && state.decided()
-                                        .maintenance()
-                                        .schedule()
-                                        .windows()
-                                        .isEmpty())
-                        || allows(caller, Action.UPDATE_MAINTENANCE_SCHEDULE, Optional.empty());
-            case Command.StartMaintenance c -> allows(caller, Action.START_MAINTENANCE, Optional.empty());
-            case Command.StopMaintenance c -> allows(caller, Action.STOP_MAINTENANCE, Optional.empty());
-            case Command.SignalTask c -> mayKill(caller, state, c.task());
-            case Command.ChangeRules c -> managesBackups(caller);
-            case Command.ConfirmRestore c -> managesBackups(caller);
-            case Command.AllowRestoreEdits c -> managesBackups(caller);
-            case Command.SetSecret c -> managesSecrets(caller, c.secret().id().role());
-            case Command.RotateSecretKey c -> managesBackups(caller);
-            case Command.RemoveSecret c -> managesSecrets(caller, c.id().role());
-            case Command.IssueToken c ->
-                c.loginId().isPresent()
-                        || allows(
-                                caller,
-                                Action.MANAGE_TOKEN,
-                                Optional.of(c.token().principal()));
-            case Command.RevokeToken c ->
-                Optional.ofNullable(state.decided().tokens().get(c.id()))
-                        .map(token -> allows(caller, Action.MANAGE_TOKEN, Optional.of(token.principal())))
-                        .orElse(true);
-            // Judged where Mesos' scheduler API is, call by call.
-            case Command.FrameworkBatch c -> true;
-            case Command.EndFramework c -> true;
-            case Command.SubscribeFramework c -> true;
-            // Nobody's call.
-            case Command.FrameworkStopped c -> never(command);
-            case Command.BeginEpoch c -> never(command);
-            case Command.RegisterAgent c -> never(command);
-            case Command.AgentLinkClosed c -> never(command);
-            case Command.AgentUpdates c -> never(command);
-            case Command.ExecutorExited c -> never(command);
-            case Command.ExecutorMessage c -> never(command);
-            case Command.AgentAcceptedLaunch c -> never(command);
-            case Command.AgentEstimated c -> never(command);
-            case Command.UnregisterAgent c -> never(command);
-            case Command.AgentShutDownFramework c -> never(command);
-            case Command.SubscribePlugin c -> never(command);
-            case Command.PluginStopped c -> never(command);
-            case Command.PluginBatch c -> never(command);
-            case Command.InstallPlugin c -> never(command);
-            case Command.RemovePlugin c -> never(command);
-            case Command.ForgetPlugin c -> never(command);
-            case Command.PlacePlugin c -> never(command);
-            case Command.PassTime c -> never(command);
-            case Command.Preempt c -> never(command);
-            case Command.Share c -> never(command);
-            case Command.MakeOffers c -> never(command);
-            case Command.PlanMade c -> never(command);
-        };
+        return new CommandPolicy(this, loop.published().state()).denial(caller, command);
     }
 
     boolean tearsDown(Caller caller, FrameworkInfo framework) {
@@ -386,7 +281,6 @@ public final class Authority {
                 .orElse(seesAll(caller));
     }
 
-    /** ACLs that predate secrets have no rule for them, but may already hide a role from the caller. */
     /** A principal needs a rule that says so; {@code permissive} applies only where changes are not authenticated. */
     public boolean readsCertificateKeys(Caller caller, Role role) {
         return allows(caller, Action.READ_CERTIFICATE_KEY, role)
@@ -395,13 +289,9 @@ public final class Authority {
                         || acls().grants(Action.READ_CERTIFICATE_KEY, caller.principal(), role));
     }
 
+    /** ACLs that predate secrets have no rule for them, but may already hide a role from the caller. */
     public boolean managesSecrets(Caller caller, Role role) {
         return allows(caller, Action.VIEW_ROLE, role) && allows(caller, Action.MANAGE_SECRET, role);
-    }
-
-    private static boolean never(Command command) {
-        throw new IllegalArgumentException(
-                "%s is not a client command.".formatted(command.getClass().getSimpleName()));
     }
 
     /**
@@ -414,23 +304,6 @@ public final class Authority {
                 && (!caller.confined()
                         || (withinParent && !caller.roles().contains(role))
                         || acls().grants(action, caller.principal(), role));
-    }
-
-    private boolean sees(Caller caller, Subject subject) {
-        var sight = sight(caller);
-        return switch (subject) {
-            case Subject.OfFramework of ->
-                framework(of.frameworkId()).map(sight::framework).orElse(true)
-                        || (shares(sight, of.frameworkId())
-                                && of.role().map(sight::owns).orElse(of.within().equals(caller.roles())));
-            // It describes every framework in the role, so the role must be the caller's own.
-            case Subject.OfRole of ->
-                sight == Sight.ALL
-                        || (caller.confined()
-                                && sight.owns(of.role())
-                                && sight.role(of.role())
-                                && sight.quota(of.role()));
-        };
     }
 
     /** What they may as a framework, or as an operator who changes resources. */
