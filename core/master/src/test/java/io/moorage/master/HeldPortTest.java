@@ -2,8 +2,8 @@ package io.moorage.master;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.moorage.testing.Ports;
 import java.io.IOException;
-import java.net.BindException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.Path;
@@ -16,7 +16,6 @@ import java.util.concurrent.CyclicBarrier;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
-import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.RepeatedTest;
 import org.junit.jupiter.api.Test;
@@ -42,22 +41,10 @@ class HeldPortTest {
         }
     }
 
-    /** Below the ports that the system gives to whoever asks for any, which are taken at any moment. */
-    private static int somewhereFree() throws IOException {
-        while (true) {
-            int port = ThreadLocalRandom.current().nextInt(20_000, 30_000);
-            try (var socket = new ServerSocket(port, 1, InetAddress.getLoopbackAddress())) {
-                return socket.getLocalPort();
-            } catch (BindException taken) {
-                // another one
-            }
-        }
-    }
-
     @RepeatedTest(20)
     void shouldGiveEachOfManyThatLookAtOnceAPortOfItsOwn() throws Exception {
         // given
-        int from = somewhereFree();
+        int from = Ports.freeRange(8);
 
         // when
         var held = together(8, () -> HeldPort.firstFrom(from, "test"));
@@ -80,7 +67,7 @@ class HeldPortTest {
     @Test
     void shouldGiveThePortBack() throws IOException {
         // given
-        var first = HeldPort.firstFrom(somewhereFree(), "test");
+        var first = HeldPort.firstFrom(Ports.freeRange(8), "test");
 
         // when
         first.close();
@@ -94,7 +81,7 @@ class HeldPortTest {
     @RepeatedTest(3)
     void shouldLetMastersStartAtTheSameMoment(@TempDir Path data) throws Exception {
         // given
-        int from = somewhereFree();
+        int from = Ports.freeRange(8);
         var numbers = new AtomicInteger();
 
         // when

@@ -21,6 +21,7 @@ import io.moorage.master.server.HttpConfig;
 import io.moorage.protocol.Operation;
 import io.moorage.server.agent.LeftTasks;
 import io.moorage.testing.Await;
+import io.moorage.testing.Ports;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -94,7 +95,7 @@ class SecretsEndToEndTest {
         var plugins = new MasterConfig.Plugins(bundled, Map.of(), Map.of(), Set.of());
         master = Master.start(MasterConfig.in(home.resolve("m"))
                 .needingAgent(true)
-                .listeningOn(HttpConfig.on("127.0.0.1", 0))
+                .listeningOn(HttpConfig.on("127.0.0.1", Ports.freeForMaster()))
                 .withPlugins(plugins));
         client = new MasterClient(MasterAddress.parse(address(), "test"), "test");
         startAgent();

@@ -67,7 +67,7 @@ class SingleSignOnEndToEndTest {
     }
 
     private void startMasters(int count, List<String> flags) throws IOException {
-        var group = Stream.generate(Ports::free)
+        var group = Stream.generate(Ports::freeForMaster)
                 .limit(count)
                 .map(port -> "127.0.0.1:" + port)
                 .toList();

@@ -68,7 +68,7 @@ public final class LocalCluster implements AutoCloseable {
     /** Starts {@code moor up} on a new port and waits until it is ready. After {@link #kill}, it recovers the data. */
     public LocalCluster start(String... flags) throws IOException {
         upFlags = List.of(flags);
-        startUp(namespace.isEmpty() ? "127.0.0.1:0" : "127.0.0.1:5050");
+        startUp("127.0.0.1:" + (namespace.isEmpty() ? Ports.freeForUp() : 5050));
         return this;
     }
 

@@ -35,7 +35,7 @@ final class AuthorShell implements AutoCloseable {
                 Files.isDirectory(LAUNCHER.resolve("maven")),
                 "distribution/launcher is not packaged; './moor test' and 'mvn verify' do so.");
         home = Files.createTempDirectory("moor");
-        address = "127.0.0.1:" + Ports.free();
+        address = "127.0.0.1:" + Ports.freeForUp();
 
         // What Maven would download comes from the repository of the build that runs this.
         Files.writeString(Files.createDirectories(home.resolve(".m2")).resolve("settings.xml"), """

@@ -169,8 +169,8 @@ class ExecTest {
                 () -> moor("exec", "web", "--", "echo", "ok").equals("ok\n"));
     }
 
-    private static String address() throws IOException {
-        return "127.0.0.1:" + Ports.free();
+    private static String address() {
+        return "127.0.0.1:" + Ports.freeForMaster();
     }
 
     private static void startProcess(String name, String command, String http, String mastersFlag) throws IOException {

@@ -222,9 +222,8 @@ class ZeroDowntimeTest {
                             "--data",
                             home.resolve(name).toString()));
         }
-        // Below the ephemeral ports, and apart from the default range that other tests' agents offer.
-        int first = 21_000 + port(addresses.getFirst()) % 90 * 100;
-        for (int from : List.of(first, first + 50)) {
+        // Below the ephemeral ports, and apart from those of other tests and their agents.
+        for (int from : List.of(30_300, 30_350)) {
             start(
                     "a" + from,
                     "agent",
