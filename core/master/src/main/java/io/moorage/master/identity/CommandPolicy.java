@@ -130,7 +130,7 @@ record CommandPolicy(Authority authority, ClusterState state) {
                                 && of.role().map(sight::owns).orElse(of.within().equals(caller.roles())));
             // It describes every framework in the role, so the role must be the caller's own.
             case Subject.OfRole of ->
-                sight == Sight.ALL
+                sight.equals(Sight.ALL)
                         || (caller.confined()
                                 && sight.owns(of.role())
                                 && sight.role(of.role())
