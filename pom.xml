@@ -52,7 +52,7 @@
     <module>agent/daemon</module>
     <module>core/grid</module>
     <module>core/simulation</module>
-    <module>frameworks/worlds</module>
+    <module>distribution/simulation-tests</module>
     <module>core/registry</module>
     <module>core/ui</module>
     <module>core/master</module>
@@ -63,6 +63,7 @@
     <module>distribution/compatibility-tests</module>
     <module>distribution/browser-tests</module>
     <module>distribution/launcher</module>
+    <module>distribution/incremental-build</module>
     <module>distribution/mesos-clients</module>
     <module>distribution/spark-tests</module>
     <module>distribution/engine-tests</module>
@@ -145,12 +146,16 @@
 
     <!-- JUnit tags and test tiers: docs/extend/development.md. -->
     <moorage.test.excludedGroups>full</moorage.test.excludedGroups>
+    <!-- The first leaves out tests and fixtures, the second only tests. -->
     <moorage.test.skipCompile>false</moorage.test.skipCompile>
+    <moorage.test.skipTestClasses>${moorage.test.skipCompile}</moorage.test.skipTestClasses>
     <!-- Most test JVMs exit before the optimizing compiler pays off. Long suites clear this property. -->
+    <moorage.test.jit>-XX:TieredStopAtLevel=1</moorage.test.jit>
+    <!-- "./moor check" compiles into a directory of its own. -->
+    <moorage.buildDirectory>target</moorage.buildDirectory>
     <!-- Set by ./moor; reported by /version. -->
     <moorage.commit/>
     <moorage.commitTime>0</moorage.commitTime>
-    <moorage.test.jit>-XX:TieredStopAtLevel=1</moorage.test.jit>
   </properties>
 
   <dependencyManagement>
@@ -502,6 +507,7 @@
   </dependencies>
 
   <build>
+    <directory>${project.basedir}/${moorage.buildDirectory}</directory>
     <pluginManagement>
       <plugins>
         <plugin>
@@ -562,6 +568,12 @@
             <outputName>dependencies</outputName>
           </configuration>
         </plugin>
+        <!-- Adds src/fixtures to a module's tests in a way that IDEs understand. -->
+        <plugin>
+          <groupId>org.codehaus.mojo</groupId>
+          <artifactId>build-helper-maven-plugin</artifactId>
+          <version>3.6.2</version>
+        </plugin>
         <!-- Runs npm for the user interface; the JDK's own way would be an Ant task. -->
         <plugin>
           <groupId>org.codehaus.mojo</groupId>
@@ -594,8 +606,8 @@
           <execution>
             <id>default-testCompile</id>
             <configuration>
-              <!-- Not maven.test.skip: that also skips the test jars, which Maven then fails to resolve. -->
-              <skip>${moorage.test.skipCompile}</skip>
+              <!-- Not maven.test.skip: that also skips the fixture jars, which Maven then fails to resolve. -->
+              <skip>${moorage.test.skipTestClasses}</skip>
             </configuration>
           </execution>
         </executions>
@@ -674,14 +686,14 @@
             <groupId>org.apache.maven.plugins</groupId>
             <artifactId>maven-compiler-plugin</artifactId>
             <configuration>
+              <!-- For tests and fixtures, where a null fails the test by itself. -->
               <compilerArgs>
                 <arg>-XDcompilePolicy=simple</arg>
                 <arg>-Xmaxwarns</arg>
                 <arg>10000</arg>
                 <arg>--should-stop=ifError=FLOW</arg>
                 <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
-                <arg>-Xlint:all,-processing,-serial,-options,-classfile,-exports</arg>
-                <arg>-Xplugin:ErrorProne ${errorprone.unusedChecks} -XepDisableWarningsInGeneratedCode -Xep:NullAway:ERROR -XepOpt:NullAway:AnnotatedPackages=io.moorage -XepOpt:NullAway:TreatGeneratedAsUnannotated=true -XepExcludedPaths:.*/target/generated.*</arg>
+                <arg>-Xplugin:ErrorProne ${errorprone.unusedChecks} -XepDisableWarningsInGeneratedCode -Xep:NullAway:OFF</arg>
               </compilerArgs>
               <annotationProcessorPaths>
                 <path>
@@ -698,8 +710,7 @@
             </configuration>
             <executions>
               <execution>
-                <!-- Tests are checked by Error Prone too, but a null there fails the test by itself. -->
-                <id>default-testCompile</id>
+                <id>default-compile</id>
                 <configuration>
                   <compilerArgs combine.self="override">
                     <arg>-XDcompilePolicy=simple</arg>
@@ -707,7 +718,8 @@
                     <arg>10000</arg>
                     <arg>--should-stop=ifError=FLOW</arg>
                     <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
-                    <arg>-Xplugin:ErrorProne ${errorprone.unusedChecks} -XepDisableWarningsInGeneratedCode -Xep:NullAway:OFF</arg>
+                    <arg>-Xlint:all,-processing,-serial,-options,-classfile,-exports</arg>
+                    <arg>-Xplugin:ErrorProne ${errorprone.unusedChecks} -XepDisableWarningsInGeneratedCode -Xep:NullAway:ERROR -XepOpt:NullAway:AnnotatedPackages=io.moorage -XepOpt:NullAway:TreatGeneratedAsUnannotated=true -XepExcludedPaths:.*/generated-sources/.*</arg>
                   </compilerArgs>
                 </configuration>
               </execution>
@@ -719,6 +731,9 @@
             <version>3.12.0</version>
             <configuration>
               <java>
+                <includes>
+                  <include>src/*/java/**/*.java</include>
+                </includes>
                 <palantirJavaFormat>
                   <version>${palantir-java-format.version}</version>
                   <formatJavadoc>false</formatJavadoc>
@@ -730,7 +745,7 @@
             <executions>
               <execution>
                 <id>check-format</id>
-                <phase>verify</phase>
+                <phase>process-test-classes</phase>
                 <goals>
                   <goal>check</goal>
                 </goals>
@@ -741,8 +756,103 @@
       </build>
     </profile>
     <profile>
+      <!-- src/fixtures has what a module's tests share with those of other modules, which depend on the classifier "fixtures". -->
+      <id>fixtures</id>
+      <activation>
+        <file>
+          <exists>${basedir}/src/fixtures</exists>
+        </file>
+      </activation>
+      <build>
+        <testResources>
+          <testResource>
+            <directory>src/test/resources</directory>
+          </testResource>
+          <testResource>
+            <directory>src/fixtures/resources</directory>
+          </testResource>
+        </testResources>
+        <plugins>
+          <plugin>
+            <groupId>org.codehaus.mojo</groupId>
+            <artifactId>build-helper-maven-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>add-fixtures-to-tests</id>
+                <goals>
+                  <goal>add-test-source</goal>
+                </goals>
+                <configuration>
+                  <sources>
+                    <source>src/fixtures/java</source>
+                  </sources>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-resources-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>copy-fixtures</id>
+                <goals>
+                  <goal>testResources</goal>
+                </goals>
+                <configuration>
+                  <resources>
+                    <resource>
+                      <directory>src/fixtures/resources</directory>
+                    </resource>
+                  </resources>
+                  <outputDirectory>${project.build.directory}/fixture-classes</outputDirectory>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-compiler-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>compile-fixtures</id>
+                <goals>
+                  <goal>testCompile</goal>
+                </goals>
+                <configuration>
+                  <skip>${moorage.test.skipCompile}</skip>
+                  <compileSourceRoots>
+                    <root>${project.basedir}/src/fixtures/java</root>
+                  </compileSourceRoots>
+                  <outputDirectory>${project.build.directory}/fixture-classes</outputDirectory>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-jar-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>pack-fixtures</id>
+                <!-- Before "package", so that "mvn test" finds it too. -->
+                <phase>process-test-classes</phase>
+                <goals>
+                  <goal>jar</goal>
+                </goals>
+                <configuration>
+                  <classesDirectory>${project.build.directory}/fixture-classes</classesDirectory>
+                  <classifier>fixtures</classifier>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <profile>
       <!-- Maven cannot test one module and only build its dependencies. So "moor test MODULE" names a source file of that
-           module, and every module without this file skips its tests. -->
+           module, and every module without this file neither compiles nor runs its tests. -->
       <id>dependency-of-tested-module</id>
       <activation>
         <property>
@@ -754,6 +864,7 @@
       </activation>
       <properties>
         <skipTests>true</skipTests>
+        <moorage.test.skipTestClasses>true</moorage.test.skipTestClasses>
       </properties>
     </profile>
   </profiles>

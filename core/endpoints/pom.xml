@@ -52,26 +52,8 @@
       <groupId>io.moorage</groupId>
       <artifactId>moorage-testing</artifactId>
       <version>${project.version}</version>
-      <type>test-jar</type>
+      <classifier>fixtures</classifier>
       <scope>test</scope>
     </dependency>
   </dependencies>
-
-  <build>
-    <plugins>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-jar-plugin</artifactId>
-        <executions>
-          <execution>
-            <!-- How answers are compared with recorded ones, for the tests of who answers. -->
-            <id>test-parts</id>
-            <goals>
-              <goal>test-jar</goal>
-            </goals>
-          </execution>
-        </executions>
-      </plugin>
-    </plugins>
-  </build>
 </project>

@@ -35,7 +35,7 @@
       <groupId>io.moorage</groupId>
       <artifactId>moorage-engine</artifactId>
       <version>${project.version}</version>
-      <type>test-jar</type>
+      <classifier>fixtures</classifier>
       <scope>test</scope>
     </dependency>
     <dependency>
@@ -47,7 +47,7 @@
       <groupId>io.moorage</groupId>
       <artifactId>moorage-testing</artifactId>
       <version>${project.version}</version>
-      <type>test-jar</type>
+      <classifier>fixtures</classifier>
       <scope>test</scope>
     </dependency>
   </dependencies>

@@ -107,7 +107,7 @@
       <groupId>io.moorage</groupId>
       <artifactId>moorage-engine</artifactId>
       <version>${project.version}</version>
-      <type>test-jar</type>
+      <classifier>fixtures</classifier>
       <scope>test</scope>
     </dependency>
     <!-- What a real Mesos answered. -->
@@ -115,7 +115,7 @@
       <groupId>io.moorage</groupId>
       <artifactId>moorage-wire</artifactId>
       <version>${project.version}</version>
-      <type>test-jar</type>
+      <classifier>fixtures</classifier>
       <scope>test</scope>
     </dependency>
     <!-- What a real Mesos answered, and how it is compared. -->
@@ -123,33 +123,15 @@
       <groupId>io.moorage</groupId>
       <artifactId>moorage-endpoints</artifactId>
       <version>${project.version}</version>
-      <type>test-jar</type>
+      <classifier>fixtures</classifier>
       <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>io.moorage</groupId>
       <artifactId>moorage-testing</artifactId>
       <version>${project.version}</version>
-      <type>test-jar</type>
+      <classifier>fixtures</classifier>
       <scope>test</scope>
     </dependency>
   </dependencies>
-
-  <build>
-    <plugins>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-jar-plugin</artifactId>
-        <executions>
-          <execution>
-            <!-- A running master and a framework that does what it is told, for the end-to-end tests. -->
-            <id>test-parts</id>
-            <goals>
-              <goal>test-jar</goal>
-            </goals>
-          </execution>
-        </executions>
-      </plugin>
-    </plugins>
-  </build>
 </project>

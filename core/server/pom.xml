@@ -64,7 +64,7 @@
       <groupId>io.moorage</groupId>
       <artifactId>moorage-cli</artifactId>
       <version>${project.version}</version>
-      <type>test-jar</type>
+      <classifier>fixtures</classifier>
       <scope>test</scope>
     </dependency>
     <!-- Not on the class path: tests run their zips, and this only builds them first. -->
@@ -121,14 +121,14 @@
       <groupId>io.moorage</groupId>
       <artifactId>moorage-testing</artifactId>
       <version>${project.version}</version>
-      <type>test-jar</type>
+      <classifier>fixtures</classifier>
       <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>io.moorage</groupId>
       <artifactId>moorage-zookeeper</artifactId>
       <version>${project.version}</version>
-      <type>test-jar</type>
+      <classifier>fixtures</classifier>
       <scope>test</scope>
     </dependency>
     <dependency>

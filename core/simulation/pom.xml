@@ -60,7 +60,7 @@
       <groupId>io.moorage</groupId>
       <artifactId>moorage-engine</artifactId>
       <version>${project.version}</version>
-      <type>test-jar</type>
+      <classifier>fixtures</classifier>
       <scope>test</scope>
     </dependency>
   </dependencies>

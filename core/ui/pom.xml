@@ -79,7 +79,7 @@
                     <argument>-classpath</argument>
                     <classpath/>
                     <argument>io.moorage.protocol.openapi.OpenApiDocument</argument>
-                    <argument>${project.build.directory}/openapi.json</argument>
+                    <argument>${project.basedir}/target/openapi.json</argument>
                   </arguments>
                 </configuration>
               </execution>

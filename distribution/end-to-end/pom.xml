@@ -23,7 +23,7 @@
       <groupId>io.moorage</groupId>
       <artifactId>moorage-master</artifactId>
       <version>${project.version}</version>
-      <type>test-jar</type>
+      <classifier>fixtures</classifier>
       <scope>test</scope>
     </dependency>
     <!-- Not on the class path: the tests run their zips, and this only builds them first. -->
@@ -98,7 +98,7 @@
       <groupId>io.moorage</groupId>
       <artifactId>moorage-testing</artifactId>
       <version>${project.version}</version>
-      <type>test-jar</type>
+      <classifier>fixtures</classifier>
       <scope>test</scope>
     </dependency>
   </dependencies>

@@ -55,7 +55,7 @@
       <groupId>io.moorage</groupId>
       <artifactId>moorage-testing</artifactId>
       <version>${project.version}</version>
-      <type>test-jar</type>
+      <classifier>fixtures</classifier>
       <scope>test</scope>
     </dependency>
     <dependency>
@@ -68,7 +68,7 @@
       <groupId>io.moorage</groupId>
       <artifactId>moorage-zookeeper</artifactId>
       <version>${project.version}</version>
-      <type>test-jar</type>
+      <classifier>fixtures</classifier>
       <scope>test</scope>
     </dependency>
     <dependency>

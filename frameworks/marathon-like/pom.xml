@@ -42,7 +42,7 @@
       <groupId>io.moorage</groupId>
       <artifactId>moorage-workload</artifactId>
       <version>${project.version}</version>
-      <type>test-jar</type>
+      <classifier>fixtures</classifier>
       <scope>test</scope>
     </dependency>
     <dependency>

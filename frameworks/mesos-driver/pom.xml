@@ -43,7 +43,7 @@
       <groupId>io.moorage</groupId>
       <artifactId>moorage-zookeeper</artifactId>
       <version>${project.version}</version>
-      <type>test-jar</type>
+      <classifier>fixtures</classifier>
       <scope>test</scope>
     </dependency>
     <dependency>
@@ -60,7 +60,7 @@
       <groupId>io.moorage</groupId>
       <artifactId>moorage-testing</artifactId>
       <version>${project.version}</version>
-      <type>test-jar</type>
+      <classifier>fixtures</classifier>
       <scope>test</scope>
     </dependency>
   </dependencies>
@@ -154,7 +154,7 @@
               <goal>copy</goal>
             </goals>
             <configuration>
-              <skip>${moorage.test.skipCompile}</skip>
+              <skip>${moorage.test.skipTestClasses}</skip>
               <artifactItems>
                 <artifactItem>
                   <groupId>org.apache.mesos</groupId>

@@ -1,5 +1,5 @@
 // Generates src/main/web/schema.d.ts, with one type for each schema of the master's OpenAPI document.
-// The Maven build writes that document; `./moor test` and `mvn -pl core/ui -am package` do so.
+// The Maven build writes that document; `./moor check` and `mvn -pl core/ui -am package` do so.
 import { readFileSync, writeFileSync } from 'node:fs';
 import { compile } from 'json-schema-to-typescript';
 

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.condition.OS;
 @Tag("scenarios")
 @EnabledOnOs(OS.LINUX)
 class ImportRecordedTest {
-    private static final String SITE = "../../core/cli/src/test/resources/recorded/site";
+    private static final String SITE = "../../core/cli/src/fixtures/resources/recorded/site";
 
     private static LocalCluster cluster;
 

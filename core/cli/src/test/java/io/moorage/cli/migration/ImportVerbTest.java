@@ -14,7 +14,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class ImportVerbTest {
-    private static final String SITE = "src/test/resources/recorded/site";
+    private static final String SITE = "src/fixtures/resources/recorded/site";
 
     @TempDir
     Path home;

@@ -19,7 +19,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class PlanTest {
-    private static final Path RECORDED = Path.of("src/test/resources/recorded");
+    private static final Path RECORDED = Path.of("src/fixtures/resources/recorded");
     private static final String SOURCE = "http://old:8080";
 
     private final Inventory old = read("site");

@@ -8,8 +8,8 @@
     <version>0.3.0-SNAPSHOT</version>
     <relativePath>../../pom.xml</relativePath>
   </parent>
-  <artifactId>moorage-framework-worlds</artifactId>
-  <name>Moorage :: Worlds of the frameworks</name>
+  <artifactId>moorage-simulation-tests</artifactId>
+  <name>Moorage :: Simulation tests</name>
   <description>The shipped frameworks on the production engines, in simulated worlds full of faults.</description>
 
   <!-- A module of its own: the frameworks' other tests use the plugin test kit, which has the simulation in it. -->
