@@ -46,7 +46,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Three masters in this process that share one Hazelcast grid. */
-@Tag("full")
 @Tag("faults")
 class SharedGridTest {
     private static final Duration JOIN_MAX = Duration.ofSeconds(60);
@@ -103,6 +102,8 @@ class SharedGridTest {
     }
 
     @Test
+    @Tag("full")
+    @Tag("faults")
     void shouldFormAGridWhenASingleMasterGrows(@TempDir Path data) throws Exception {
         var places = SeveralMasters.freePlaces(2);
         var configs = new ArrayList<MasterConfig>();
@@ -135,6 +136,8 @@ class SharedGridTest {
     }
 
     @Test
+    @Tag("full")
+    @Tag("faults")
     void shouldSurviveTheLossOfTheGridAndRejectReadsWhenCutOff(@TempDir Path data) throws Exception {
         try (var masters = new SeveralMasters(data, address -> Map.of(), SharedGridTest::withGrid)) {
             var leader = masters.leader();
@@ -170,6 +173,8 @@ class SharedGridTest {
     }
 
     @Test
+    @Tag("full")
+    @Tag("faults")
     void shouldFormOverTlsAndAdmitOnlyMasters(@TempDir Path data) throws Exception {
         var file = data.resolve("cluster.secret");
         var secret = ClusterSecret.create(file);
@@ -209,6 +214,8 @@ class SharedGridTest {
     }
 
     @Test
+    @Tag("full")
+    @Tag("faults")
     void shouldCopyTasksAndHistoryToAnAddedMasterAndDropARemovedOne(@TempDir Path data) throws Exception {
         var addresses = SeveralMasters.freePlaces(2);
         var framework = new TaskLauncher("finished", "running");

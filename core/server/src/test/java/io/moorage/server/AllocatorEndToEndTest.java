@@ -15,8 +15,6 @@ import org.junit.jupiter.api.condition.OS;
 
 /** The bin-packing allocator's zip under a real {@code up}. */
 @EnabledOnOs(value = OS.LINUX, disabledReason = "the keeper of process tasks is Linux' own")
-@Tag("full")
-@Tag("scenarios")
 class AllocatorEndToEndTest {
     private static final int INSTANCES = 6;
 
@@ -62,6 +60,8 @@ class AllocatorEndToEndTest {
     }
 
     @Test
+    @Tag("full")
+    @Tag("scenarios")
     void shouldRefuseAnAllocatorThatIsNotThere() {
         // when
         var refused = terminal.run(

@@ -20,8 +20,6 @@ import org.junit.jupiter.api.condition.OS;
  * while {@code up} is killed, and brought up.
  */
 @EnabledOnOs(value = OS.LINUX, disabledReason = "the keeper of process tasks is Linux' own")
-@Tag("full")
-@Tag("faults")
 class MaintenanceEndToEndTest {
     private LocalCluster up;
     private Terminal terminal;
@@ -88,6 +86,8 @@ class MaintenanceEndToEndTest {
     }
 
     @Test
+    @Tag("full")
+    @Tag("faults")
     void shouldTakeAMachineDownThroughKill9AndBringItUp() throws Exception {
         // given
         up.start("--agents", "2");

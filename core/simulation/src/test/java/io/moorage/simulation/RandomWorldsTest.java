@@ -106,8 +106,6 @@ class RandomWorldsTest {
 
     /** Give the seed of a failure text to see it again: {@code -Dmoorage.simulation.seed=N}. */
     @Test
-    @Tag("full")
-    @Tag("simulation")
     void shouldLiveTheSameLifeTwice() {
         // given
         long seed = Long.getLong("moorage.simulation.seed", 38);

@@ -39,8 +39,6 @@ class SharingWorldsTest {
     }
 
     @Test
-    @Tag("full")
-    @Tag("simulation")
     void shouldSeeLargeWorkStarveWithoutDemand() {
         var world = new SharingWorld(1);
         world.cluster().seed(Bug.DROPS_DEMAND);

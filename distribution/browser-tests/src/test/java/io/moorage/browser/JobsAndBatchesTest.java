@@ -18,8 +18,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What a user does with cron jobs and batches on the page, and that the server did it. */
-@Tag("full")
-@Tag("console")
 class JobsAndBatchesTest extends DetailPageTest {
     @BeforeAll
     static void startUp() throws IOException {
@@ -55,6 +53,8 @@ class JobsAndBatchesTest extends DetailPageTest {
     }
 
     @Test
+    @Tag("full")
+    @Tag("scenarios")
     void shouldRunAJobWithParametersAndBackfillIt() throws IOException {
         createJob("report", YEARLY + ",\"command\":\"echo mode $MODE\"");
         page.navigate(up.url() + "/#/jobs/report");
@@ -73,6 +73,8 @@ class JobsAndBatchesTest extends DetailPageTest {
     }
 
     @Test
+    @Tag("full")
+    @Tag("scenarios")
     void shouldSuspendAJobSoThatItsNextSlotsDoNotRun() throws IOException {
         // given a job of every second that runs
         createJob("frequent", EVERY_SECOND + ",\"command\":\"true\"");
@@ -108,6 +110,8 @@ class JobsAndBatchesTest extends DetailPageTest {
     }
 
     @Test
+    @Tag("full")
+    @Tag("scenarios")
     void shouldShowGpusAndCustomResources() throws IOException {
         var needs = ",\"gpus\":1,\"resources\":{\"fpga\":2}";
         up.services().create("{\"id\":\"needs\",\"cmd\":\"x\"" + needs + "}");
@@ -122,6 +126,8 @@ class JobsAndBatchesTest extends DetailPageTest {
     }
 
     @Test
+    @Tag("full")
+    @Tag("console")
     void shouldRunAJobAgainWhoseSlotsAreOver() throws IOException {
         // given a job whose only slot has passed
         createJob("once", EVERY_SECOND.replace("R//", "R1//") + ",\"command\":\"true\"");
@@ -161,6 +167,8 @@ class JobsAndBatchesTest extends DetailPageTest {
     }
 
     @Test
+    @Tag("full")
+    @Tag("scenarios")
     void shouldRerunAWorkflowFromAStep() throws IOException {
         // given
         up.api().post("/moorage/v1/batch", """

@@ -27,16 +27,11 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("docker")
 @Tag("hosts")
 @Tag("redis")
-@Tag("scenarios")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class MultiHostTest {
     /** The engines and Spark suites and {@link StackExampleTest} run these. */
     private static final Set<String> LONG_EXAMPLES =
             Set.of("flink.json", "hadoop.json", "ray.json", "spark-dispatcher.yaml", "stack.yaml");
-
-    /** One example of each framework and runtime. The scenarios suite runs the others too. */
-    private static final Set<String> DEFAULT_EXAMPLES =
-            Set.of("custom-engine.yaml", "gang.yaml", "nightly.json", "shop.yaml", "web-docker.json");
 
     private static final String DIG = "dig @%s -p 8053 +short ".formatted(GATEWAY);
 
@@ -63,7 +58,6 @@ class MultiHostTest {
             return files
                     .map(file -> file.getFileName().toString())
                     .filter(name -> name.matches(".*\\.(json|yaml)") && !LONG_EXAMPLES.contains(name))
-                    .filter(name -> Boolean.getBoolean("moorage.test.full") || DEFAULT_EXAMPLES.contains(name))
                     .sorted()
                     .toList()
                     .stream()

@@ -8,7 +8,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -44,8 +43,6 @@ class JobReplayTest {
     }
 
     @Test
-    @Tag("full")
-    @Tag("simulation")
     void shouldComeCloseToTheReferenceUnderHeavyLoad() {
         var list = generated(1, 96, 150);
 

@@ -13,7 +13,6 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -22,8 +21,6 @@ class GpuReplayTest {
     private Path directory;
 
     @Test
-    @Tag("full")
-    @Tag("simulation")
     void shouldAllocateMoreGpusThanBestFit() {
         var random = new Random(1);
         var shares = List.of(0L, 0L, 200L, 300L, 500L, 700L, 1000L, 1000L, 2000L);

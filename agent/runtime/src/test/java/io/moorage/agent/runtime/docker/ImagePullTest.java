@@ -35,8 +35,6 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /** Pulls by a real engine from a registry that is slow. */
 @Tag("docker")
-@Tag("full")
-@Tag("scenarios")
 class ImagePullTest {
     private final String owner = "test-" + UUID.randomUUID();
     private final Events events = new Events();
@@ -133,6 +131,8 @@ class ImagePullTest {
     }
 
     @Test
+    @Tag("full")
+    @Tag("scenarios")
     void shouldPullBeforeIsolatorsWithoutHoldingPluginsOrKills() throws Exception {
         runtime.close();
         var config = DockerConfig.of(owner, directory.resolve("docker"), "127.0.0.1");
