@@ -36,7 +36,8 @@ mkdir -p "$target/content/$name/clients"
 cp "$root/frameworks/mesos-driver/target/moorage-mesos-driver.jar" "$root/frameworks/spark/target/moorage-spark.jar" \
   "$target/content/$name/clients"
 cp -R "$root/moor" "$root/README.md" "$root/CHANGELOG.md" "$root/LICENSE" "$root/SECURITY.md" "$root/examples" "$root/docs" \
-  "$built/moor.jar" "$built/lib" "$built/bench" "$built/plugins" "$built/maven" "$here/target/runtime" "$target/content/$name"
+  "$root/distribution/launcher/scripts/libexec" "$built/moor.jar" "$built/lib" "$built/bench" "$built/plugins" "$built/maven" \
+  "$here/target/runtime" "$target/content/$name"
 mkdir -p "$target/content/$name/plugins/optional"
 cp "$root/plugins/ec2-provider/target/ec2.zip" "$target/content/$name/plugins/optional"
 # The manual refers to these sources by their path in a checkout.

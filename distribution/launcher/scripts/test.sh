@@ -14,6 +14,20 @@ SUITES="simulation faults soak scenarios console replay packaging upgrade spark 
 # In the default tier, a test that hangs is interrupted, and all threads are printed. A test's own @Timeout takes precedence.
 HANG_OPTIONS=(-Djunit.jupiter.execution.timeout.default=10m -Djunit.jupiter.execution.timeout.threaddump.enabled=true)
 
+test_usage() {
+  cat <<'TEXT'
+Usage: ./moor test [MODULE [TEST]] [flags]
+Run tests in a source checkout (docs/extend/development.md).
+  test                    run static analysis and the default tests
+  test MODULE [TEST]      run one module's tests, or one class or Class#method, without static analysis
+  test --full [SUITE...]  run the default tests and every long suite, or only these; resume an earlier run of the same code
+       --rerun-failed     with --full: run the failed classes again; the table reports it
+       --status           with --full: only print the table
+       --no-setup         do not install or start what the tests need
+       --seeds N          simulate N random seeds
+TEXT
+}
+
 test_usage_error() {
   fail "$1" "$2" "Use './moor test [MODULE [TEST]]' or './moor test --full [SUITE...]', with --no-setup or --seeds N."
 }
@@ -52,7 +66,7 @@ parse_test_arguments() {
       --full) full=yes ;;
       --rerun-failed) rerun=yes ;;
       --status) status_only=yes ;;
-      -h | --help) usage && exit ;;
+      -h | --help) test_usage && exit ;;
       --seeds)
         [[ ${2:-} =~ ^[1-9][0-9]*$ ]] ||
           test_usage_error "'--seeds ${2:-}' is not a number of seeds." "The value must be a positive integer."

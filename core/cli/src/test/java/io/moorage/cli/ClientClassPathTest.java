@@ -84,7 +84,8 @@ class ClientClassPathTest {
     }
 
     private static List<String> launcherList(String variable) throws IOException {
-        var list = Pattern.compile(variable + "='([^']+)'").matcher(Files.readString(Path.of("../../moor")));
+        var script = Path.of("../../distribution/launcher/scripts/libexec/client.sh");
+        var list = Pattern.compile(variable + "='([^']+)'").matcher(Files.readString(script));
         assertThat(list.find()).isTrue();
         return List.of(list.group(1).split("\\s+"));
     }

@@ -66,6 +66,7 @@ class CompletionVerbTest {
     void shouldCompleteCheckoutCommandsOnlyInACheckout() throws Exception {
         assertThat(complete("checkout", "moor test --fu")).containsExactly("--full");
         assertThat(complete("checkout", "moor form")).containsExactly("format");
+        assertThat(complete("checkout", "moor chec")).containsExactly("check");
         assertThat(complete("release", "moor form")).isEmpty();
     }
 

@@ -127,6 +127,13 @@ class ArchiveTest {
     }
 
     @Test
+    void shouldContainTheLaunchersScriptsButNotThoseOfACheckout() {
+        assertThat(moorage.root().resolve("libexec"))
+                .isDirectoryContaining("glob:**/run.sh")
+                .isDirectoryNotContaining("glob:**/{build,check,test}*.sh");
+    }
+
+    @Test
     void shouldContainTheClientJars() throws Exception {
         assertThat(Path.of(moorage.moor("classpath", "mesos").output().strip())).isNotEmptyFile();
         assertThat(Path.of(moorage.moor("classpath", "spark").output().strip())).isNotEmptyFile();

@@ -57,6 +57,7 @@ final class AuthorShell implements AutoCloseable {
     static void linkBuild(Path directory) throws IOException {
         var moorage = Files.createDirectories(directory);
         Files.copy(ROOT.resolve("moor"), moorage.resolve("moor"));
+        Files.createSymbolicLink(moorage.resolve("libexec"), ROOT.resolve("distribution/launcher/scripts/libexec"));
         for (var part : List.of("moor.jar", "lib", "plugins", "maven")) {
             Files.createSymbolicLink(moorage.resolve(part), LAUNCHER.resolve(part));
         }

@@ -37,6 +37,7 @@ final class MoorFolder {
 
     static MoorFolder archive(Path folder) throws IOException {
         var archive = new MoorFolder(folder);
+        archive.copyScripts("scripts/libexec", "libexec");
         archive.write("lib/moorage-engine.jar", "");
         archive.write("moor.jar", "");
         return archive;
@@ -44,11 +45,8 @@ final class MoorFolder {
 
     static MoorFolder checkout(Path folder) throws IOException {
         var checkout = new MoorFolder(folder);
-        try (var scripts = Files.newDirectoryStream(Path.of("scripts"))) {
-            for (Path script : scripts) {
-                checkout.write("distribution/launcher/" + script, Files.readString(script));
-            }
-        }
+        checkout.copyScripts("scripts", "distribution/launcher/scripts");
+        checkout.copyScripts("scripts/libexec", "distribution/launcher/scripts/libexec");
         checkout.write("pom.xml", """
                 <module>core/cli</module>
                 <module>core/engine</module>
@@ -61,6 +59,14 @@ final class MoorFolder {
                 mkdir -p distribution/launcher/target/lib
                 touch distribution/launcher/target/moor.jar distribution/launcher/target/lib/a.jar""");
         return checkout;
+    }
+
+    private void copyScripts(String from, String to) throws IOException {
+        try (var scripts = Files.newDirectoryStream(Path.of(from), Files::isRegularFile)) {
+            for (Path script : scripts) {
+                write(to + "/" + script.getFileName(), Files.readString(script));
+            }
+        }
     }
 
     /** Puts a shell script first on the launcher's PATH. */
@@ -148,7 +154,13 @@ final class MoorFolder {
     }
 
     Run run(Map<String, String> environment, String... arguments) throws IOException, InterruptedException {
-        var command = new ArrayList<String>(List.of(root.resolve("moor").toString()));
+        return run(root.resolve("moor"), environment, arguments);
+    }
+
+    /** Runs a link to the launcher, or a copy of it. */
+    Run run(Path launcher, Map<String, String> environment, String... arguments)
+            throws IOException, InterruptedException {
+        var command = new ArrayList<String>(List.of(launcher.toString()));
         command.addAll(List.of(arguments));
         Path output = tools.resolve("output");
         Path errors = tools.resolve("errors");

@@ -32,6 +32,7 @@ class CgroupV2Test {
     private static void install(String build, String directory) throws Exception {
         GUEST.copy(build, directory, "moor.jar", "lib", "plugins");
         GUEST.copy("../..", directory, "moor", "examples");
+        GUEST.copy("../launcher/scripts", directory, "libexec");
     }
 
     @AfterAll

@@ -1,0 +1,57 @@
+# shellcheck shell=bash
+# Runs client commands with only their own jars and the client cache.
+
+# The commands that need only the jars below, and those jars. Java opens every jar of the class path when it looks for a service,
+# and opening the servers' jars would take longer than the command. ClientClassPathTest checks both lists.
+CLIENT_COMMANDS='agents batch deactivate deployments describe diff drain events exec explain files frameworks history init jobs kill
+  login logout logs maintenance mark-gone masters pause priority promote ps quota reactivate reserve restart resume rm rollback run
+  scale secret shares signal top unreserve usage volume weight'
+CLIENT_JARS='moorage-cli moorage-api moorage-codec moorage-endpoints moorage-engine moorage-link moorage-protocol moorage-trust
+  moorage-workload moorage-zookeeper jackson-annotations-2 jackson-core-2 jackson-databind-2 jackson-dataformat-cbor-2
+  jackson-datatype-jdk8-2 jackson-datatype-jsr310-2 jspecify pcollections pf4j picocli snakeyaml-engine'
+
+is_client_command() {
+  local name
+  # ZooKeeper's client needs the other jars, and an @FILE may hold its address.
+  case " $* ${MOOR_MASTER:-}" in *zk://* | *" @"*) return 1 ;; esac
+  # The JVM rejects these flags beside a cache.
+  case "${MOOR_JAVA_OPTS:-} ${JAVA_TOOL_OPTIONS:-} ${JDK_JAVA_OPTIONS:-}" in *-Xshare:* | *SharedArchiveFile*) return 1 ;; esac
+  for name in $CLIENT_COMMANDS; do [ "$name" != "$1" ] || return 0; done
+  return 1
+}
+
+# Replaces this process with the command if the client cache exists. Otherwise it appends to the caller's array flags
+# the properties with which the command creates the cache in the background (see the class ClientCache).
+try_client_cache() {
+  local client_cache client_class_path option=SharedArchiveFile
+  find_client_cache
+  [ -n "$client_cache" ] || return 0
+  flags+=("-Dmoorage.cache.maker=$root/moor" "-Dmoorage.cache.client=$client_cache")
+  [ -s "$client_cache" ] || return 0
+  add_jvm_flags "$1"
+  [ "$java_version" -lt "$AOT_CACHE_FROM" ] || option=AOTCache
+  flags+=("-XX:$option=$client_cache" -Xlog:disable -XX:+UnlockDiagnosticVMOptions -XX:ArchiveRelocationMode=0)
+  # A checksum would take a tenth of the command's time. If damage crashes the JVM, the next command runs without the cache.
+  flags+=("-XX:OnError=rm -f \"\$HOME\"/.moor/cache/${client_cache##*/}")
+  add_final_flags
+  exec "$java_home/bin/java" "${flags[@]}" -cp "$client_class_path" io.moorage.cli.Moor "$@"
+}
+
+# Sets client_cache and client_class_path; both are empty if there can be no cache. The file's name depends on the jars and
+# the JDK, because JDK 25 would run a cache's classes even after their jar has changed.
+find_client_cache() {
+  local name jar jars=() cache_directory checksum
+  client_cache='' client_class_path=''
+  find_cache_directory
+  [ -n "$cache_directory" ] || return 0
+  for name in $CLIENT_JARS; do
+    for jar in "$app/lib/$name"[-.][0-9]*.jar; do
+      [ -f "$jar" ] || continue
+      jars+=("$jar")
+      client_class_path+=${client_class_path:+:}$jar
+    done
+  done
+  # shellcheck disable=SC2012 # the listing is not parsed
+  checksum=$(LC_ALL=C TZ=UTC0 ls -lnL "$java_home/release" "$app/moor.jar" ${jars[@]+"${jars[@]}"} 2>/dev/null | cksum) || return 0
+  client_cache=$cache_directory/client-$java_version-${checksum%% *}
+}

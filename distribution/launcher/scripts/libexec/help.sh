@@ -1,0 +1,30 @@
+# shellcheck shell=bash
+# "moor help", and the usage text of the commands that the launcher implements.
+
+# A checkout prints the CLI's own list of commands from the sources, which needs neither Java nor a build.
+print_help() {
+  if [ $# = 0 ] && ! is_archive; then
+    cat "$root/core/cli/src/main/resources/io/moorage/cli/help/commands.txt"
+  else
+    launcher_usage "${1:-}" || run_cli help "$@"
+  fi
+}
+
+# Prints the usage text of command $1. Returns 1 if the launcher does not implement it.
+# shellcheck source=/dev/null # these scripts are checked where moor sources them
+launcher_usage() {
+  case $1 in
+    test) require_checkout test && . "$scripts/test.sh" && test_usage ;;
+    check) require_checkout check && . "$scripts/check.sh" && check_usage ;;
+    classpath) . "$libexec/classpath.sh" && classpath_usage ;;
+    build) printf '%s\n' "Usage: ./moor build" "Build if the sources changed. up, master and agent do this too; client commands do not." ;;
+    dist) printf '%s\n' "Usage: ./moor dist" "Build the release archive, which includes a Java runtime, the Debian package, an SBOM and SHA256SUMS." ;;
+    format) printf '%s\n' "Usage: ./moor format" "Format the sources." ;;
+    cache) printf '%s\n' "Usage: moor cache [client]" "Create the start-up caches, or only that of client commands, now instead of after first use." ;;
+    publish)
+      printf '%s\n' "Usage: moor publish [DIRECTORY]" \
+        "Copy the plugin API, sources and Javadoc to a Maven repository (default: ~/.m2/repository)."
+      ;;
+    *) return 1 ;;
+  esac
+}

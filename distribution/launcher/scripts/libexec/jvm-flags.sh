@@ -1,0 +1,57 @@
+# shellcheck shell=bash
+# The JVM flags of each command.
+
+# Columns: the commands, the first JDK version that gets the flags, and the flags. A JVM does not start with an unknown flag.
+#
+# server   up, agent, master and proxy. The heap may grow to half of the host's or container's memory; compressed pointers
+#          cap it near 30 GiB. Compact object headers shrink a master's heap, which holds mostly small objects. The class
+#          archive keeps its own address, because relocating it would copy all of it into private memory.
+# up and agent
+#          They use only the C1 compiler: C2 takes 25 MB, and needs tens of thousands of tasks to earn back its CPU time.
+#          They compile a method after 16 calls; with the default, the first 256 launches would run in the interpreter.
+#          The heap starts small, because a large one fills up before its first collection, which costs 55 MB.
+#          With C1's small default code cache, up would run a full collection during its first launch.
+# small    A master with one or two CPUs. There, C2 and its profiling double the CPU time of a burst on a new leader.
+# cli      Every other command but bench. It compiles only hot methods, chiefly the arithmetic of TLS. At exit, it does
+#          not wait 300 ms for a thread that reads events.
+JVM_FLAG_TABLE='
+all      21   -Djava.util.concurrent.ForkJoinPool.common.parallelism=4
+all      23   --sun-misc-unsafe-memory-access=allow
+server   21   -XX:MaxRAMPercentage=50 -XX:+UseCompressedOops -XX:+ExitOnOutOfMemoryError
+server   25   -XX:TrimNativeHeapInterval=5000 -XX:+UseCompactObjectHeaders
+server   21   -Dio.netty.jfr.enabled=false -XX:+UnlockDiagnosticVMOptions -XX:ArchiveRelocationMode=0
+up       21   -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -Xms32m -XX:ReservedCodeCacheSize=128m
+up       21   -XX:Tier0InvokeNotifyFreqLog=3 -XX:Tier3InvocationThreshold=16 -XX:Tier3MinInvocationThreshold=16
+bench    21   -XX:+UseSerialGC -XX:NewSize=512m
+agent    21   -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -Xms32m
+agent    21   -XX:Tier0InvokeNotifyFreqLog=3 -XX:Tier3InvocationThreshold=16 -XX:Tier3MinInvocationThreshold=16
+master   21   -XX:+UseG1GC -XX:MaxGCPauseMillis=50
+small    21   -XX:TieredStopAtLevel=1
+small    21   -XX:Tier0InvokeNotifyFreqLog=3 -XX:Tier3InvocationThreshold=16 -XX:Tier3MinInvocationThreshold=16
+proxy    21   -XX:+UseSerialGC -Xms32m
+cli      21   -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:-UsePerfData
+cli      21   -XX:Tier3InvocationThreshold=1500 -XX:Tier3MinInvocationThreshold=750 -XX:Tier3CompileThreshold=6000
+cli      21   -XX:CompileCommand=quiet -XX:CompileCommand=inline,java.lang.Math::multiplyHigh
+cli      21   -XX:CompileCommand=inline,java.lang.Math::unsignedMultiplyHigh
+cli      22   -XX:UserThreadWaitAttemptsAtExit=0
+'
+
+# Appends the flags of command $1 to the caller's array flags.
+add_jvm_flags() {
+  local command=$1 kind=cli group=all size=all selector from rest flag
+  case $command in up | agent | master | proxy | bench) kind=$command ;; esac
+  case $command in up | agent | master | proxy) group=server ;; esac
+  if [ "$command" = master ]; then
+    # nproc would print these limits of OpenMP instead.
+    case $(OMP_NUM_THREADS='' OMP_THREAD_LIMIT='' nproc 2>/dev/null) in 1 | 2) size=small ;; esac
+  fi
+  while read -r selector from rest; do
+    case $selector in all | "$group" | "$kind" | "$size") ;; *) continue ;; esac
+    if [ "$java_version" -ge "$from" ]; then
+      for flag in $rest; do flags+=("$flag"); done
+    fi
+  done <<<"$JVM_FLAG_TABLE"
+  # JNA would run ldconfig for this list, which plugins need to load a library by its short name.
+  [ "$group" != server ] ||
+    flags+=("-Djna.platform.library.path=/usr/lib/$HOSTTYPE-linux-gnu:/lib/$HOSTTYPE-linux-gnu:/usr/lib64:/lib64:/usr/lib:/lib:/usr/local/lib")
+}

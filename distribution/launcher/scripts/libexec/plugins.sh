@@ -1,0 +1,53 @@
+# shellcheck shell=bash
+# The launcher's part of "moor plugin", and "moor publish".
+
+run_plugin_command() {
+  if [ "${2:-}" = new ]; then
+    (run_cli "$@")
+    # A new plugin project cannot be built without the API jars.
+    case " $* " in *" --help "* | *" -h "*) ;; *) publish ;; esac
+    return
+  fi
+  if ! is_archive && [[ " $* " == *" install "* && " $* " == *" ec2 "* ]]; then
+    find_app built
+    with_build_lock add_ec2_plugin
+  fi
+  run_cli "$@"
+}
+
+# Copies the plugin API jars, which are in no public repository, to a local Maven repository.
+publish() {
+  local repository=${1:-${HOME:-}/.m2/repository} file
+  find_app latest
+  [ -d "$app/maven" ] || fail "There is nothing to publish." "'$app/maven' does not exist." "Run ./moor build and try again."
+  is_archive || document_api
+  # Maven's metadata files are valid only in the repository that they were written for.
+  (cd "$app/maven" && find . \( -name '*.jar' -o -name '*.pom' \) -print) | while IFS= read -r file; do
+    mkdir -p "$repository/$(dirname "$file")"
+    cp "$app/maven/$file" "$repository/$file"
+  done
+  relocate_first_version "$repository"
+  say "moor: copied the plugin API jars to $repository."
+}
+
+# Projects created by 0.1 and 0.2 depend on version 0.1.0-SNAPSHOT. Unless repository $1 has it, redirects it to this one.
+relocate_first_version() {
+  local old=0.1.0-SNAPSHOT directory artifact pom
+  for directory in "$app"/maven/io/moorage/moorage-*/*/; do
+    artifact=$(basename "$(dirname "$directory")")
+    pom=$1/io/moorage/$artifact/$old/$artifact-$old.pom
+    if [ ! -d "$directory" ] || [ -f "$pom" ]; then continue; fi
+    mkdir -p "$(dirname "$pom")"
+    cat >"$pom" <<POM
+<project xmlns="http://maven.apache.org/POM/4.0.0">
+  <modelVersion>4.0.0</modelVersion>
+  <groupId>io.moorage</groupId>
+  <artifactId>$artifact</artifactId>
+  <version>$old</version>
+  <distributionManagement>
+    <relocation><version>$(basename "$directory")</version></relocation>
+  </distributionManagement>
+</project>
+POM
+  done
+}
