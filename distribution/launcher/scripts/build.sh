@@ -59,6 +59,28 @@ maven() {
     mvn -B "$@")
 }
 
+# Deletes the classes in each module's directory $1 that edits have outdated; see distribution/incremental-build.
+delete_stale_classes() {
+  local sources=$root/distribution/incremental-build/src/main/java/io/moorage/build tool=$root/.build/incremental-build
+  local log=$root/.build/incremental-build.log
+  mkdir -p "$tool"
+  if [ ! -f "$tool/stamp" ] || [ -n "$(find "$sources" -newer "$tool/stamp" 2>/dev/null)" ]; then
+    "$java_home/bin/javac" -J-XX:TieredStopAtLevel=1 --release 21 -d "$tool" \
+      "$sources"/[[:upper:]]*.java >"$log" 2>&1 && touch "$tool/stamp"
+  fi &&
+    "$java_home/bin/java" -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -cp "$tool" io.moorage.build.StaleClasses "$root" "$1" \
+      >"$log" 2>&1 && return
+  cat "$log" >&2
+  fail "Cannot find the outdated classes." "The step before Maven failed; its output is above." "Fix the error above and retry."
+}
+
+# Runs Maven so that it compiles only the edited files and those that depend on their declarations. It builds into each
+# module's "target", or into build_directory if that is set.
+maven_incrementally() {
+  delete_stale_classes "${build_directory:-target}"
+  maven -Dmaven.compiler.useIncrementalCompilation=false "-Dmoorage.buildDirectory=${build_directory:-target}" "$@"
+}
+
 # Sets last_build to the directory of the last build, if there is one.
 is_built() {
   local name
@@ -73,7 +95,7 @@ is_up_to_date() {
   [ "$1" != benchmarks ] || [ "$(cat "$stamp")" = benchmarks ] || return 1
   # Directories count too: a deleted file leaves no other trace.
   [ -z "$(cd "$root" && find . \
-    \( -name target -o -name node_modules -o -name .git -o -name .build -o -path '*/src/test' \) -prune -o \
+    \( -name target -o -name node_modules -o -name .git -o -name .build -o -path '*/src/test' -o -path '*/src/fixtures' \) -prune -o \
     \( -name pom.xml -o -name 'package*.json' -o -path '*/src/*' \) -newer "$stamp" -print 2>/dev/null | head -n 1)" ]
 }
 
@@ -113,7 +135,7 @@ with_build_lock() {
 # Packages module $1 and its dependencies, without tests. The other arguments are Maven options.
 package_module() {
   say "moor: building (log: .build/build.log)"
-  if ! maven -T1C -Dmoorage.skipAnalysis -Dmoorage.test.skipCompile -DskipTests "${@:2}" -pl "$1" -am package \
+  if ! maven_incrementally -T1C -Dmoorage.skipAnalysis -Dmoorage.test.skipCompile -DskipTests "${@:2}" -pl "$1" -am package \
     2>&1 </dev/null | tee "$root/.build/build.log" | print_progress; then
     tail -n 30 "$root/.build/build.log" >&2
     fail "The build failed." "Maven's last output is above; the full log is $root/.build/build.log." \

@@ -45,17 +45,8 @@ record_crashes() {
     while read -r suite class; do record "$suite" "$class" result 1 1 0; done
 }
 
-# Runs Maven for the suite in $step, and sets code to its exit code. Failing tests do not stop Maven; the journal has them.
-run_step_with() {
-  local first_line
-  [ -z "$seeds" ] || set -- "-Dmoorage.simulation.seeds=$seeds" "$@"
-  [ "$step$seeds" != default ] || set -- "${HANG_OPTIONS[@]}" "$@"
-  first_line=$(($(wc -l <"$state/journal") + 1))
-  record "$step" - maven
-  say "moor: running $step (log: ${state#"$root"/}/$step.log)."
-  code=0
-  maven -Dmaven.test.failure.ignore "$@" 2>&1 </dev/null | tee "$root/.build/test.log" | tee -a "$state/$step.log" |
-    record_results || code=$?
+# Exits if the last command was interrupted, or if the code has changed.
+require_same_run() {
   if [ "$code" -ge 128 ]; then
     say "moor: the test run was interrupted. Run the same command to resume it."
     exit "$code"
@@ -64,37 +55,49 @@ run_step_with() {
     fail "Cannot finish the test run." "The code changed during the run." \
       "Run the same command again. Undo the change first to keep the results so far."
   fi
+}
+
+# Runs Maven for the suite in $step, and sets code to its exit code. Failing tests do not stop Maven; the journal has them.
+run_step_with() {
+  local first_line options=(-Dmoorage.skipAnalysis -Dmaven.test.failure.ignore)
+  [ -z "$seeds" ] || set -- "-Dmoorage.simulation.seeds=$seeds" "$@"
+  [ "$step$seeds" != default ] || add_time_limit
+  first_line=$(($(wc -l <"$state/journal") + 1))
+  record "$step" - maven
+  say "moor: running $step (log: ${state#"$root"/}/$step.log)."
+  code=0
+  maven_incrementally "${options[@]}" "$@" 2>&1 </dev/null | tee "$root/.build/test.log" | tee -a "$state/$step.log" |
+    record_results || code=$?
+  require_same_run
   record_crashes "$first_line"
 }
 
 # Prints column $1 of the pending classes, separated by commas.
 pending_list() { cut -d ' ' -f "$1" <<<"$pending" | LC_ALL=C sort -u | paste -sd , -; }
 
-run_default_tier() {
-  local warnings
+# Runs the quick and the system tier in one build, and then the checks.
+run_default_tiers() {
   if [[ $pending != *" $ANALYSIS "* ]]; then
-    run_step_with -T2 -DforkCount=2 -Dmoorage.skipAnalysis "-Dtest=$(pending_list 3)" -Dsurefire.failIfNoSpecifiedTests=false package
+    run_step_with -T2 -DforkCount=2 "-Dtest=$(pending_list 3)" -Dsurefire.failIfNoSpecifiedTests=false package
     return
   fi
   # The first pattern is Surefire's default, which this file replaces.
   # shellcheck disable=SC2016
   { echo '**/*$*' && classes_in default 'passed|failed' | awk '{ gsub(/[.]/, "/", $3); print $3 ".java" }'; } >"$state/finished"
-  forget_compiled_classes
-  run_step_with -T2 -DforkCount=2 "-Dsurefire.excludesFile=$state/finished" verify
-  warnings=$(print_new_warnings)
-  print_section "static analysis failed; fix these warnings:" "$warnings"
-  [ -z "$warnings" ] || code=1
+  run_step_with -T2 -DforkCount=2 "-Dsurefire.excludesFile=$state/finished" -pl "!$RULES_MODULE" package
   if ! classes_in default 'passed|failed' | grep -v " $ANALYSIS " >/dev/null; then
     say "moor: Maven reported no test results."
     code=1
   fi
+  CI=true "$root/moor" check </dev/null || code=$?
+  require_same_run
   record default "$ANALYSIS" result 1 $((code != 0)) 0
 }
 
 run_suite() {
   local forks=2
   case " $ONE_AT_A_TIME " in *" $step "*) forks=1 ;; esac
-  run_step_with "-DforkCount=$forks" -Dmoorage.skipAnalysis -Dmoorage.test.full=true -Dmoorage.test.jit= \
+  run_step_with "-DforkCount=$forks" -Dmoorage.test.full=true -Dmoorage.test.jit= \
     -Dmoorage.test.excludedGroups= "-Dgroups=${SUITES// /,}" "-Dtest=$(pending_list 3)" -Dsurefire.failIfNoSpecifiedTests=false \
     -pl "$(pending_list 2)" -am package
 }
@@ -111,7 +114,7 @@ run_step() {
     unmet="$unmet  $step:"$'\n'$reasons
     return 0
   fi
-  if [ "$step" = default ]; then run_default_tier; else run_suite; fi
+  if [ "$step" = default ]; then run_default_tiers; else run_suite; fi
   # Maven failed although every class has a result, for example because a JVM crashed as it exited. That must not look green.
   if [ "$code" != 0 ] && [ -z "$(classes_in "$step" 'pending|failed')" ]; then
     tail -n 1 "$state/journal" | { read -r suite class _ && record "$suite" "$class" result 1 1 0; }

@@ -29,13 +29,10 @@ print_slowest() {
   done | LC_ALL=C sort -rn | LC_ALL=C awk 'NR <= 10 { printf "  %6.1f s  %s\n", $1, $2 }'
 }
 
-# Prints the compiler and Error Prone warnings of files that .ci/lint-exempt.txt does not list.
-print_new_warnings() {
-  local line
-  { grep -aE '^\[WARNING\] .*\.java:\[' "$root/.build/test.log" || true; } | sort -u | while IFS= read -r line; do
-    line=${line#"[WARNING] $root/"}
-    grep -qsxF "${line%%:\[*}" "$root/.ci/lint-exempt.txt" || printf '  %s\n' "$line"
-  done
+# Maven prints totals only for each module.
+print_totals() {
+  LC_ALL=C awk -F '[:,]' '/^\[[A-Z]+\] Tests run: .*Skipped: [0-9]+(, Flakes: [0-9]+)?$/ { run += $2; failed += $4 + $6; skipped += $8 }
+    END { printf "%d passed, %d failed, %d skipped\n", run - failed - skipped, failed, skipped }' "$root/.build/test.log"
 }
 
 # Prints a heading and its lines, unless there are no lines.

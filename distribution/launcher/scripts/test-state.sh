@@ -6,7 +6,7 @@
 # DOCUMENTS is a hash of the documents that the class reads. The events are "maven" (Maven starts), "start", "result" and "rerun".
 
 DOCUMENTS='^(docs/.*|.*[.]md)$'
-# Stands for a class in the journal: the compilation, static analysis and format check of the default tier.
+# Stands for a class in the journal: the build of the default tiers, and "./moor check".
 ANALYSIS=analysis
 
 # The classes that read documents, and which. SuiteTagsTest checks the list.

@@ -7,20 +7,20 @@
 . "$root/distribution/launcher/scripts/test-report.sh"
 # shellcheck source=distribution/launcher/scripts/test-full.sh
 . "$root/distribution/launcher/scripts/test-full.sh"
+# shellcheck source=distribution/launcher/scripts/test-tiers.sh
+. "$root/distribution/launcher/scripts/test-tiers.sh"
 
 # Each suite is a JUnit tag.
 SUITES="simulation faults soak scenarios console replay packaging upgrade spark engines vm"
-
-# In the default tier, a test that hangs is interrupted, and all threads are printed. A test's own @Timeout takes precedence.
-HANG_OPTIONS=(-Djunit.jupiter.execution.timeout.default=10m -Djunit.jupiter.execution.timeout.threaddump.enabled=true)
 
 test_usage() {
   cat <<'TEXT'
 Usage: ./moor test [MODULE [TEST]] [flags]
 Run tests in a source checkout (docs/extend/development.md).
-  test                    run static analysis and the default tests
-  test MODULE [TEST]      run one module's tests, or one class or Class#method, without static analysis
-  test --full [SUITE...]  run the default tests and every long suite, or only these; resume an earlier run of the same code
+  test                    run the quick tier: the tests that start no server process, and one run of the product
+  test --system           run the system tier: the tests with server processes, Docker, a browser or several hosts
+  test MODULE [TEST]      run one module's tests of both tiers, or one class or Class#method
+  test --full [SUITE...]  run the checks, both tiers and every long suite, or only these; resume an earlier run of the same code
        --rerun-failed     with --full: run the failed classes again; the table reports it
        --status           with --full: only print the table
        --no-setup         do not install or start what the tests need
@@ -29,7 +29,7 @@ TEXT
 }
 
 test_usage_error() {
-  fail "$1" "$2" "Use './moor test [MODULE [TEST]]' or './moor test --full [SUITE...]', with --no-setup or --seeds N."
+  fail "$1" "$2" "Use './moor test [MODULE [TEST]]', './moor test --system' or './moor test --full [SUITE...]'."
 }
 
 modules() { LC_ALL=C sed -n 's|.*<module>\(.*\)</module>.*|\1|p' "$root/pom.xml"; }
@@ -58,11 +58,12 @@ selected_files() {
 
 selected_files_with_tag() { selected_files | (cd "$root" && xargs grep -l "@Tag(\"$1\")" /dev/null) || true; }
 
-# Sets setup, full, rerun, status_only, seeds, suites, module and pattern.
+# Sets setup, tier, full, rerun, status_only, seeds, suites, module and pattern.
 parse_test_arguments() {
   while [ $# -gt 0 ]; do
     case $1 in
       --no-setup) setup=no ;;
+      --system) tier=system ;;
       --full) full=yes ;;
       --rerun-failed) rerun=yes ;;
       --status) status_only=yes ;;
@@ -73,7 +74,7 @@ parse_test_arguments() {
         seeds=$2
         shift
         ;;
-      -*) test_usage_error "Unknown option '$1'." "The options are --full, --rerun-failed, --status, --no-setup and --seeds." ;;
+      -*) test_usage_error "Unknown option '$1'." "The options are --system, --full, --rerun-failed, --status, --no-setup and --seeds." ;;
       *)
         if [ -n "$pattern" ]; then
           test_usage_error "Unexpected argument '$1'." "A run takes one module and one test pattern."
@@ -90,39 +91,39 @@ parse_test_arguments() {
     esac
     shift
   done
+  [ -z "$tier" ] || [ -z "$full$pattern" ] ||
+    test_usage_error "Cannot use --system with --full or with a test name." "Both select their tests from every tier."
   [ -n "$full" ] || [ -z "$rerun$status_only" ] ||
     test_usage_error "Cannot use --rerun-failed or --status without --full." "Only that command keeps its results."
 }
 
-# Static analysis runs inside the compiler, which would skip the classes of an earlier build.
-forget_compiled_classes() { rm -rf "$root"/*/*/target/{classes,test-classes,maven-status}; }
-
 is_ci() { [ "${CI:-}" = true ]; }
 
-# Adds the Maven options and goal that select the tests.
-select_tests() {
-  local file excluded=$left_out
+# Adds the Maven options that select the tests of one module, and that build its dependencies without their tests.
+select_module() {
+  local file
+  file=$(selected_files | grep 'Test\.java$' | sort | tail -n 1) ||
+    test_usage_error "No tests to run." "Module '$module' has no test class${pattern:+ named ${pattern%%#*}}."
+  [ -z "$pattern" ] || options+=("-Dtest=$pattern")
+  options+=("-Dmoorage.test.moduleWithFile=${file#"$module"/}" -DfailIfNoTests)
+}
+
+# Adds the Maven options that select the tests by their tags.
+select_tags() {
+  local excluded=$left_out
   [ -z "$seeds" ] || options+=("-Dmoorage.simulation.seeds=$seeds")
-  [ -n "$full$pattern$seeds" ] || options+=("${HANG_OPTIONS[@]}")
+  [ -n "$full$pattern$seeds" ] || add_time_limit
+  [ "$tier" != system ] || options+=("-Dgroups=${SYSTEM_TAGS// /,}")
+  [ "$tier" != quick ] || excluded=${SYSTEM_TAGS// /,}
   # A test that is requested by name runs whatever its tier.
   [ -n "$full$pattern" ] || excluded=full${excluded:+,}$excluded
   options+=("-Dmoorage.test.excludedGroups=$excluded")
   [ -z "$full" ] || options+=(-Dmoorage.test.full=true -Dmoorage.test.jit=)
-  if [ -n "$module" ]; then
-    file=$(selected_files | grep 'Test\.java$' | sort | tail -n 1) ||
-      test_usage_error "No tests to run." "Module '$module' has no test class${pattern:+ named ${pattern%%#*}}."
-    [ -z "$pattern" ] || options+=("-Dtest=$pattern")
-    options+=(-Dmoorage.skipAnalysis "-Dmoorage.test.moduleWithFile=${file#"$module"/}" -DfailIfNoTests)
-    options+=(-pl "$module" -am package)
-  else
-    forget_compiled_classes
-    options+=(verify)
-  fi
 }
 
 run_tests() {
-  local setup=yes full='' rerun='' status_only='' seeds='' suites='' suite='' module='' pattern=''
-  local options=(-T2 -DforkCount=2) code=0 warnings skipped
+  local setup=yes tier='' full='' rerun='' status_only='' seeds='' suites='' suite='' module='' pattern=''
+  local options=(-T2 -DforkCount=2 -Dmoorage.skipAnalysis) code=0 left_out='' reasons='' skipped
   parse_test_arguments "$@"
   mkdir -p "$root/.build"
   if [ "$setup" = no ]; then export MOOR_NO_SETUP=1; fi
@@ -132,19 +133,20 @@ run_tests() {
     run_full
     return
   fi
+  if [ -n "$module" ]; then select_module; else tier=${tier:-quick} && select_tier; fi
   need_maven
   want_npm
   trap stop_docker EXIT
-  meet_needs
+  [ "$tier" = quick ] || meet_needs
   if [ -n "$left_out" ] && { is_ci || [ -n "$full" ]; }; then
     print_section "the test run failed; under CI and with --full no test may be skipped:" "$reasons"
     return 1
   fi
-  select_tests
+  select_tags
+  options+=(-pl "${module// /,}" -am package)
   rm -rf "$root"/*/*/target/surefire-reports
-  say "moor: mvn -B ${options[*]} (JDK: $java_home)"
-  maven "${options[@]}" 2>&1 | tee "$root/.build/test.log" || code=$?
-  warnings=$(print_new_warnings)
+  say "moor: running Maven with the JDK in $java_home (log: .build/test.log)."
+  maven_incrementally "${options[@]}" 2>&1 | tee "$root/.build/test.log" || code=$?
   print_section "slowest test classes:" "$(print_slowest)"
   skipped=$(print_skipped)
   print_section "skipped tests:" "$reasons$skipped"
@@ -152,8 +154,8 @@ run_tests() {
     say "moor: under CI and with --full, a skipped test fails the run."
     code=1
   fi
-  print_section "static analysis failed; fix these warnings:" "$warnings"
-  [ -z "$warnings" ] || code=1
+  [ "$tier" != quick ] || print_other_tiers
+  print_totals
   if [ "$code" = 0 ]; then
     say "moor: the test run passed in $SECONDS s."
   else

@@ -21,6 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Plugins that an operator moves into processes which the master starts, and back. */
+@Tag("system")
 class OutOfProcessTest {
     @TempDir
     private Path data;

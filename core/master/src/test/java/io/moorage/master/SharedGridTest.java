@@ -47,6 +47,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Three masters in this process that share one Hazelcast grid. */
 @Tag("faults")
+@Tag("system")
 class SharedGridTest {
     private static final Duration JOIN_MAX = Duration.ofSeconds(60);
     private static final String STATE = "/moorage/v1/state";

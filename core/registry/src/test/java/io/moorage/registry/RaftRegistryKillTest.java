@@ -13,6 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Processes of their own, so that they can be killed and can be seen to end. */
+@Tag("system")
 class RaftRegistryKillTest {
     private static final int ROUNDS = Boolean.getBoolean("moorage.test.full") ? 3 : 1;
     private static final int ACKNOWLEDGED_PER_ROUND = 400;

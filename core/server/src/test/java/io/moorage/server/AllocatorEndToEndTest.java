@@ -15,6 +15,7 @@ import org.junit.jupiter.api.condition.OS;
 
 /** The bin-packing allocator's zip under a real {@code up}. */
 @EnabledOnOs(value = OS.LINUX, disabledReason = "the keeper of process tasks is Linux' own")
+@Tag("system")
 class AllocatorEndToEndTest {
     private static final int INSTANCES = 6;
 

@@ -20,6 +20,7 @@ import org.junit.jupiter.api.condition.OS;
 /** A batch job on a real master and agent that are killed in the middle of it. */
 @EnabledOnOs(value = OS.LINUX, disabledReason = "the keeper of process tasks is Linux' own")
 @Tag("faults")
+@Tag("system")
 class BatchEndToEndTest {
     private static final int TASKS = Boolean.getBoolean("moorage.test.full") ? 200 : 60;
 

@@ -23,12 +23,14 @@ import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 
 /** The cron framework beside the service framework in a real {@code up}, which is killed while a job runs every second. */
 @EnabledOnOs(value = OS.LINUX, disabledReason = "the keeper of process tasks is Linux' own")
+@Tag("system")
 class CronEndToEndTest {
     private static final String JOB = "/v1/scheduler/job/tick";
     private static final Duration PERIOD = Duration.ofSeconds(1);

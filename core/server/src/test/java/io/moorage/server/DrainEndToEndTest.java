@@ -17,6 +17,7 @@ import org.junit.jupiter.api.condition.OS;
 
 /** One of two agents of a real {@code up} is drained while {@code up} is killed, and marked gone after that. */
 @EnabledOnOs(value = OS.LINUX, disabledReason = "the keeper of process tasks is Linux' own")
+@Tag("system")
 class DrainEndToEndTest {
     private LocalCluster up;
     private Terminal terminal;

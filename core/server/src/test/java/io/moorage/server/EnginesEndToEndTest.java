@@ -14,6 +14,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Runs small templates, and with them the supervisor script, on a real master and agent. */
+@Tag("system")
 class EnginesEndToEndTest {
     private static LocalCluster up;
 

@@ -15,6 +15,7 @@ import org.junit.jupiter.api.condition.OS;
 
 /** A job that waits for memory runs once somebody has done what {@code moor explain} advises. */
 @EnabledOnOs(value = OS.LINUX, disabledReason = "the keeper of process tasks is Linux' own")
+@Tag("system")
 class ExplainEndToEndTest {
     private LocalCluster up;
     private Terminal terminal;

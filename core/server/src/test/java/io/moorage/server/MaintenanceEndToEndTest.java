@@ -20,6 +20,7 @@ import org.junit.jupiter.api.condition.OS;
  * while {@code up} is killed, and brought up.
  */
 @EnabledOnOs(value = OS.LINUX, disabledReason = "the keeper of process tasks is Linux' own")
+@Tag("system")
 class MaintenanceEndToEndTest {
     private LocalCluster up;
     private Terminal terminal;

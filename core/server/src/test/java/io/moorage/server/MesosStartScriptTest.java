@@ -15,9 +15,11 @@ import java.util.Comparator;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A script that would start a cluster of Mesos starts one of Moorage. */
+@Tag("system")
 class MesosStartScriptTest {
     private static final Duration PATIENCE = Duration.ofMinutes(2);
 

@@ -19,6 +19,7 @@ import org.junit.jupiter.api.condition.OS;
 
 /** What an operator decided of roles, through the command line of a real {@code up} that is killed. */
 @EnabledOnOs(value = OS.LINUX, disabledReason = "the keeper of process tasks is Linux' own")
+@Tag("system")
 class QuotaEndToEndTest {
     private LocalCluster up;
     private Terminal terminal;

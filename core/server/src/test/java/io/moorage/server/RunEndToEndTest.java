@@ -27,6 +27,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** Runs definition files against a real master with all three frameworks. */
 @EnabledOnOs(OS.LINUX)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Tag("system")
 class RunEndToEndTest {
     private final LocalCluster up;
 

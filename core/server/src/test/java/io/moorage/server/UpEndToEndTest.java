@@ -26,6 +26,7 @@ import org.junit.jupiter.api.condition.OS;
 
 /** The verbs against a real master, agent and service framework, in a process of their own. */
 @EnabledOnOs(value = OS.LINUX, disabledReason = "the keeper of process tasks is Linux' own")
+@Tag("system")
 class UpEndToEndTest {
     private static final Path PLUGIN =
             Path.of("../../frameworks/marathon-like/target").toAbsolutePath();

@@ -10,14 +10,13 @@ import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.sli
 
 import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.JavaClass;
-import com.tngtech.archunit.core.importer.ImportOption.DoNotIncludeTests;
 import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
 import java.util.Set;
 
 /** Who may see whom: R1, R4, R5, R6, R7 and R8 of docs/extend/development.md. A rule about a module that is not there yet passes. */
-@AnalyzeClasses(packages = "io.moorage", importOptions = DoNotIncludeTests.class)
+@AnalyzeClasses(packages = "io.moorage", importOptions = WithoutTests.class)
 class DependencyRulesTest {
     private static final String[] PLUGINS = {
         "io.moorage.service..",

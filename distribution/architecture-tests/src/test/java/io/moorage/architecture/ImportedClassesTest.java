@@ -3,7 +3,6 @@ package io.moorage.architecture;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.tngtech.archunit.core.domain.JavaClasses;
-import com.tngtech.archunit.core.importer.ImportOption.DoNotIncludeTests;
 import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
 import java.io.IOException;
@@ -14,7 +13,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** Rules that allow an empty set are silent about code they never saw, so this says which code they saw. */
-@AnalyzeClasses(packages = "io.moorage", importOptions = DoNotIncludeTests.class)
+@AnalyzeClasses(packages = "io.moorage", importOptions = WithoutTests.class)
 class ImportedClassesTest {
     private static final Pattern MODULE = Pattern.compile("<module>\\s*(\\S+?)\\s*</module>");
     private static final Path ROOT =

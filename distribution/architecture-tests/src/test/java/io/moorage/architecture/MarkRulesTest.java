@@ -3,7 +3,6 @@ package io.moorage.architecture;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 
 import com.tngtech.archunit.core.domain.JavaClass;
-import com.tngtech.archunit.core.importer.ImportOption.DoNotIncludeTests;
 import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchCondition;
@@ -15,7 +14,7 @@ import io.moorage.api.Stable;
 import org.jspecify.annotations.NullMarked;
 
 /** The marks that packages and SPI types carry. */
-@AnalyzeClasses(packages = "io.moorage", importOptions = DoNotIncludeTests.class)
+@AnalyzeClasses(packages = "io.moorage", importOptions = WithoutTests.class)
 class MarkRulesTest {
     @ArchTest
     static final ArchRule PACKAGES_ARE_NULL_MARKED = classes()

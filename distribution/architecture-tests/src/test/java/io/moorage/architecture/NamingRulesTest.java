@@ -3,7 +3,6 @@ package io.moorage.architecture;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 
 import com.tngtech.archunit.core.domain.JavaClass;
-import com.tngtech.archunit.core.importer.ImportOption.DoNotIncludeTests;
 import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchCondition;
@@ -15,7 +14,7 @@ import java.util.Set;
 import java.util.regex.Pattern;
 
 /** Names that say nothing are not names. */
-@AnalyzeClasses(packages = "io.moorage", importOptions = DoNotIncludeTests.class)
+@AnalyzeClasses(packages = "io.moorage", importOptions = WithoutTests.class)
 class NamingRulesTest {
     private static final Set<String> BANNED =
             Set.of("Utils", "Util", "Helper", "Helpers", "Manager", "Impl", "Common", "Misc", "Base");

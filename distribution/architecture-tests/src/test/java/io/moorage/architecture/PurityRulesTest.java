@@ -3,13 +3,12 @@ package io.moorage.architecture;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 
-import com.tngtech.archunit.core.importer.ImportOption.DoNotIncludeTests;
 import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
 
 /** R2 of docs/extend/development.md: the engines get everything from their arguments, or simulation could not replay them from a seed. */
-@AnalyzeClasses(packages = "io.moorage", importOptions = DoNotIncludeTests.class)
+@AnalyzeClasses(packages = "io.moorage", importOptions = WithoutTests.class)
 class PurityRulesTest {
     static final String[] PURE = {
         "io.moorage.engine..",

@@ -2,7 +2,6 @@ package io.moorage.architecture;
 
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 
-import com.tngtech.archunit.core.importer.ImportOption.DoNotIncludeTests;
 import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
@@ -11,7 +10,7 @@ import com.tngtech.archunit.lang.ArchRule;
  * R3 of docs/extend/development.md: only appliers mutate state. The state is made of immutable values in {@code io.moorage.engine.state},
  * so "mutate" means: make the next version of one, by a constructor or a method named {@code with...}.
  */
-@AnalyzeClasses(packages = "io.moorage", importOptions = DoNotIncludeTests.class)
+@AnalyzeClasses(packages = "io.moorage", importOptions = WithoutTests.class)
 class StateRulesTest {
     static final String STATE = "io.moorage.engine.state";
 

@@ -14,6 +14,7 @@ import org.junit.jupiter.api.Test;
 class WaitingRulesTest {
     private static final Path ROOT = Path.of("../..");
     private static final Pattern MODULE = Pattern.compile("<module>(.*?)</module>");
+    private static final Pattern TEST_SOURCE = Pattern.compile("/src/(test|fixtures)/java/.*\\.java$");
     private static final Pattern PAUSE = Pattern.compile("(Thread\\.sleep|SECONDS\\.sleep|parkNanos|onSpinWait)\\(");
 
     private static final Set<String> MAY_PAUSE = Set.of(
@@ -37,12 +38,12 @@ class WaitingRulesTest {
         for (var module : MODULE.matcher(Files.readString(ROOT.resolve("pom.xml")))
                 .results()
                 .toList()) {
-            var sources = ROOT.resolve(module.group(1)).resolve("src/test/java");
+            var sources = ROOT.resolve(module.group(1)).resolve("src");
             if (!Files.isDirectory(sources)) {
                 continue;
             }
             try (var files = Files.walk(sources)) {
-                for (var file : files.filter(Files::isRegularFile).toList()) {
+                for (var file : files.filter(path -> TEST_SOURCE.matcher(path.toString()).find()).toList()) {
                     if (PAUSE.matcher(Files.readString(file)).find()) {
                         pausing.add(file.getFileName().toString().replace(".java", ""));
                     }

@@ -14,8 +14,10 @@ import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import org.assertj.core.api.Assertions;
+import org.junit.jupiter.api.Tag;
 
 /** Steps that the tests of service, job and task pages share. */
+@Tag("system")
 abstract class DetailPageTest extends PageTest {
     static final String SMALL = "'cpus':0.01,'mem':16";
 

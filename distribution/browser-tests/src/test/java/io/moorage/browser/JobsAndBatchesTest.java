@@ -18,6 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What a user does with cron jobs and batches on the page, and that the server did it. */
+@Tag("system")
 class JobsAndBatchesTest extends DetailPageTest {
     @BeforeAll
     static void startUp() throws IOException {

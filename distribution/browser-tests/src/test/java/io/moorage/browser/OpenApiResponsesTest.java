@@ -12,11 +12,13 @@ import java.util.Map;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** Checks the OpenAPI document against a real cluster with all bundled plugins. It needs no browser. */
 @Timeout(120)
+@Tag("system")
 class OpenApiResponsesTest {
     private static final String SMALL = "'cpus':0.01,'mem':16";
     private static final String ENGINE = "{'id':'tiny','template':{" + SMALL + ",'hints':{'Greet':'echo hello'},"

@@ -11,9 +11,11 @@ import java.util.Map;
 import java.util.regex.Pattern;
 import org.assertj.core.api.Assertions;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The page of a master that asks who looks. */
+@Tag("system")
 class SignInTest extends PageTest {
     @BeforeAll
     static void startUp() throws IOException {

@@ -15,6 +15,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What a user does with services on the page, and that the server did it. */
+@Tag("system")
 class UserInterfaceTest extends DetailPageTest {
     @BeforeAll
     static void startUp() throws IOException {

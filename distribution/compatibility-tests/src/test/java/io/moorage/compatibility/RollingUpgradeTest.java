@@ -8,11 +8,13 @@ import io.moorage.link.Capabilities;
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The default tier's rolling upgrade. The upgrade suite adds older releases, load, mixed leaders and rollbacks. */
+@Tag("system")
 class RollingUpgradeTest {
     @TempDir(cleanup = CleanupMode.ON_SUCCESS)
     Path home;

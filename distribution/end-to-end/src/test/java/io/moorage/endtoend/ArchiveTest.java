@@ -27,6 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The release archive as an operator has it: no JDK, no JAVA_HOME, a path with spaces, an installation that nobody writes to. */
 @EnabledOnOs(value = OS.LINUX, disabledReason = "the archive is one for Linux")
+@Tag("system")
 class ArchiveTest {
     private static final Pattern URL = Pattern.compile("http://127\\.0\\.0\\.1:[0-9]+");
 

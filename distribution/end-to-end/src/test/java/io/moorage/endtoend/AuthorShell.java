@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.moorage.endtoend.Tutorial.WriteFile;
+import io.moorage.testing.JsonClient;
 import io.moorage.testing.Ports;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -65,6 +66,10 @@ final class AuthorShell implements AutoCloseable {
 
     Path home() {
         return home;
+    }
+
+    JsonClient api() {
+        return new JsonClient("http://" + address);
     }
 
     /** Runs commands that must succeed, and returns their output. */

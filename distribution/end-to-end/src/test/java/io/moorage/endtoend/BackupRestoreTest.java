@@ -31,6 +31,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The documented recovery from the loss of a master's disk, with real processes and TLS. */
 @EnabledOnOs(OS.LINUX)
+@Tag("system")
 class BackupRestoreTest {
     @TempDir
     private Path home;

@@ -18,6 +18,7 @@ import org.junit.jupiter.api.condition.OS;
 
 /** kill -9 of a task, of its agent, of its keeper and of the master, each started separately; then what a client sees. */
 @EnabledOnOs(value = OS.LINUX, disabledReason = "the keeper of process tasks is Linux' own")
+@Tag("system")
 class KillEachProcessTest {
     /** Found again on a command line. */
     private static final String SLEEP = "86411.5";

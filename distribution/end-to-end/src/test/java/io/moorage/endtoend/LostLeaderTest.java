@@ -27,6 +27,7 @@ import org.junit.jupiter.api.condition.OS;
 
 /** Three masters and an agent in processes of their own; the master that leads is killed, and the next one stopped for a while. */
 @EnabledOnOs(value = OS.LINUX, disabledReason = "the keeper of process tasks is Linux' own")
+@Tag("system")
 class LostLeaderTest {
     private static final ObjectMapper JSON = new ObjectMapper();
     private static final String APP = "/v2/apps/sleeper";

@@ -14,6 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A master and agents answer what frameworks and operators of a real Mesos asked, as that did, but for the listed differences. */
+@Tag("system")
 class ReplayTest {
     /** A framework of that scenario runs while operators ask; what ends it comes last. */
     private static final String BACKGROUND = "operator-00-background";

@@ -40,6 +40,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -47,6 +48,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A persistent volume from its reservation to its end, with an agent in a process of its own and real tasks. */
 @EnabledOnOs(value = OS.LINUX, disabledReason = "the keeper of process tasks is Linux' own")
+@Tag("system")
 class VolumesTest {
     private static final Reservation RESERVATION = Reservation.dynamic(new Role("web"), Optional.empty());
     private static final Resources RESERVED = Resources.of(1, 128, 100).reserve(RESERVATION);

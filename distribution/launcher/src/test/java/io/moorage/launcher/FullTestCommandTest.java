@@ -18,6 +18,7 @@ class FullTestCommandTest {
             classes='a.MarkdownLinksTest a.QuickTest'
             for option; do
               case $option in
+                -Dtest=io.moorage.architecture*) exit "${CHECK_EXIT:-0}" ;;
                 -Dtest=*) classes=$(echo "${option#*=}" | tr , ' ') ;;
                 -Dsurefire.excludesFile=*) finished=${option#*=} ;;
               esac
@@ -37,7 +38,7 @@ class FullTestCommandTest {
     void createRepository() throws Exception {
         moor = MoorFolder.checkout(folder).maven(MAVEN).tool("uname", "echo x86_64");
         moor.jdk("98.0.1");
-        for (var tool : List.of("qemu-system-x86_64", "mmdebstrap", "mke2fs")) {
+        for (var tool : List.of("qemu-system-x86_64", "mmdebstrap", "mke2fs", "node", "npm")) {
             moor.tool(tool, "");
         }
         var script = "distribution/launcher/scripts/test.sh";
@@ -74,9 +75,8 @@ class FullTestCommandTest {
                         "total 12 12 0 0 passed");
         assertThat(moor.callsOfMaven())
                 .satisfiesExactly(
-                        call -> assertThat(call)
-                                .contains(" verify", "timeout.default")
-                                .doesNotContain("skipAnalysis"),
+                        call -> assertThat(call).contains(" package", "timeout.default", "skipAnalysis"),
+                        call -> assertThat(call).contains("target/check").doesNotContain("skipAnalysis"),
                         call -> assertThat(call).contains("-Dtest=a.FirstTest,a.SecondTest ", "-pl core/cli "),
                         call -> assertThat(call)
                                 .contains("-DforkCount=1", "-Dtest=a.SoakTest ")
@@ -158,6 +158,14 @@ class FullTestCommandTest {
 
         assertThat(run.errors()).contains("The code changed during the run");
         assertThat(table(run(Map.of(), "--status"))).startsWith("default 0 0 0 0 NOT RUN");
+    }
+
+    @Test
+    void shouldNotPassIfTheChecksFail() throws Exception {
+        var run = run(Map.of("CHECK_EXIT", "1"), "default");
+
+        assertThat(run.exitCode()).isEqualTo(1);
+        assertThat(table(run)).startsWith("default 4 4 0 0 FAILED");
     }
 
     @Test

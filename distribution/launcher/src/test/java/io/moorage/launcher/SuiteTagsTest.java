@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.TreeSet;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
@@ -50,6 +51,35 @@ class SuiteTagsTest {
                 .map(file -> file.toString().replaceFirst(".*/src/test/java/", ""))
                 .filteredOn(name -> name.endsWith("Test.java"))
                 .doesNotHaveDuplicates();
+    }
+
+    /** The tiers list their classes by that suffix, and run none of the others. */
+    @Test
+    void shouldNameEveryClassWithTestsSoThatATierRunsIt() throws IOException {
+        var withTests = new ArrayList<Path>();
+        for (var file : sources()) {
+            var text = Files.readString(file);
+            if (!matches("^ *(@\\w*Test\\w*)\\b", text).isEmpty()
+                    && matches("^(?:public )?(abstract class|interface) ", text).isEmpty()) {
+                withTests.add(file);
+            }
+        }
+
+        assertThat(withTests).isNotEmpty().allMatch(file -> file.toString().endsWith("Test.java"));
+    }
+
+    /** {@code QuickTierRule} comes with those fixtures. */
+    @Test
+    void shouldApplyTheQuickTierRuleToEveryModuleThatStartsAJvm() throws IOException {
+        var poms = new TreeSet<Path>();
+        for (var file : sources()) {
+            var text = Files.readString(file);
+            if (text.contains("java.home\")") && !file.toString().contains("/vm-tests/")) {
+                poms.add(Path.of(file.toString().replaceFirst("/src/test/.*", "/pom.xml")));
+            }
+        }
+
+        assertThat(poms).isNotEmpty().allSatisfy(pom -> assertThat(pom).content().contains("moorage-testing"));
     }
 
     /** Otherwise the class would keep its result after a change to the document. */

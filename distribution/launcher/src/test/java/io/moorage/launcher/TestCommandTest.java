@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -26,16 +27,16 @@ class TestCommandTest {
         moor.write("core/cli/src/test/java/DockerTest.java", "@Tag(\"docker\") class DockerTest {}\n");
 
         // when
-        var run = moor.run(NOTHING, "test", "--no-setup", "--seeds", "12");
+        var run = moor.run(NOTHING, "test", "--system", "--no-setup", "--seeds", "12");
 
         // then
         assertThat(moor.callsOfMaven())
                 .singleElement()
                 .asString()
-                .endsWith("-Dmoorage.simulation.seeds=12 -Dmoorage.test.excludedGroups=full,docker verify");
+                .contains("-Dmoorage.simulation.seeds=12 ", "-Dmoorage.test.excludedGroups=full,docker ");
         assertThat(run.errors()).contains("1 test file(s) tagged \"docker\"", "--no-setup was given");
         assertThat(run.exitCode()).isZero();
-        var underCi = moor.run(CI, "test", "--no-setup");
+        var underCi = moor.run(CI, "test", "--system", "--no-setup");
         assertThat(underCi.exitCode()).isEqualTo(1);
         assertThat(underCi.errors()).contains("no test may be skipped", "tagged \"docker\"");
     }
@@ -101,8 +102,8 @@ class TestCommandTest {
 
     @ParameterizedTest
     @CsvSource({
-        "test, junit.jupiter.execution.timeout.default=10m, verify",
-        "test cli, excludedGroups=full, -pl core/cli -am",
+        "test, junit.jupiter.execution.timeout.default=2m, autodetection.enabled=true",
+        "test cli, 'excludedGroups=full ', -pl core/cli -am",
         "test core/cli/ MoorTest#one, -Dtest=MoorTest#one, moduleWithFile=src/test/java/MoorTest.java"
     })
     void shouldSelectATier(String command, String filter, String scope) throws Exception {
@@ -125,6 +126,8 @@ class TestCommandTest {
         "test --full nothing, Unknown suite 'nothing'",
         "test --status, without --full",
         "test --full, is not a git repository",
+        "test --system, The system tier has no test class",
+        "test --system cli MoorTest, Cannot use --system",
         "test --fast, Unknown option '--fast'"
     })
     void shouldRejectAnInvalidSelection(String command, String error) throws Exception {
@@ -141,20 +144,46 @@ class TestCommandTest {
         assertThat(moor.callsOfMaven()).isEmpty();
     }
 
-    @ParameterizedTest
-    @CsvSource({"Old, 0", "New, 1"})
-    void shouldFailOnAWarningUnlessItsFileIsExempt(String name, int exitCode) throws Exception {
+    @Test
+    void shouldDivideTheClassesBetweenTheTiers() throws Exception {
         // given
         var moor = MoorFolder.checkout(folder)
-                .write(".ci/lint-exempt.txt", "core/Old.java\n")
-                .maven("echo \"[WARNING] $PWD/core/%s.java:[1,2] [UnusedVariable] x\"".formatted(name));
+                .write("core/cli/src/test/java/a/MixedTest.java", "class MixedTest {\n    @Tag(\"system\")\n")
+                .write("core/engine/src/test/java/a/ServerTest.java", "@Tag(\"system\")\nclass ServerTest {}\n")
+                .write("agent/engine/src/test/java/a/LongTest.java", "@Tag(\"full\")\n@Tag(\"system\")\n");
+        moor.jdk("98.0.1");
+
+        // when
+        var quick = moor.run(CI, "test");
+        var system = moor.run(CI, "test", "--system");
+
+        // then
+        assertThat(moor.root().resolve(".build/quick-tests.txt")).hasContent("MoorTest.java\na/MixedTest.java");
+        assertThat(moor.root().resolve(".build/system-tests.txt")).hasContent("a/MixedTest.java\na/ServerTest.java");
+        assertThat(moor.callsOfMaven())
+                .satisfiesExactly(
+                        call -> assertThat(call).contains("excludedGroups=full,system,docker,", "-pl core/cli -am"),
+                        call -> assertThat(call)
+                                .contains("-Dgroups=system,docker,", "excludedGroups=full ")
+                                .contains("-pl core/cli,core/engine -am"));
+        assertThat(quick.errors()).contains("left out", "./moor test --system", "./moor check");
+        assertThat(List.of(quick.exitCode(), system.exitCode())).containsOnly(0);
+    }
+
+    @Test
+    void shouldAddUpTheModulesResults() throws Exception {
+        // given
+        var moor = MoorFolder.checkout(folder).maven("""
+                echo '[INFO] Tests run: 5, Failures: 0, Errors: 0, Skipped: 0, Time elapsed: 1 s -- in a.OneTest'
+                echo '[INFO] Tests run: 5, Failures: 0, Errors: 0, Skipped: 0'
+                echo '[ERROR] Tests run: 10, Failures: 1, Errors: 2, Skipped: 4'""");
         moor.jdk("98.0.1");
 
         // when
         var run = moor.run(NOTHING, "test");
 
         // then
-        assertThat(run.exitCode()).as(run.errors()).isEqualTo(exitCode);
+        assertThat(run.output()).endsWith("\n8 passed, 3 failed, 4 skipped\n");
     }
 
     @Test

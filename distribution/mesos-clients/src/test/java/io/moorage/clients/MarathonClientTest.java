@@ -14,9 +14,11 @@ import mesosphere.marathon.client.model.v2.App;
 import mesosphere.marathon.client.model.v2.Group;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Mesosphere's marathon-client 0.6.3, which knows nothing of Moorage. */
+@Tag("system")
 class MarathonClientTest {
     private static LocalCluster up;
     private static Marathon marathon;

@@ -14,6 +14,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A framework on mesos-rxjava-client 0.2.0, which knows nothing of Moorage. */
+@Tag("system")
 class RxJavaClientTest {
     private LocalCluster up;
 

@@ -24,11 +24,13 @@ import org.apache.mesos.Protos.TaskStatus;
 import org.apache.mesos.Scheduler;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** A libmesos framework, compiled against Mesos 1.0, with the replacement driver and a real master. */
 @Timeout(180)
+@Tag("system")
 class SchedulerDriverTest {
     private record Callback(String name, Object lastArgument) {}
 

@@ -7,12 +7,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A limit on the size of the keeper's files stands in for a full disk: the write that passes it is cut short. */
 @Timeout(60)
+@Tag("system")
 class KeeperDiskFullTest {
     private static final int ROOM_BYTES = 2000;
 

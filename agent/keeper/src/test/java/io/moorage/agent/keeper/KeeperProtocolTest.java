@@ -20,12 +20,14 @@ import java.util.Optional;
 import java.util.Random;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What a keeper answers to clients that are not as they should be, over its real socket; it outlives each of them. */
 @Timeout(60)
+@Tag("system")
 class KeeperProtocolTest {
     private static final Message.Hello HELLO = new Message.Hello(Protocol.VERSION_OLDEST, Protocol.VERSION);
 

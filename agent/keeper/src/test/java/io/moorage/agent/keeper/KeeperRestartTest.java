@@ -15,12 +15,14 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What the next keeper makes of what the last one, killed at any point, left behind. */
 @Timeout(60)
+@Tag("system")
 class KeeperRestartTest {
     private static final LaunchToken TOKEN = new LaunchToken("00112233445566778899aabbccddeeff");
 

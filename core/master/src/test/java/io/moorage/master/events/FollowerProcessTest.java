@@ -52,6 +52,7 @@ import org.junit.jupiter.api.io.TempDir;
  * A leader that lives a random life, and a follower in a second process that has the grid only: its copy and its GET of the state
  * are the leader's at the same sequence, field by field.
  */
+@Tag("system")
 class FollowerProcessTest {
     private static final HttpClient HTTP = HttpClient.newHttpClient();
     private static final int CHANGES = 3_000;

@@ -18,6 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 @Tag("faults")
+@Tag("system")
 class JournalKillTest {
     private static final int ROUNDS = Boolean.getBoolean("moorage.test.full") ? 6 : 2;
 

@@ -35,6 +35,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Plain processes without any isolation, as an unprivileged agent runs them; a real keeper. */
 @Tag("scenarios")
+@Tag("system")
 class ProcessContainerizerTest extends ContainerizerContract {
     /** Holds the keeper that the tests of a class share, because starting its JVM takes longer than most of them. */
     @TempDir

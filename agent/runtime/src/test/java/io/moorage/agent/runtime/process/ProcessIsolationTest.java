@@ -37,6 +37,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Plugin isolators, host volumes and named networks with real processes. */
+@Tag("system")
 class ProcessIsolationTest {
     @TempDir
     static Path directory;

@@ -1,4 +1,4 @@
-package io.moorage.launcher;
+package io.moorage.architecture;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
@@ -20,7 +20,7 @@ class ScriptsTest {
         assumeTrue(
                 Stream.of(System.getenv("PATH").split(File.pathSeparator, -1))
                         .anyMatch(folder -> Files.isExecutable(Path.of(folder, "shellcheck"))),
-                "shellcheck is not installed; ./moor test installs it where it may.");
+                "shellcheck is not installed; ./moor check installs it where it may.");
         Path root = Path.of("").toAbsolutePath().resolve("../..").normalize();
         var shellcheck = new ProcessBuilder(
                         "shellcheck",

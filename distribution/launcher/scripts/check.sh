@@ -1,0 +1,62 @@
+# shellcheck shell=bash
+# "./moor check": static analysis, the format check and the architecture rules. Sourced by ./moor.
+
+check_usage() {
+  cat <<'TEXT'
+Usage: ./moor check [--no-setup]
+Run the linters, the type checkers, the format check and the architecture rules (docs/extend/development.md).
+It compiles into each module's target/check, and analyses only what has changed since its last run.
+  --no-setup  do not install shellcheck
+TEXT
+}
+
+# Prints the compiler and Error Prone warnings of files that .ci/lint-exempt.txt does not list.
+print_new_warnings() {
+  local line
+  { grep -asE '^\[WARNING\] .*\.java:\[' "$root/.build/check.log" || true; } | sort -u | while IFS= read -r line; do
+    line=${line#"[WARNING] $root/"}
+    grep -qsxF "${line%%:\[*}" "$root/.ci/lint-exempt.txt" || printf '  %s\n' "$line"
+  done
+}
+
+# Only a file that is compiled reports its warnings, so those with warnings in the last run lose their class.
+forget_classes_with_warnings() {
+  local file name
+  print_new_warnings | while IFS=': ' read -r file _; do
+    name=${file#*/src/*/java/}
+    rm -f "$root/${file%%/src/*}/$build_directory"/*classes/"${name%.java}.class"
+  done
+}
+
+run_checks() {
+  # shellcheck source=/dev/null # ./moor names it too.
+  . "$root/distribution/launcher/scripts/test.sh"
+  local setup=yes full='' suite='' module=$RULES_MODULE pattern='' build_directory=target/check
+  local code=0 left_out reasons warnings
+  case $* in
+    "") ;;
+    --no-setup) setup=no && export MOOR_NO_SETUP=1 ;;
+    *) fail "Unexpected argument '$*'." "The only option is --no-setup." "Use './moor check'." ;;
+  esac
+  mkdir -p "$root/.build"
+  need_java jdk
+  need_maven
+  want_npm
+  meet_needs
+  hash node npm 2>/dev/null || reasons="$reasons  The console's type check needs Node with npm."$'\n'
+  forget_classes_with_warnings
+  say "moor: running Maven with the JDK in $java_home (log: .build/check.log)."
+  maven_incrementally -T2 '-Dtest=io.moorage.architecture.*Test' -Dsurefire.failIfNoSpecifiedTests=false \
+    "-Dmoorage.test.excludedGroups=$left_out" test 2>&1 </dev/null | tee "$root/.build/check.log" || code=$?
+  print_section "these checks did not run:" "${reasons%$'\n'}"
+  if [ -n "$reasons" ] && is_ci; then code=1; fi
+  warnings=$(print_new_warnings)
+  print_section "static analysis failed; fix these warnings:" "$warnings"
+  [ -z "$warnings" ] || code=1
+  if [ "$code" = 0 ]; then
+    say "moor: the checks passed in $SECONDS s."
+  else
+    say "moor: the checks failed; see .build/check.log. './moor format' fixes the formatting."
+  fi
+  return "$code"
+}

@@ -1,0 +1,49 @@
+# shellcheck shell=bash
+# Divides the tests that CI runs into the quick tier and the system tier. Sourced by test.sh.
+
+# A test with one of these tags is in the system tier. All but the first name a tool that it needs.
+SYSTEM_TAGS="system docker registry browser root hosts isolation redis nginx postgres moto prometheus tzdata"
+# "./moor check" runs the tests of this module.
+RULES_MODULE=distribution/architecture-tests
+
+# Prints the files of the test classes with tests in tier $1. A tag on a class is not indented.
+tier_files() {
+  local module='' pattern='' tags=${SYSTEM_TAGS// /|}
+  selected_files | grep 'Test\.java$' | grep -v "^$RULES_MODULE/" | LC_ALL=C sort | (
+    cd "$root" || exit
+    if [ "$1" = quick ]; then
+      xargs grep -LE "^@Tag\(\"(full|$tags)\"\)" /dev/null
+    else
+      xargs grep -lE "^ *@Tag\(\"($tags)\"\)" /dev/null | xargs grep -L '^@Tag("full")' /dev/null
+    fi
+  ) | grep -v '^/dev/null$' || true
+}
+
+# Sets module to the modules with tests in this tier, and lists their classes for Maven. Otherwise it would start JVMs for
+# the other classes too.
+select_tier() {
+  local files list=$root/.build/$tier-tests.txt
+  files=$(tier_files "$tier")
+  [ -n "$files" ] || test_usage_error "No tests to run." "The $tier tier has no test class."
+  module=$(cut -d / -f 1-2 <<<"$files" | uniq | xargs)
+  cut -d / -f 6- <<<"$files" >"$list"
+  options+=("-Dsurefire.includesFile=$list")
+  [ "$tier" = quick ] || return 0
+  # The first activates QuickTierRule. The second keeps a test from using Docker where it happens to run.
+  options+=(-Djunit.jupiter.extensions.autodetection.enabled=true)
+  export DOCKER_HOST=unix:///no-docker-in-the-quick-tier
+}
+
+# A test that takes longer is interrupted, and all threads are printed. A test's own @Timeout takes precedence.
+add_time_limit() {
+  local limit=10m
+  [ "$tier" != quick ] || limit=2m
+  options+=("-Djunit.jupiter.execution.timeout.default=$limit" -Djunit.jupiter.execution.timeout.threaddump.enabled=true)
+}
+
+print_other_tiers() {
+  print_section "this was the quick tier. It left out:" \
+    "  the system tier, with server processes, Docker and a browser   ./moor test --system
+  the linter, type checker, format check and architecture rules  ./moor check
+  the long suites                                                ./moor test --full"
+}

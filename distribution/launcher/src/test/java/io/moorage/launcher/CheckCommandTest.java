@@ -1,0 +1,58 @@
+package io.moorage.launcher;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Map;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** When {@code ./moor check} passes. */
+class CheckCommandTest {
+    private MoorFolder moor;
+
+    @BeforeEach
+    void createCheckout(@TempDir Path folder) throws IOException {
+        moor = MoorFolder.checkout(folder).write(".ci/lint-exempt.txt", "core/cli/src/main/java/a/Old.java\n");
+        moor.jdk("98.0.1");
+    }
+
+    /** Like the compiler, this Maven reports the warning only if the class is missing. */
+    @ParameterizedTest
+    @CsvSource({"Old, 0", "New, 1"})
+    void shouldFailOnAWarningInEveryRunUnlessItsFileIsExempt(String name, int exitCode) throws Exception {
+        moor.maven("""
+                mkdir -p core/cli/target/check/classes/a && cd core/cli
+                [ -f target/check/classes/a/NAME.class ] || echo "[WARNING] $PWD/src/main/java/a/NAME.java:[1,2] [UnusedVariable] x"
+                touch target/check/classes/a/NAME.class""".replace("NAME", name));
+
+        for (int run = 1; run <= 2; run++) {
+            assertThat(moor.run(Map.of(), "check").exitCode()).as("run %d", run).isEqualTo(exitCode);
+        }
+    }
+
+    @Test
+    void shouldAnalyseInItsOwnDirectoryAndFailWithMaven() throws Exception {
+        var run = moor.maven("exit 1").run(Map.of(), "check");
+
+        assertThat(run.exitCode()).isEqualTo(1);
+        assertThat(moor.callsOfMaven())
+                .singleElement()
+                .asString()
+                .contains("-Dmoorage.buildDirectory=target/check ", "-Dtest=io.moorage.architecture.")
+                .doesNotContain("skipAnalysis");
+    }
+
+    @Test
+    void shouldRejectAnArgument() throws Exception {
+        var run = moor.run(Map.of(), "check", "core/cli");
+
+        assertThat(run.exitCode()).isEqualTo(1);
+        assertThat(run.errors()).contains("Unexpected argument 'core/cli'");
+        assertThat(moor.callsOfMaven()).isEmpty();
+    }
+}
