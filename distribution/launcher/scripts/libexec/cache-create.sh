@@ -29,10 +29,6 @@ create_client_cache() {
   begin_work "$name" "$client_cache" making-client || return 0
   delete_old_caches "${client_cache%/*}" client
   add_jvm_flags ps
-  if [ "$java_version" -ge "$AOT_CACHE_FROM" ]; then
-    # Machine code would tie the cache to this CPU.
-    flags+=(-XX:+IgnoreUnrecognizedVMOptions -XX:+UnlockDiagnosticVMOptions -XX:-AOTAdapterCaching)
-  fi
   choose_training_flags "$work/cache"
   if ! {
     "${java[@]}" "${flags[@]}" -cp "$app/moor.jar" io.moorage.cli.training.StandInMaster "$work/home" \
@@ -79,7 +75,7 @@ create_start_cache() {
 choose_training_flags() {
   if [ "$java_version" -ge "$AOT_CACHE_FROM" ]; then
     # Method profiles would keep the compiler busy during every start.
-    flags+=(-XX:+UnlockDiagnosticVMOptions -XX:-AOTRecordTraining)
+    flags+=(-XX:+UnlockDiagnosticVMOptions -XX:-AOTRecordTraining "${NO_MACHINE_CODE_FLAGS[@]}")
     record=(-XX:AOTMode=record "-XX:AOTConfiguration=$work/classes")
     create=(-XX:AOTMode=create "-XX:AOTConfiguration=$work/classes" "-XX:AOTCache=$1")
   else

@@ -97,8 +97,9 @@ public final class KeeperProcess {
                 "-Djdk.nio.maxCachedBufferSize=65536",
                 "-XX:+UnlockDiagnosticVMOptions",
                 "-XX:ArchiveRelocationMode=0", // relocating the class archive would copy all of it into private memory
-                "-XX:+IgnoreUnrecognizedVMOptions", // for the next two, before JDK 25
+                "-XX:+IgnoreUnrecognizedVMOptions", // for the next three, before JDK 25
                 "-XX:-AOTRecordTraining",
+                "-XX:-AOTAdapterCaching", // machine code in the cache could crash on another CPU
                 "-XX:TrimNativeHeapInterval=5000",
                 "-XX:-UsePerfData", // no file in /tmp
                 "-XX:-MaxFDLimit", // tasks inherit the limit of descriptors that the agent was given

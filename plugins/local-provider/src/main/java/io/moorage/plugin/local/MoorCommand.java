@@ -11,20 +11,25 @@ import java.util.regex.Pattern;
 /** Starts {@code moor} in a new process. */
 record MoorCommand(List<String> words) {
     /** The flags that concern the installation and its startup cache. Others, such as the master's heap size, do not suit an agent. */
-    private static final Pattern INHERITED = Pattern.compile(
-            "(-Dmoorage\\.home=|-XX:AOTCache=|-XX:SharedArchiveFile=|-XX:.(UseCompactObjectHeaders|VerifySharedSpaces)|-Xlog:.*=off|--sun-misc-).*");
+    private static final Pattern INHERITED = Pattern.compile(String.join(
+            "|",
+            "(-Dmoorage\\.home=|-XX:AOTCache=|-XX:SharedArchiveFile=|-Xlog:.*=off|--sun-misc-).*",
+            "-XX:.(UseCompactObjectHeaders|VerifySharedSpaces|AOTAdapterCaching)",
+            "-XX:.(UnlockDiagnosticVMOptions|IgnoreUnrecognizedVMOptions)"));
 
     /** Returns the command for the Java and the classes of this process, which is the master. */
     static MoorCommand ofThisProcess() {
+        return withFlagsOf(ManagementFactory.getRuntimeMXBean().getInputArguments());
+    }
+
+    static MoorCommand withFlagsOf(List<String> masterFlags) {
         var words = new ArrayList<>(List.of(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 "-XX:+UseSerialGC",
                 "-XX:TieredStopAtLevel=1",
                 "-XX:+ExitOnOutOfMemoryError",
                 "-Xms32m"));
-        ManagementFactory.getRuntimeMXBean().getInputArguments().stream()
-                .filter(INHERITED.asMatchPredicate())
-                .forEach(words::add);
+        masterFlags.stream().filter(INHERITED.asMatchPredicate()).forEach(words::add);
         var classPath = System.getProperty("java.class.path");
         boolean packaged = classPath.endsWith("moor.jar") && !classPath.contains(File.pathSeparator);
         words.addAll(packaged ? List.of("-jar", classPath) : List.of("-cp", classPath, "io.moorage.cli.Moor"));
