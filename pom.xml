@@ -620,7 +620,8 @@
         <configuration>
           <!-- Two cores give the common pool one thread, and then some libraries start a thread per callback. -->
           <!-- MetaspaceSize keeps class loading from causing full collections, whose pauses trip timeouts. -->
-          <argLine>${moorage.test.jit} -XX:+UseSerialGC -XX:MetaspaceSize=256m -Djava.util.concurrent.ForkJoinPool.common.parallelism=4 -XX:+EnableDynamicAgentLoading --enable-native-access=ALL-UNNAMED</argLine>
+          <!-- Most test JVMs spend much of their life loading classes. SmokeTest runs the product with verification. -->
+          <argLine>${moorage.test.jit} -XX:+UseSerialGC -XX:MetaspaceSize=256m -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote -Djava.util.concurrent.ForkJoinPool.common.parallelism=4 -XX:+EnableDynamicAgentLoading --enable-native-access=ALL-UNNAMED</argLine>
           <excludedGroups>${moorage.test.excludedGroups}</excludedGroups>
           <trimStackTrace>false</trimStackTrace>
         </configuration>

@@ -13,4 +13,23 @@
   <description>Finds the classes that an edit has outdated. Not shipped.</description>
 
   <!-- ./moor compiles and runs this code before Maven starts, so it can use only the JDK. -->
+
+  <profiles>
+    <profile>
+      <!-- "./moor check" copies these for SharedAnalyzers. -->
+      <id>analyzers</id>
+      <dependencies>
+        <dependency>
+          <groupId>com.google.errorprone</groupId>
+          <artifactId>error_prone_core</artifactId>
+          <version>${errorprone.version}</version>
+        </dependency>
+        <dependency>
+          <groupId>com.uber.nullaway</groupId>
+          <artifactId>nullaway</artifactId>
+          <version>${nullaway.version}</version>
+        </dependency>
+      </dependencies>
+    </profile>
+  </profiles>
 </project>

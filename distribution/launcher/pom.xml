@@ -12,6 +12,11 @@
   <name>Moorage :: Launcher</name>
   <description>What ./moor runs: target/moor.jar, whose manifest names the jars in target/lib. Its tests run the launcher script.</description>
 
+  <properties>
+    <!-- The last modules wait for these tests, and would leave a CPU idle. -->
+    <forkCount>2</forkCount>
+  </properties>
+
   <!-- What moor can run is what stands here. A new module joins by one dependency. -->
   <dependencies>
     <dependency>

@@ -49,35 +49,39 @@ want_npm() {
   say "moor: Node 18 or newer with npm is missing; building without the web UI."
 }
 
-# A build exits before the optimizing compiler pays off. The user's MAVEN_OPTS come last and take precedence.
+# A build exits before the optimizing compiler pays off, and loads many classes. The user's MAVEN_OPTS come last and take precedence.
 maven() {
-  local commit time
+  local commit time flags='-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=256m -XX:+UseParallelGC -XX:MetaspaceSize=512m -XX:NewSize=256m'
+  flags+=' -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote'
   if [ -e "$root/.git" ] && read -r commit time < <(git -C "$root" log -1 --no-show-signature --format='%H %ct' 2>/dev/null); then
     set -- "$@" "-Dmoorage.commit=$commit" "-Dmoorage.commitTime=$time"
   fi
-  (cd "$root" && MAVEN_OPTS="-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=256m -XX:+UseParallelGC ${MAVEN_OPTS:-}" \
-    mvn -B "$@")
+  (cd "$root" && MAVEN_OPTS="$flags ${MAVEN_OPTS:-}" mvn -B "$@")
 }
 
-# Deletes the classes in each module's directory $1 that edits have outdated; see distribution/incremental-build.
-delete_stale_classes() {
-  local sources=$root/distribution/incremental-build/src/main/java/io/moorage/build tool=$root/.build/incremental-build
-  local log=$root/.build/incremental-build.log
-  mkdir -p "$tool"
-  if [ ! -f "$tool/stamp" ] || [ -n "$(find "$sources" -newer "$tool/stamp" 2>/dev/null)" ]; then
-    "$java_home/bin/javac" -J-XX:TieredStopAtLevel=1 --release 21 -d "$tool" \
-      "$sources"/[[:upper:]]*.java >"$log" 2>&1 && touch "$tool/stamp"
-  fi &&
-    "$java_home/bin/java" -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -cp "$tool" io.moorage.build.StaleClasses "$root" "$1" \
-      >"$log" 2>&1 && return
-  cat "$log" >&2
-  fail "Cannot find the outdated classes." "The step before Maven failed; its output is above." "Fix the error above and retry."
+# Runs a command that prepares a Maven build, and prints its output only if it fails.
+prepare_quietly() {
+  local output
+  output=$("$@" 2>&1 </dev/null) && return
+  say "$output"
+  fail "Cannot prepare the build." "A step before Maven failed; its output is above." "Fix the error above and retry."
+}
+
+# Compiles distribution/incremental-build into .build/incremental-build, if its sources changed.
+compile_build_tools() {
+  local sources=$root/distribution/incremental-build/src/main/java/io/moorage/build tools=$root/.build/incremental-build
+  if [ -f "$tools/stamp" ] && [ -z "$(find "$sources" -newer "$tools/stamp" 2>/dev/null)" ]; then return; fi
+  mkdir -p "$tools"
+  prepare_quietly "$java_home/bin/javac" -J-XX:TieredStopAtLevel=1 --release 21 -d "$tools" "$sources"/[[:upper:]]*.java
+  touch "$tools/stamp"
 }
 
 # Runs Maven so that it compiles only the edited files and those that depend on their declarations. It builds into each
 # module's "target", or into build_directory if that is set.
 maven_incrementally() {
-  delete_stale_classes "${build_directory:-target}"
+  compile_build_tools
+  prepare_quietly "$java_home/bin/java" -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -cp "$root/.build/incremental-build" \
+    io.moorage.build.StaleClasses "$root" "${build_directory:-target}"
   maven -Dmaven.compiler.useIncrementalCompilation=false "-Dmoorage.buildDirectory=${build_directory:-target}" "$@"
 }
 

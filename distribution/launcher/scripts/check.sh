@@ -28,6 +28,21 @@ forget_classes_with_warnings() {
   done
 }
 
+# Adds the agent SharedAnalyzers to MAVEN_OPTS. The paths are relative, because Maven splits that variable at spaces.
+share_analyzers() {
+  local directory=.build/analyzers
+  compile_build_tools
+  if [ ! "$root/$directory.jar" -nt "$root/pom.xml" ] || [ "$root/.build/incremental-build/stamp" -nt "$root/$directory.jar" ]; then
+    rm -rf "${root:?}/$directory"
+    prepare_quietly maven -Panalyzers -pl distribution/incremental-build dependency:copy-dependencies -DincludeScope=runtime \
+      "-DoutputDirectory=$root/$directory"
+    echo 'Premain-Class: io.moorage.build.SharedAnalyzers' >"$root/$directory.manifest"
+    prepare_quietly "$java_home/bin/jar" --create --file "$root/$directory.jar" --manifest "$root/$directory.manifest" \
+      -C "$root/.build/incremental-build" io
+  fi
+  MAVEN_OPTS="-javaagent:$directory.jar=$directory ${MAVEN_OPTS:-}"
+}
+
 run_checks() {
   # shellcheck source=/dev/null # ./moor names it too.
   . "$root/distribution/launcher/scripts/test.sh"
@@ -45,6 +60,7 @@ run_checks() {
   meet_needs
   hash node npm 2>/dev/null || reasons="$reasons  The console's type check needs Node with npm."$'\n'
   forget_classes_with_warnings
+  share_analyzers
   say "moor: running Maven with the JDK in $java_home (log: .build/check.log)."
   maven_incrementally -T2 '-Dtest=io.moorage.architecture.*Test' -Dsurefire.failIfNoSpecifiedTests=false \
     "-Dmoorage.test.excludedGroups=$left_out" test 2>&1 </dev/null | tee "$root/.build/check.log" || code=$?

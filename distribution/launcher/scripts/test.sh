@@ -123,7 +123,7 @@ select_tags() {
 
 run_tests() {
   local setup=yes tier='' full='' rerun='' status_only='' seeds='' suites='' suite='' module='' pattern=''
-  local options=(-T2 -DforkCount=2 -Dmoorage.skipAnalysis) code=0 left_out='' reasons='' skipped
+  local options=(-Dmoorage.skipAnalysis) code=0 left_out='' reasons='' skipped
   parse_test_arguments "$@"
   mkdir -p "$root/.build"
   if [ "$setup" = no ]; then export MOOR_NO_SETUP=1; fi
@@ -143,6 +143,8 @@ run_tests() {
     return 1
   fi
   select_tags
+  # Quick tests keep the CPUs busy, and a second JVM for a module would only load and compile the same code again.
+  if [ "$tier" = quick ]; then options+=(-T3); else options+=(-T2 -DforkCount=2); fi
   options+=(-pl "${module// /,}" -am package)
   rm -rf "$root"/*/*/target/surefire-reports
   say "moor: running Maven with the JDK in $java_home (log: .build/test.log)."

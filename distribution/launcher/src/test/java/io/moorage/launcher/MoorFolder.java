@@ -80,6 +80,7 @@ final class MoorFolder {
         Path mvn = Files.writeString(tools.resolve("mvn"), """
                 #!/bin/sh
                 if [ "$1" = -v ]; then echo "Apache Maven 3.9.9"; exit 0; fi
+                if [ "$2" = -Panalyzers ]; then exit 0; fi
                 echo "$*" >>"%s"
                 %s
                 """.formatted(mavenCalls(), script));
@@ -91,6 +92,7 @@ final class MoorFolder {
     Path jdk(String version) throws IOException {
         Path jdk = jre(version);
         executable(Files.writeString(jdk.resolve("bin/javac"), "#!/bin/sh\n"));
+        executable(Files.writeString(jdk.resolve("bin/jar"), "#!/bin/sh\n"));
         return jdk;
     }
 

@@ -9,6 +9,7 @@ import java.io.InputStreamReader;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -17,6 +18,7 @@ class DataLockTest {
     Path directory;
 
     @Test
+    @Tag("system")
     void shouldKeepAgentsOfOtherProcessesOutUntilTheyAreKilled() throws Exception {
         // given: another process holds it, and somebody here has read its pid
         var process = new ProcessBuilder(

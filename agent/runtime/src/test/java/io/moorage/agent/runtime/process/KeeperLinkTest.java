@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Consumer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -45,6 +46,7 @@ class KeeperLinkTest {
     }
 
     @Test
+    @Tag("system")
     void shouldStopAnIdleKeeperThatItStartedAhead() throws Exception {
         var directory = home.resolve("k");
         ProcessHandle keeper;
