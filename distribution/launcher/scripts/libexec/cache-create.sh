@@ -73,9 +73,10 @@ create_start_cache() {
 # Sets the caller's arrays: record for the JVM that records the classes, create for the JVM that writes them to file $1.
 # Appends the flags that both need to flags.
 choose_training_flags() {
+  add_portable_cache_flags
   if [ "$java_version" -ge "$AOT_CACHE_FROM" ]; then
     # Method profiles would keep the compiler busy during every start.
-    flags+=(-XX:+UnlockDiagnosticVMOptions -XX:-AOTRecordTraining "${NO_MACHINE_CODE_FLAGS[@]}")
+    flags+=(-XX:+UnlockDiagnosticVMOptions -XX:-AOTRecordTraining)
     record=(-XX:AOTMode=record "-XX:AOTConfiguration=$work/classes")
     create=(-XX:AOTMode=create "-XX:AOTConfiguration=$work/classes" "-XX:AOTCache=$1")
   else

@@ -5,11 +5,13 @@
 # The first JDK with ahead-of-time caches. Earlier ones get class data archives.
 AOT_CACHE_FROM=25
 
-# For every JVM that creates or uses an ahead-of-time cache. JDK 25 would store machine code in the cache and run it without
-# checking the CPU, which can crash a host that got the cache from another. A later JDK may drop the flag, so it is ignored
-# if unknown; the last flag restores the check for the flags that follow, such as MOOR_JAVA_OPTS. KeeperProcess has the same flag.
-NO_MACHINE_CODE_FLAGS=(-XX:+UnlockDiagnosticVMOptions
-  -XX:+IgnoreUnrecognizedVMOptions -XX:-AOTAdapterCaching -XX:-IgnoreUnrecognizedVMOptions)
+# Appends to the caller's array flags what every JVM needs that creates or uses a cache. JDK 25 and 26 would store machine
+# code in it and run that without checking the CPU, which can crash a host that got the cache from another. Later JDKs
+# check the CPU, and may drop the flag. IgnoreUnrecognizedVMOptions would also hide a mistake in MOOR_JAVA_OPTS.
+# KeeperProcess has the same flag.
+add_portable_cache_flags() {
+  case $java_version in 25 | 26) flags+=(-XX:+UnlockDiagnosticVMOptions -XX:-AOTAdapterCaching) ;; esac
+}
 
 # Sets cache_directory. It is empty if caches are disabled or cannot be written.
 find_cache_directory() {

@@ -29,10 +29,8 @@ try_client_cache() {
   flags+=("-Dmoorage.cache.maker=$root/moor" "-Dmoorage.cache.client=$client_cache")
   [ -s "$client_cache" ] || return 0
   add_jvm_flags "$1"
-  if [ "$java_version" -ge "$AOT_CACHE_FROM" ]; then
-    option=AOTCache
-    flags+=("${NO_MACHINE_CODE_FLAGS[@]}")
-  fi
+  add_portable_cache_flags
+  [ "$java_version" -lt "$AOT_CACHE_FROM" ] || option=AOTCache
   flags+=("-XX:$option=$client_cache" -Xlog:disable -XX:+UnlockDiagnosticVMOptions -XX:ArchiveRelocationMode=0)
   # A checksum would take a tenth of the command's time. If damage crashes the JVM, the next command runs without the cache.
   flags+=("-XX:OnError=rm -f \"\$HOME\"/.moor/cache/${client_cache##*/}")

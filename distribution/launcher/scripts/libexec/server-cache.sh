@@ -18,10 +18,8 @@ add_start_cache_flags() {
   local cache=$1 directory=${1%/*} id=${1##*/start-} option=-XX:SharedArchiveFile log_tag=cds
   [ -s "$cache" ] && [ -s "$directory/sums-$id" ] || return 0
   [ "$(start_cache_sums "$directory" "$id")" = "$(<"$directory/sums-$id")" ] || return 0
-  if [ "$java_version" -ge "$AOT_CACHE_FROM" ]; then
-    option=-XX:AOTCache log_tag=aot
-    flags+=("${NO_MACHINE_CODE_FLAGS[@]}")
-  fi
+  if [ "$java_version" -ge "$AOT_CACHE_FROM" ]; then option=-XX:AOTCache log_tag=aot; fi
+  add_portable_cache_flags
   # The JVM runs without a cache that it cannot use, so it need not warn about one.
   flags+=("$option=$cache" "-Xlog:$log_tag*=off")
   [ ! -s "$directory/keeper-$id" ] || flags+=("-Dmoorage.keeper.cache=$option=$directory/keeper-$id")

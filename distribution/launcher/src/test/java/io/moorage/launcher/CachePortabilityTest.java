@@ -1,15 +1,15 @@
 package io.moorage.launcher;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** A cache must hold no machine code, because it may be used on another CPU. */
 class CachePortabilityTest {
@@ -35,43 +35,24 @@ class CachePortabilityTest {
         assertThat(Files.readAllLines(calls)).hasSize(4).allMatch(call -> call.contains(NO_MACHINE_CODE));
     }
 
-    @Test
-    void shouldNotRunMachineCodeFromACacheAndSpareOlderJdksTheFlag() throws Exception {
+    @ParameterizedTest
+    @CsvSource({"24.0.2, false", "25.0.3, true", "26.0.1, true", "27.0.1, false"})
+    void shouldNotRunMachineCodeFromACacheOnJdksThatDoNotCheckTheCpu(String version, boolean needsFlag)
+            throws Exception {
         // given
         var moor = MoorFolder.archive(folder);
-        var jdk24 = Map.of("MOOR_JAVA_HOME", moor.jdk("24.0.2").toString());
-        var jdk25 = Map.of("MOOR_JAVA_HOME", moor.jdk("25.0.3").toString());
-        moor.run(jdk24, "cache");
-        moor.run(jdk25, "cache");
-
-        // then
-        for (var command : List.of("up", "master", "agent", "bench", "ps")) {
-            assertThat(moor.run(jdk25, command).output()).contains("-XX:AOTCache=", NO_MACHINE_CODE);
-            assertThat(moor.run(jdk24, command).output()).doesNotContain("AOT");
-        }
-    }
-
-    @Test
-    void shouldLetARealJvmIgnoreTheFlagButNotAMisspelledOneOfTheUser() throws Exception {
-        // given the launcher's flags, as a JDK without that flag would see them
-        var moor = MoorFolder.archive(folder);
-        moor.bundledRuntime("25.0.3");
+        moor.bundledRuntime(version);
         moor.run(NOTHING, "cache");
-        var run = moor.run(Map.of("MOOR_JAVA_OPTS", "-XX:+MisspelledFlag"), "master");
-        var command = new ArrayList<>(List.of(System.getProperty("java.home") + "/bin/java"));
-        run.output()
-                .lines()
-                .filter(flag -> flag.matches("-XX:.(Unlock|Ignore|AOTAdapter|Misspelled).*"))
-                .forEach(flag -> command.add(flag.replace(NO_MACHINE_CODE, "-XX:-RemovedFlag")));
-        command.add("-version");
 
-        // when
-        var jvm = new ProcessBuilder(command).redirectErrorStream(true).start();
-        var output = new String(jvm.getInputStream().readAllBytes(), UTF_8);
+        for (var command : List.of("up", "master", "agent", "bench", "ps")) {
+            // when
+            var flags = moor.run(NOTHING, command).output();
 
-        // then
-        assertThat(command).contains("-XX:-RemovedFlag");
-        assertThat(output).contains("Unrecognized VM option 'MisspelledFlag'").doesNotContain("RemovedFlag");
-        assertThat(jvm.waitFor()).isEqualTo(1);
+            // then a misspelled flag in MOOR_JAVA_OPTS is still an error
+            assertThat(flags)
+                    .containsPattern("-XX:(AOTCache|SharedArchiveFile)=.*/(start|client)-")
+                    .doesNotContain("IgnoreUnrecognizedVMOptions");
+            assertThat(flags.contains(NO_MACHINE_CODE)).as(command).isEqualTo(needsFlag);
+        }
     }
 }

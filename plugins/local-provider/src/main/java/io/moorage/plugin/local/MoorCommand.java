@@ -14,8 +14,7 @@ record MoorCommand(List<String> words) {
     private static final Pattern INHERITED = Pattern.compile(String.join(
             "|",
             "(-Dmoorage\\.home=|-XX:AOTCache=|-XX:SharedArchiveFile=|-Xlog:.*=off|--sun-misc-).*",
-            "-XX:.(UseCompactObjectHeaders|VerifySharedSpaces|AOTAdapterCaching)",
-            "-XX:.(UnlockDiagnosticVMOptions|IgnoreUnrecognizedVMOptions)"));
+            "-XX:.(UseCompactObjectHeaders|VerifySharedSpaces|UnlockDiagnosticVMOptions|AOTAdapterCaching)"));
 
     /** Returns the command for the Java and the classes of this process, which is the master. */
     static MoorCommand ofThisProcess() {

@@ -12,9 +12,7 @@ class MoorCommandTest {
         // given
         var cacheFlags = List.of(
                 "-XX:+UnlockDiagnosticVMOptions",
-                "-XX:+IgnoreUnrecognizedVMOptions",
                 "-XX:-AOTAdapterCaching",
-                "-XX:-IgnoreUnrecognizedVMOptions",
                 "-XX:AOTCache=/a b/start-25-1",
                 "-Xlog:aot*=off");
         var masterFlags = new ArrayList<>(cacheFlags);
