@@ -226,29 +226,6 @@
         </executions>
       </plugin>
       <plugin>
-        <groupId>org.codehaus.mojo</groupId>
-        <artifactId>exec-maven-plugin</artifactId>
-        <executions>
-          <execution>
-            <!-- Follows the copy into lib, which has ASM because of json-smart. -->
-            <id>make-picocli-cacheable</id>
-            <phase>package</phase>
-            <goals>
-              <goal>exec</goal>
-            </goals>
-            <configuration>
-              <executable>bash</executable>
-              <arguments>
-                <argument>-c</argument>
-                <argument>"$0" -XX:TieredStopAtLevel=1 -cp target/lib/asm-[0-9]*.jar src/main/build/AddStackMaps.java "$1"</argument>
-                <argument>${java.home}/bin/java</argument>
-                <argument>target/lib/picocli-${picocli.version}.jar</argument>
-              </arguments>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
-      <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-resources-plugin</artifactId>
         <executions>

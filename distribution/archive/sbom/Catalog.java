@@ -83,11 +83,6 @@ final class Catalog {
         return find(library -> library.at("/hashes/0/content").asText().equals(sha256));
     }
 
-    Optional<ObjectNode> withFileName(String name) {
-        return find(library -> name.equals("%s-%s.jar"
-                .formatted(library.path("name").asText(), library.path("version").asText())));
-    }
-
     /** Describes a library whose classes are in another jar. It has no hash, and a license only if Maven knows it. */
     ObjectNode embedded(String group, String name, String version) {
         var purl = "pkg:maven/%s/%s@%s?type=jar".formatted(group, name, version);

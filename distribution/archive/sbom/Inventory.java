@@ -28,8 +28,6 @@ final class Inventory {
     private static final Pattern POM_LICENSE = Pattern.compile("<license>\\s*<name>\\s*([^<]+?)\\s*</name>");
     private static final Pattern LEGAL_TEXT = Pattern.compile(
             "(?i)legal/.*|(.*/)?([^./]*(licen[sc]e|notice|attribution|third-party)[^./]*|license\\.[^/]*\\.txt)(\\.txt|\\.md)?");
-    /** AddStackMaps writes this entry. */
-    private static final String CHANGE_NOTICE = "META-INF/CHANGED-BY-MOORAGE";
     /** A build without Node has a plain page, and lacks this entry. */
     private static final String CONSOLE_LICENSES = "META-INF/resources/moorage-ui/licenses.txt";
 
@@ -78,7 +76,7 @@ final class Inventory {
     private String addArchive(Path file, String location) throws IOException {
         try (var zip = FileSystems.newFileSystem(file)) {
             var root = zip.getPath("/");
-            var component = identify(file, location, root.resolve(CHANGE_NOTICE));
+            var component = identify(file, location);
             var ref = add(component, location);
             var inside = contents.computeIfAbsent(ref, any -> new TreeSet<>());
             for (var entry : files(root)) {
@@ -107,15 +105,14 @@ final class Inventory {
         }
     }
 
-    private ObjectNode identify(Path file, String location, Path changeNotice) throws IOException {
+    private ObjectNode identify(Path file, String location) throws IOException {
         var name = file.getFileName().toString();
         var hash = sha256(file);
         if (OWN_FILE.matcher(name).matches()) {
             var ref = ownFilesByHash.computeIfAbsent(hash, any -> location);
             return withHash(component("file", ref, name, version, "Apache-2.0").put("group", Catalog.OWN_GROUP), hash);
         }
-        boolean changed = Files.exists(changeNotice);
-        var library = (changed ? catalog.withFileName(name) : catalog.withHash(hash))
+        var library = catalog.withHash(hash)
                 .orElseThrow(() -> new IllegalStateException(
                         ("Cannot identify '%s': no dependency has its hash. If an earlier build left it, delete lib, bench"
                                         + " and plugins in distribution/launcher/target and build again.")
@@ -123,11 +120,6 @@ final class Inventory {
         if (library.path("licenses").isEmpty()) {
             throw new IllegalStateException(
                     "Cannot ship '%s': its POM names no license. Add the license to additions.json.".formatted(location));
-        }
-        if (changed) {
-            var original = library.deepCopy().retain("type", "group", "name", "version", "purl", "hashes");
-            var pedigree = library.putObject("pedigree").put("notes", read(changeNotice));
-            pedigree.putArray("ancestors").add(original);
         }
         return withHash(library, hash);
     }

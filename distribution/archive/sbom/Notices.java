@@ -41,7 +41,6 @@ final class Notices {
         var licenses = licensesOf(component);
         field("License", licenses.isEmpty() ? "see the jar that contains it" : String.join(", ", licenses));
         field("Copyright", component.path("copyright").asText());
-        field("Modified", component.at("/pedigree/notes").asText());
         field("Remark", component.path("description").asText());
         component.path("externalReferences").findValuesAsText("url").stream()
                 .distinct()

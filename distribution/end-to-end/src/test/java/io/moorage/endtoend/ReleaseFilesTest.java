@@ -93,17 +93,6 @@ class ReleaseFilesTest {
                 .isEqualTo(Runtime.version().toString());
     }
 
-    @Test
-    void shouldStateThatPicocliIsModified() throws IOException {
-        var picocli = at("lib/picocli").getFirst();
-
-        assertThat(picocli.at("/pedigree/ancestors/0/hashes/0/content").asText())
-                .hasSize(64)
-                .isNotEqualTo(picocli.at("/hashes/0/content").asText());
-        assertThat(Files.readString(release.resolve(NOTICES)))
-                .containsPattern("info.picocli:picocli .*\n.*\n  Modified: Moorage's build converted");
-    }
-
     /** A change to this list also belongs in docs/start/install.md. */
     @Test
     void shouldHavePermissiveLicensesExceptWhereTheManualSaysOtherwise() {
