@@ -6,12 +6,13 @@ import io.moorage.engine.change.DurableChange.KillIntended;
 import io.moorage.engine.state.DecidedRole;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Optional;
 
 /** I22, I24 and I25, for a cluster without faults. They are judged by what the hosts run, and use none of the planner's arithmetic. */
 final class ProgressInvariant {
-    static final Duration WAIT_MAX = Duration.ofMinutes(8);
+    static final Duration WAIT_MAX = Duration.ofMinutes(3);
 
     /** Each round of preemption waits for 30 s. With tasks of different sizes, shares can need four rounds. */
     static final Duration SETTLED_WITHIN = Duration.ofMinutes(3);
@@ -32,16 +33,19 @@ final class ProgressInvariant {
                 .forEach(stopped::add));
     }
 
-    /** I24: each framework starts a task within {@link #WAIT_MAX}, while all of them have work that could fit. */
+    /** I24: no framework is without a running task for longer than {@link #WAIT_MAX}. Each always has work that could fit. */
     void requireTurns(List<DemandScheduler> frameworks) {
-        var waiting = new ArrayList<>(
-                frameworks.stream().map(one -> one.keeper().name()).toList());
-        for (int second = 0; !waiting.isEmpty(); second++) {
-            if (second > WAIT_MAX.toSeconds()) {
-                throw world.broken("I24: %s have waited for more than %s.".formatted(waiting, WAIT_MAX));
-            }
+        var waited = new HashMap<String, Integer>();
+        for (int second = 0; second < WAIT_MAX.toSeconds() + 30; second++) {
             cluster.run(Duration.ofSeconds(1));
-            waiting.removeIf(name -> cluster.running(name) > 0);
+            for (var framework : frameworks) {
+                var name = framework.keeper().name();
+                if (cluster.running(name) > 0) {
+                    waited.remove(name);
+                } else if (waited.merge(name, 1, Integer::sum) > WAIT_MAX.toSeconds()) {
+                    throw world.broken("I24: '%s' has waited for more than %s.".formatted(name, WAIT_MAX));
+                }
+            }
         }
     }
 

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.moorage.api.Role;
 import io.moorage.engine.TestTier;
+import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -44,6 +46,24 @@ class SharingWorldsTest {
         world.cluster().seed(Bug.DROPS_DEMAND);
 
         assertThatThrownBy(() -> world.boot().takeTurns()).hasMessageStartingWith("I24");
+    }
+
+    @Test
+    void shouldSeeAFrameworkStarveAfterItHasRunATask() {
+        // given
+        var job = DemandScheduler.of("job", "jobs", 1, "exit 0 20");
+        var cluster = new SimCluster(1, 1).keepRunning(job);
+        var progress = new ProgressInvariant(cluster);
+        cluster.boot().run(Duration.ofSeconds(3));
+        cluster.want("job", 1);
+        cluster.runUntil("the job runs", Duration.ofMinutes(1), () -> cluster.running("job") == 1);
+
+        // when: the job stops running tasks
+        cluster.world().after(Duration.ofSeconds(10), () -> cluster.want("job", 0));
+
+        // then
+        assertThatThrownBy(() -> progress.requireTurns(List.of(job)))
+                .hasMessageStartingWith("I24: 'job' has waited for more than PT3M.");
     }
 
     @Test
