@@ -93,7 +93,9 @@ final class Invariants {
         quotas.brokenBy(turn).ifPresent(sentence -> {
             throw world.broken(sentence);
         });
-        preemptions.brokenBy(turn, world.now(), masters.current()::decidedAt).ifPresent(sentence -> {
+        var master = masters.current();
+        var preemption = preemptions.brokenBy(turn, world.now(), master.lastTurnDecidedAt(), master::decidedAt);
+        preemption.ifPresent(sentence -> {
             throw world.broken(sentence);
         });
         optimistic.brokenBy(turn).ifPresent(sentence -> {

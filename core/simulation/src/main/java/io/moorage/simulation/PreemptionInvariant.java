@@ -5,13 +5,11 @@ import io.moorage.api.Resources;
 import io.moorage.api.Role;
 import io.moorage.api.RolePriority;
 import io.moorage.api.TaskKey;
-import io.moorage.api.demand.SharingLabels;
 import io.moorage.engine.change.DurableChange.KillIntended;
 import io.moorage.engine.change.LiveChange.AgentNominated;
 import io.moorage.engine.change.LiveChange.EpochStarted;
 import io.moorage.engine.change.LiveChange.NominationEnded;
 import io.moorage.engine.change.LiveChange.OffersMade;
-import io.moorage.engine.change.LiveChange.TaskUpdated;
 import io.moorage.engine.state.ClusterState;
 import io.moorage.engine.state.DecidedRole;
 import io.moorage.engine.state.Holdings;
@@ -32,6 +30,7 @@ import java.util.function.Function;
  * I14: a task is ended for another role only if that role lacks some of its guarantee and the task's role has a lower priority and is
  * preemptible; no role falls below its own guarantee by it; no victim could be spared; what becomes free is offered to nobody else while
  * it is kept, and it is kept for a bounded time; and a role has tasks ended for it again only after it has waited again.
+ * {@link ReplacementPlaces} defines the one exception for offers.
  */
 final class PreemptionInvariant {
     /** Until when an agent is kept at most: the end of a task, the time it is kept, and a look. */
@@ -43,12 +42,9 @@ final class PreemptionInvariant {
     private final Duration preemptAfter;
     private final Map<AgentId, Kept> kept = new HashMap<>();
     private final Map<Role, Instant> rounds = new HashMap<>();
-    private final Set<Place> places = new HashSet<>();
+    private final ReplacementPlaces places = new ReplacementPlaces();
     private Optional<ClusterState> before = Optional.empty();
     private Instant released = Instant.MIN;
-
-    /** What a terminated task had, which its replacement may get back even on an agent that is kept. */
-    private record Place(AgentId agent, Role role, Resources resources) {}
 
     private record Kept(Role role, Instant since) {}
 
@@ -60,19 +56,20 @@ final class PreemptionInvariant {
      * Returns the rule that a turn violated, if any. Turns must be passed in order.
      *
      * @param now when the turn was released
-     * @param decidedAt when a kill was decided; a slow commit releases it much later
+     * @param decidedAt when the turn was decided; a slow commit releases it much later
+     * @param killedAt when a kill was decided
      */
-    Optional<String> brokenBy(Turn turn, Instant now, Function<KillIntended, Instant> decidedAt) {
+    Optional<String> brokenBy(Turn turn, Instant now, Instant decidedAt, Function<KillIntended, Instant> killedAt) {
         var earlier = before.orElse(ClusterState.EMPTY);
         before = Optional.of(turn.after());
         forgive(now);
+        places.follow(earlier, turn, decidedAt);
         var victims = new ArrayList<KillIntended>();
         for (var change : turn.changes()) {
             switch (change) {
                 case EpochStarted started -> {
                     kept.clear();
                     rounds.clear();
-                    places.clear();
                 }
                 case AgentNominated nominated -> kept.put(nominated.agentId(), new Kept(nominated.role(), now));
                 case NominationEnded ended -> kept.remove(ended.agentId());
@@ -84,9 +81,8 @@ final class PreemptionInvariant {
                         victims.add(kill);
                     }
                 }
-                case TaskUpdated updated -> notePlace(earlier, updated);
                 case OffersMade made -> {
-                    var stolen = stolen(made);
+                    var stolen = stolen(turn.after(), made);
                     if (stolen.isPresent()) {
                         return stolen;
                     }
@@ -99,7 +95,7 @@ final class PreemptionInvariant {
         return keptTooLong(now)
                 .or(() -> victims.isEmpty()
                         ? Optional.empty()
-                        : new Round(earlier, victims).broken(decidedAt.apply(victims.getFirst())));
+                        : new Round(earlier, victims).broken(killedAt.apply(victims.getFirst())));
     }
 
     /** What was decided while a commit took long is released late, the end of a nomination, too: that time does not count. */
@@ -111,29 +107,10 @@ final class PreemptionInvariant {
         released = now;
     }
 
-    private void notePlace(ClusterState state, TaskUpdated updated) {
-        if (updated.latest().terminal()) {
-            state.agent(updated.agentId())
-                    .map(agent -> agent.tasks().get(updated.task()))
-                    .filter(task -> state.live()
-                            .framework(task.key().frameworkId())
-                            .filter(owner -> !SharingLabels.hold(owner.info(), task.info())
-                                    .isZero())
-                            .isPresent())
-                    .ifPresent(task -> places.add(new Place(task.agentId(), task.role(), counted(List.of(task)))));
-        }
-    }
-
-    private boolean fitsPlace(AgentId agent, Role role, Resources offered) {
-        return places.stream()
-                .anyMatch(place -> place.agent().equals(agent)
-                        && place.role().equals(role)
-                        && place.resources().contains(Holdings.counted(offered).scalars()));
-    }
-
-    private Optional<String> stolen(OffersMade made) {
+    private Optional<String> stolen(ClusterState state, OffersMade made) {
+        long number = made.firstNumber();
         for (var column : made.columns()) {
-            for (int row = 0; row < column.size(); row++) {
+            for (int row = 0; row < column.size(); row++, number++) {
                 var agent = column.agents().get(row);
                 var keptFor = kept.get(agent);
                 // Revocable tasks do not reduce what the starved role is offered.
@@ -142,9 +119,10 @@ final class PreemptionInvariant {
                 if (keptFor != null
                         && regular
                         && !column.claimant().role().within(keptFor.role())
-                        && !fitsPlace(
+                        && !places.claim(
+                                state.live().offers().idOf(number),
+                                column.claimant(),
                                 agent,
-                                column.claimant().role(),
                                 column.resources().get(row))) {
                     return Optional.of("I14: agent '%s' is held for role '%s' but was offered to role '%s'."
                             .formatted(

@@ -8,13 +8,16 @@ import java.util.ArrayDeque;
 import java.util.Objects;
 import java.util.Optional;
 
-/** Checks one master's planner. Demand is not a part of a turn, so this remembers it for each turn that waits for its commit. */
+/** Checks one master's planner. A turn has no demand and no time, so this remembers both while the turn waits for its commit. */
 final class SharingCheck {
     private final SimWorld world;
-    private final ArrayDeque<SharingStatus> parked = new ArrayDeque<>();
+    private final ArrayDeque<Decision> parked = new ArrayDeque<>();
     private final RemedyInvariant remedies = new RemedyInvariant();
     private final HoldInvariant holds = new HoldInvariant();
     private Instant lookedAt = Instant.MIN;
+    private Instant decidedAt = Instant.MIN;
+
+    private record Decision(SharingStatus sharing, Instant at) {}
 
     SharingCheck(SimWorld world) {
         this.world = world;
@@ -23,14 +26,20 @@ final class SharingCheck {
     /** Must follow every call of the leadership that can decide a turn. */
     void decided(Leadership current) {
         while (parked.size() < current.parkedTurns()) {
-            parked.add(current.sharing());
+            parked.add(new Decision(current.sharing(), world.now()));
         }
     }
 
     void released(Leadership current, Turn turn) {
-        var sharing = Objects.requireNonNullElseGet(parked.poll(), current::sharing);
+        var decision = Objects.requireNonNullElseGet(parked.poll(), () -> new Decision(current.sharing(), world.now()));
+        decidedAt = decision.at();
         holds.follow(turn);
-        require(remedies.brokenBy(turn, sharing));
+        require(remedies.brokenBy(turn, decision.sharing()));
+    }
+
+    /** Returns when the leader decided the turn that it released last. */
+    Instant decidedAt() {
+        return decidedAt;
     }
 
     void look(Leadership current) {

@@ -244,6 +244,11 @@ public final class SimMaster {
         return codec.decidedAt(kill);
     }
 
+    /** Returns when this master decided the turn that it released last. */
+    Instant lastTurnDecidedAt() {
+        return sharing.decidedAt();
+    }
+
     void stallSync(Duration stall) {
         world.trace("registry: the next sync stalls for %s", stall);
         world.reach("fault sync stalled");

@@ -113,8 +113,10 @@ class PreemptionWorldsTest {
     private static Optional<String> brokenIf(UnaryOperator<Turn> otherwise, String about) {
         var invariant = new PreemptionInvariant(SimCluster.PREEMPT_AFTER);
         return LIFE.stream()
-                .flatMap(
-                        told -> invariant.brokenBy(otherwise.apply(told.turn()), told.at(), kill -> told.at()).stream())
+                .flatMap(told ->
+                        invariant
+                                .brokenBy(otherwise.apply(told.turn()), told.at(), told.at(), kill -> told.at())
+                                .stream())
                 .filter(sentence -> sentence.contains(about))
                 .findFirst();
     }
@@ -157,10 +159,10 @@ class PreemptionWorldsTest {
         var released = preemption.at();
         var invariant = new PreemptionInvariant(SimCluster.PREEMPT_AFTER);
         for (var turn : List.of(before, preemption.turn(), before)) {
-            assertThat(invariant.brokenBy(turn, released, kill -> released.minus(decidedApart)))
+            assertThat(invariant.brokenBy(turn, released, released, kill -> released.minus(decidedApart)))
                     .isEmpty();
         }
-        return invariant.brokenBy(preemption.turn(), released, kill -> released);
+        return invariant.brokenBy(preemption.turn(), released, released, kill -> released);
     }
 
     @Test
