@@ -19,6 +19,7 @@ import io.moorage.api.Epoch;
 import io.moorage.api.ExecutorInfo;
 import io.moorage.api.ExitStatus;
 import io.moorage.api.HealthCheck;
+import io.moorage.api.Resources;
 import io.moorage.api.RuntimeStatus;
 import io.moorage.api.TaskInfo;
 import io.moorage.api.containerizer.ContainerConfig;
@@ -35,7 +36,9 @@ import io.moorage.link.ToMaster;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -500,6 +503,21 @@ public final class SimAgent implements SimLink.End {
         if (config.task().executor().filter(ExecutorInfo::custom).isPresent()) {
             executors.put(config.containerId(), new SimExecutor(world, this, config));
         }
+    }
+
+    /** Returns the regular resources that the tasks and the executors on the host use. */
+    Resources usedResources() {
+        var used = new ArrayList<Resources>();
+        runningTasks().forEach(config -> used.add(config.task().resources()));
+        var owners = new HashSet<ContainerId>();
+        for (var config : host.running()) {
+            // The members of a task group share one executor, which has no process.
+            var owner = config.parent().map(ContainerConfig.Parent::containerId).orElse(config.containerId());
+            if (owners.add(owner)) {
+                config.task().executor().ifPresent(executor -> used.add(executor.resources()));
+            }
+        }
+        return Resources.sum(used).nonRevocable();
     }
 
     /** Returns one entry for each task on the host, whether it has its own container or runs in an executor. */

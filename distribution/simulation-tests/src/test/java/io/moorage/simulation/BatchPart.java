@@ -185,8 +185,8 @@ final class BatchPart implements MixedPart {
             boolean rented = job.id().equals("rented");
             mixed.await(
                     "job '%s' has %s".formatted(job.id(), ends),
-                    () -> ends.contains(state(job)) || (rented && isPoolTaken()));
-            if (rented && isPoolTaken()) {
+                    () -> ends.contains(state(job)) || (rented && isPoolTaken(cluster)));
+            if (rented && isPoolTaken(cluster)) {
                 Http.require(cluster, BATCH, "DELETE", PATH + "/" + job.id(), "", 200, 404);
             }
         }
@@ -196,19 +196,17 @@ final class BatchPart implements MixedPart {
         }
     }
 
-    /** Returns whether the pool is at its maximum, and other frameworks have left no CPU for the job on any machine. */
-    private boolean isPoolTaken() {
-        if (cluster.master().released().isEmpty()) {
-            return false;
-        }
-        var view = cluster.master().released().orElseThrow();
-        return view.decided().agents().values().stream()
-                        .filter(agent -> agent.hostname().startsWith(PoolPart.POOL))
-                        .flatMap(agent -> view.live().agent(agent).stream())
-                        .filter(agent -> agent.tasks().values().stream()
-                                .noneMatch(task -> task.info().name().equals("rented")))
-                        .filter(agent -> agent.connected()
-                                && agent.unused().nonRevocable().thousandths(Resources.CPUS) < 1000)
+    /**
+     * Returns whether the pool is at its maximum, and other frameworks have left no CPU for the job on any machine. It reads the
+     * hosts, so that resources that the master has leaked cannot excuse the job.
+     */
+    static boolean isPoolTaken(SimCluster cluster) {
+        return cluster.agents().stream()
+                        .filter(agent -> agent.name().startsWith(PoolPart.POOL))
+                        .filter(agent -> agent.runningTasks().stream()
+                                .noneMatch(config -> config.task().name().equals("rented")))
+                        .filter(agent -> agent.usedResources().thousandths(Resources.CPUS)
+                                > agent.info().resources().thousandths(Resources.CPUS) - 1000)
                         .count()
                 >= PoolPart.MACHINES_MAX;
     }
