@@ -51,12 +51,12 @@ want_npm() {
 
 # A build exits before the optimizing compiler pays off, and loads many classes. The user's MAVEN_OPTS come last and take precedence.
 maven() {
-  local commit time flags='-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=256m -XX:+UseParallelGC -XX:MetaspaceSize=512m -XX:NewSize=256m'
-  flags+=' -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote'
+  local commit time jvm='-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=256m -XX:+UseParallelGC -XX:MetaspaceSize=512m -XX:NewSize=256m'
+  jvm+=' -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote'
   if [ -e "$root/.git" ] && read -r commit time < <(git -C "$root" log -1 --no-show-signature --format='%H %ct' 2>/dev/null); then
     set -- "$@" "-Dmoorage.commit=$commit" "-Dmoorage.commitTime=$time"
   fi
-  (cd "$root" && MAVEN_OPTS="$flags ${MAVEN_OPTS:-}" mvn -B "$@")
+  (cd "$root" && MAVEN_OPTS="$jvm ${MAVEN_OPTS:-}" mvn -B "$@")
 }
 
 # Runs a command that prepares a Maven build, and prints its output only if it fails.

@@ -22,10 +22,12 @@ class QuickTierRuleTest {
         var server = new ProcessBuilder(java, source.toString()).start();
         try (var rule = new QuickTierRule()) {
             Await.atMost(Await.TIMEOUT)
-                    .untilAsserted("the rule reports the JVM", () -> assertThatThrownBy(() -> rule.check(Set.of()))
-                            .hasMessageContaining("Tag it \"system\"")
-                            .hasMessageContaining("{" + server.pid() + "=")
-                            .hasMessageNotContaining(cat.pid() + "="));
+                    .untilAsserted(
+                            "the rule reports the JVM",
+                            () -> assertThatThrownBy(() -> rule.check(Set.of()))
+                                    .hasMessageContaining("Tag it \"system\"")
+                                    .hasMessageContaining("{" + server.pid() + "=")
+                                    .hasMessageNotContaining(cat.pid() + "="));
 
             assertThatCode(() -> rule.check(Set.of())).doesNotThrowAnyException();
         } finally {

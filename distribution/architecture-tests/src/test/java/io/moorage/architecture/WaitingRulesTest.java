@@ -43,7 +43,9 @@ class WaitingRulesTest {
                 continue;
             }
             try (var files = Files.walk(sources)) {
-                for (var file : files.filter(path -> TEST_SOURCE.matcher(path.toString()).find()).toList()) {
+                for (var file : files.filter(
+                                path -> TEST_SOURCE.matcher(path.toString()).find())
+                        .toList()) {
                     if (PAUSE.matcher(Files.readString(file)).find()) {
                         pausing.add(file.getFileName().toString().replace(".java", ""));
                     }

@@ -35,7 +35,8 @@ class SmokeTest {
             run(shell, """
                     {"id": "squares", "array": "1-3", "cpus": 0.1, "mem": 16,
                      "command": "echo $((MOORAGE_INDEX * MOORAGE_INDEX)) >>HOME/batch"}""");
-            shell.output(MOOR + "plugin install '%s'/plugins/example-scheduler/target/*.zip".formatted(AuthorShell.ROOT));
+            shell.output(
+                    MOOR + "plugin install '%s'/plugins/example-scheduler/target/*.zip".formatted(AuthorShell.ROOT));
             shell.api().put("/moorage/v1/everywhere/watch", """
                     {"cpus": 0.1, "mem": 16, "command": "echo $$ >>HOME/plugin; exec sleep 600"}""".replace("HOME", home.toString()));
 
@@ -52,11 +53,17 @@ class SmokeTest {
 
             // then the tasks are adopted, the schedule continues, and nothing runs again
             int runs = lines(home.resolve("cron")).size();
-            Await.until("the cron job runs again", () -> lines(home.resolve("cron")).size() > runs + 1);
+            Await.until(
+                    "the cron job runs again", () -> lines(home.resolve("cron")).size() > runs + 1);
             assertThat(shell.output(MOOR + "ps"))
                     .containsPattern("/web +running +1/1")
                     .containsPattern("squares +succeeded +3/3");
-            Await.eventually("the plugin knows its task", () -> shell.api().require("/moorage/v1/everywhere").toString().contains("TASK_RUNNING"));
+            Await.eventually(
+                    "the plugin knows its task",
+                    () -> shell.api()
+                            .require("/moorage/v1/everywhere")
+                            .toString()
+                            .contains("TASK_RUNNING"));
             assertThat(tasks).allMatch(ProcessHandle::isAlive);
             assertThat(lines(home.resolve("service"))).hasSize(1);
             assertThat(lines(home.resolve("plugin"))).hasSize(1);

@@ -58,7 +58,8 @@ final class Compilation {
                 }
                 source(edit.name()).deleteClasses();
             }
-            // Maven removes nothing that a deleted file left behind, such as a resource or an entry in a plugin's index.
+            // Maven removes nothing that a deleted file left behind, such as a resource or an entry in a plugin's
+            // index.
             boolean settings = edit.name().endsWith("pom.xml") || edit.name().endsWith("package-info.java");
             if (edit.after().isEmpty() || (settings && !edit.before().equals(edit.after()))) {
                 deleteOutput();

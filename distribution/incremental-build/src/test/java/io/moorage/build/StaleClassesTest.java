@@ -54,7 +54,9 @@ class StaleClassesTest {
         write("app/src/main/java/b/Inferred.java", "package b; class Inferred {{ a.Shop.box.take(1); }}");
         write("app/src/main/java/b/Inherited.java", "package b; class Inherited {{ new a.Crate().take(1); }}");
         write("app/src/main/java/b/Inlined.java", "package b; class Inlined { int more = a.Limits.MORE; }");
-        write("app/src/main/java/b/Paired.java", "package b; class Paired { Object left = new a.Pair(1, null).left(); }");
+        write(
+                "app/src/main/java/b/Paired.java",
+                "package b; class Paired { Object left = new a.Pair(1, null).left(); }");
         write("app/src/main/java/b/Unrelated.java", "package b; class Unrelated { class Box {} }");
         assertThat(build()).hasSize(10);
     }

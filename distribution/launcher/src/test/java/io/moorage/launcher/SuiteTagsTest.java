@@ -65,7 +65,11 @@ class SuiteTagsTest {
             }
         }
 
-        assertThat(withTests).isNotEmpty().allMatch(file -> file.toString().endsWith("Test.java"));
+        // MotoTest runs that class in a network namespace.
+        assertThat(withTests)
+                .filteredOn(file -> !file.toString().endsWith("Test.java"))
+                .map(file -> file.getFileName().toString())
+                .containsExactly("Ec2Scenarios.java");
     }
 
     /** {@code QuickTierRule} comes with those fixtures. */
@@ -79,7 +83,9 @@ class SuiteTagsTest {
             }
         }
 
-        assertThat(poms).isNotEmpty().allSatisfy(pom -> assertThat(pom).content().contains("moorage-testing"));
+        assertThat(poms)
+                .isNotEmpty()
+                .allSatisfy(pom -> assertThat(pom).content().contains("moorage-testing"));
     }
 
     /** Otherwise the class would keep its result after a change to the document. */

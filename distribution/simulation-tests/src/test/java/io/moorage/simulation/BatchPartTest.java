@@ -58,7 +58,8 @@ class BatchPartTest {
         cluster.runUntil(
                 "each machine runs a task",
                 Duration.ofMinutes(1),
-                () -> cluster.agents().stream().allMatch(agent -> agent.runningTasks().size() == 1));
+                () -> cluster.agents().stream()
+                        .allMatch(agent -> agent.runningTasks().size() == 1));
         return cluster;
     }
 }
