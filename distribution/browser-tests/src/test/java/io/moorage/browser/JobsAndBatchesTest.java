@@ -55,7 +55,7 @@ class JobsAndBatchesTest extends DetailPageTest {
 
     @Test
     @Tag("full")
-    @Tag("scenarios")
+    @Tag("console")
     void shouldRunAJobWithParametersAndBackfillIt() throws IOException {
         createJob("report", YEARLY + ",\"command\":\"echo mode $MODE\"");
         page.navigate(up.url() + "/#/jobs/report");
@@ -75,7 +75,7 @@ class JobsAndBatchesTest extends DetailPageTest {
 
     @Test
     @Tag("full")
-    @Tag("scenarios")
+    @Tag("console")
     void shouldSuspendAJobSoThatItsNextSlotsDoNotRun() throws IOException {
         // given a job of every second that runs
         createJob("frequent", EVERY_SECOND + ",\"command\":\"true\"");
@@ -112,7 +112,7 @@ class JobsAndBatchesTest extends DetailPageTest {
 
     @Test
     @Tag("full")
-    @Tag("scenarios")
+    @Tag("console")
     void shouldShowGpusAndCustomResources() throws IOException {
         var needs = ",\"gpus\":1,\"resources\":{\"fpga\":2}";
         up.services().create("{\"id\":\"needs\",\"cmd\":\"x\"" + needs + "}");
@@ -169,7 +169,7 @@ class JobsAndBatchesTest extends DetailPageTest {
 
     @Test
     @Tag("full")
-    @Tag("scenarios")
+    @Tag("console")
     void shouldRerunAWorkflowFromAStep() throws IOException {
         // given
         up.api().post("/moorage/v1/batch", """

@@ -48,7 +48,7 @@ public final class StaleClasses {
                     compilation.deleteOutput();
                 }
             } else if (!changed.isEmpty()) {
-                deleteUsers(changed, compiled);
+                deleteUsers(changed, compilations);
             }
         }
         // Last, so that an interrupted run is repeated.
