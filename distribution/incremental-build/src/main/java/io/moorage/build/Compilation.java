@@ -6,9 +6,12 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.regex.Pattern;
 
 /** One directory of classes, such as {@code target/test-classes}, with the files that Maven builds it from. */
 final class Compilation {
+    private static final Pattern PARENT = Pattern.compile("<relativePath>(.+?pom\\.xml)</relativePath>");
+
     private final Path module;
     private final Path output;
     private final Snapshot snapshot;
@@ -17,6 +20,10 @@ final class Compilation {
         this.module = module;
         this.output = output;
         var inputs = new ArrayList<>(List.of(root.resolve("pom.xml"), module.resolve("pom.xml")));
+        var parent = PARENT.matcher(Files.readString(module.resolve("pom.xml")));
+        if (parent.find()) {
+            inputs.add(module.resolve(parent.group(1)).normalize());
+        }
         for (var name : sourceSets) {
             inputs.add(module.resolve("src/" + name + "/java"));
             inputs.add(module.resolve("src/" + name + "/resources"));
@@ -55,6 +62,10 @@ final class Compilation {
                 if (unknownBuild || !before.equals(after)) {
                     before.ifPresent(changed::add);
                     after.ifPresent(changed::add);
+                    // PF4J only adds to its index of extensions.
+                    if (edit.before().orElse("").contains("@Extension")) {
+                        deleteOutput();
+                    }
                 }
                 source(edit.name()).deleteClasses();
             }

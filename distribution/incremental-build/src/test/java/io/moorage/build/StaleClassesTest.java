@@ -122,8 +122,23 @@ class StaleClassesTest {
     }
 
     @Test
+    void shouldDeleteTheIndexOfExtensionsWhenOneIsRemoved() throws IOException {
+        edit(BOX, "public class", "@Extension public class");
+        StaleClasses.delete(root, "target");
+        write("lib/target/classes/META-INF/extensions.idx", "a.Box");
+
+        edit(BOX, "@Extension ", "");
+        StaleClasses.delete(root, "target");
+
+        assertThat(root.resolve("lib/target/classes/META-INF/extensions.idx")).doesNotExist();
+    }
+
+    @Test
     void shouldCompileAModuleWhosePomChanged() throws IOException {
-        write("app/pom.xml", "<dependency/>");
+        write("app/pom.xml", "<relativePath>../parent/pom.xml</relativePath>");
+        assertThat(build()).hasSize(5);
+
+        write("parent/pom.xml", "<dependency/>");
         assertThat(build()).hasSize(5);
 
         edit("pom.xml", "<module>lib", "<version/><module>lib");

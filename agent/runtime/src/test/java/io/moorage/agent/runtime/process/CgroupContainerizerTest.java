@@ -261,8 +261,9 @@ class CgroupContainerizerTest extends ProcessContainerizerTest {
         var mark = mark();
         var task = shell("setsid env -i /bin/sleep %s & while [ ! -e go ]; do sleep 0.02; done".formatted(mark));
         containerizer.launch(task);
-        Await.until("it hides", () -> Processes.withArgument(mark).size() == 1);
-        var pid = Long.toString(Processes.withArgument(mark).getFirst().pid());
+        // The process has no arguments during each exec, so a second search could miss it.
+        var hidden = Await.until("it hides", () -> Processes.withArgument(mark), found -> found.size() == 1);
+        var pid = Long.toString(hidden.getFirst().pid());
         for (var cgroup : cgroupsOf(task.containerId())) {
             Files.writeString(Files.createDirectory(cgroup.resolve("inner")).resolve("cgroup.procs"), pid);
         }
