@@ -375,7 +375,7 @@
         <artifactId>sqlite-jdbc</artifactId>
         <version>${sqlite.version}</version>
       </dependency>
-      <!-- Reads the tar headers of archived outputs, which the JDK cannot. docker-java needs it too. -->
+      <!-- Reads and writes tar archives of outputs and bundles, which the JDK cannot. docker-java needs it too. -->
       <dependency>
         <groupId>org.apache.commons</groupId>
         <artifactId>commons-compress</artifactId>

@@ -3,12 +3,13 @@
 
 # The commands that need only the jars below, and those jars. Java opens every jar of the class path when it looks for a service,
 # and opening the servers' jars would take longer than the command. ClientClassPathTest checks both lists.
-CLIENT_COMMANDS='agents batch deactivate deployments describe diff drain events exec explain files frameworks history init jobs kill
+CLIENT_COMMANDS='agents batch bundles deactivate deployments describe diff drain events exec explain files frameworks history init jobs kill
   login logout logs maintenance mark-gone masters pause priority promote ps quota reactivate reserve restart resume rm rollback run
-  scale secret shares signal top unreserve usage volume weight'
+  port-forward scale secret shares signal top unreserve usage volume weight'
 CLIENT_JARS='moorage-cli moorage-api moorage-codec moorage-endpoints moorage-engine moorage-link moorage-protocol moorage-trust
   moorage-workload moorage-zookeeper jackson-annotations-2 jackson-core-2 jackson-databind-2 jackson-dataformat-cbor-2
-  jackson-datatype-jdk8-2 jackson-datatype-jsr310-2 jspecify pcollections pf4j picocli snakeyaml-engine'
+  jackson-datatype-jdk8-2 jackson-datatype-jsr310-2 jspecify pcollections pf4j picocli snakeyaml-engine
+  commons-compress commons-io commons-lang3'
 
 is_client_command() {
   local name

@@ -1,5 +1,6 @@
 package io.moorage.api;
 
+import io.moorage.api.bundle.BundleManifest;
 import io.moorage.api.format.Compatible;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -8,7 +9,7 @@ import java.util.regex.Pattern;
  * A file to fetch into a task's sandbox before the task starts.
  *
  * @param value an {@code http}, {@code https} or {@code ftp} URL, a file on the agent's host ({@code file:///x} or
- *     {@code /x}), or a URI for the Hadoop client
+ *     {@code /x}), a URI for the Hadoop client, or {@code bundle:} and the ID of a bundle of the task's role
  * @param executable whether to make the file executable; executable files are never extracted
  * @param extract whether to unpack the contents next to the file if it has an archive extension
  * @param outputFile the path in the sandbox, or empty to use the last segment of the URI
@@ -23,6 +24,8 @@ public record FetchUri(
         @Compatible("An older agent downloads the file for every task.")
         Boolean cache) {
     private static final Pattern HADOOP = Pattern.compile("(?i)(?!(?:file|https?|ftps?):)[a-z][a-z0-9+.-]*://");
+
+    private static final String BUNDLE = "bundle:";
 
     public FetchUri {
         if (value.isBlank()) {
@@ -49,5 +52,25 @@ public record FetchUri(
     /** Returns a non-executable file that is extracted if it is an archive. */
     public static FetchUri of(String value) {
         return new FetchUri(value, false, true, Optional.empty());
+    }
+
+    /**
+     * Returns the URI of a bundle that is extracted into the sandbox, which is then also a container's working directory.
+     *
+     * @since 0.4
+     */
+    public static FetchUri ofBundle(String id) {
+        return of(BUNDLE + id);
+    }
+
+    /**
+     * Returns the ID of the bundle that this URI names, if it names one. {@link #outputFile} is then a directory.
+     *
+     * @since 0.4
+     */
+    public Optional<String> bundle() {
+        return value.startsWith(BUNDLE)
+                ? Optional.of(value.substring(BUNDLE.length())).filter(BundleManifest::isId)
+                : Optional.empty();
     }
 }

@@ -1,5 +1,7 @@
 package io.moorage.cli;
 
+import io.moorage.cli.tasks.PortForwardVerb;
+import io.moorage.cli.workdir.BundlesVerb;
 import io.moorage.cli.agents.AgentOrderVerb;
 import io.moorage.cli.agents.AgentsVerb;
 import io.moorage.cli.agents.DrainVerb;
@@ -227,6 +229,8 @@ public final class Moor {
         verbs.put("logs", LogsVerb::new);
         verbs.put("files", FilesVerb::new);
         verbs.put("exec", ExecVerb::new);
+        verbs.put("port-forward", PortForwardVerb::new);
+        verbs.put("bundles", BundlesVerb::new);
         verbs.put("scale", ScaleVerb::new);
         verbs.put("restart", RestartVerb::new);
         verbs.put("deployments", DeploymentsVerb::new);

@@ -21,6 +21,17 @@ public final class BoundedBody {
     private BoundedBody() {}
 
     public static void read(Vertx vertx, HttpServerRequest request, int bytesMax, Consumer<Buffer> reader) {
+        readBytes(vertx, request, bytesMax, body -> {
+            if (!isProtobuf(request) && Utf8Json.isBroken(body)) {
+                answer(request, 400, "The JSON request body is not valid UTF-8 or contains an unpaired surrogate.");
+            } else {
+                reader.accept(body);
+            }
+        });
+    }
+
+    /** Reads a body that may be binary. */
+    public static void readBytes(Vertx vertx, HttpServerRequest request, int bytesMax, Consumer<Buffer> reader) {
         var body = Buffer.buffer();
         var over = new boolean[1];
         request.exceptionHandler(error -> over[0] = true);
@@ -36,9 +47,7 @@ public final class BoundedBody {
             }
         });
         request.endHandler(nothing -> {
-            if (!over[0] && !isProtobuf(request) && Utf8Json.isBroken(body)) {
-                answer(request, 400, "The JSON request body is not valid UTF-8 or contains an unpaired surrogate.");
-            } else if (!over[0]) {
+            if (!over[0]) {
                 reader.accept(body);
             }
         });

@@ -42,9 +42,17 @@ public final class Capabilities {
     /** An agent has the master archive a log before it trims that log. */
     public static final String ARCHIVE = "archive";
 
+    /** A master serves bundles, and an agent extracts them. */
+    public static final String BUNDLES = "bundles";
+
+    /** An agent connects a session to a port of a task. */
+    public static final String PORT_FORWARD = "port-forward";
+
     public static final SortedSet<String> MASTER = sorted(Set.of(
             ADVERTISED,
             ARCHIVE,
+            BUNDLES,
+            PORT_FORWARD,
             RECLAIM,
             Devices.CAPABILITY,
             "config-files",
@@ -74,6 +82,8 @@ public final class Capabilities {
     public static final SortedSet<String> AGENT = sorted(Set.of(
             ADVERTISED,
             ARCHIVE,
+            BUNDLES,
+            PORT_FORWARD,
             RECLAIM,
             Devices.CAPABILITY,
             ADDRESSES,

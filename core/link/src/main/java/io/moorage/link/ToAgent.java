@@ -236,6 +236,16 @@ public sealed interface ToAgent extends LinkMessage {
     @Requires("exec")
     record OpenExec(String ticket, TaskKey task, ExecRequest request) implements ToAgent {}
 
+    /**
+     * Like {@link OpenExec}, for a TCP connection to an authorized port of a task.
+     *
+     * @param port the port in the task's own network, if it has one
+     * @param hostPort the allocated port of the host, if there is one
+     */
+    @TypeName("OpenPort")
+    @Requires(Capabilities.PORT_FORWARD)
+    record OpenPort(String ticket, TaskKey task, int port, Optional<Integer> hostPort) implements ToAgent {}
+
     /** Signals a task's main process. It is not idempotent, so it is sent once and is lost if the link breaks. */
     @TypeName("SignalTask")
     @Requires(Capabilities.SIGNAL)
@@ -294,7 +304,7 @@ public sealed interface ToAgent extends LinkMessage {
         }
     }
 
-    /** The response to {@link ToMaster.ReadInput}. The data is empty at the end of the input. */
+    /** The response to {@link ToMaster.ReadInput} or {@link ToMaster.ReadBundle}. The data is empty at the end of the input. */
     @TypeName("InputData")
     @Requires("task-files")
     record InputData(long requestId, Availability availability, Blob data) implements ToAgent {

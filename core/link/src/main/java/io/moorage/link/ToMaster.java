@@ -223,6 +223,14 @@ public sealed interface ToMaster extends LinkMessage {
     @Requires("task-files")
     record ReadInput(long requestId, TaskKey task, int input, long offset) implements ToMaster {}
 
+    /**
+     * Requests a range of a bundle's manifest, or of one of its parts, for a starting task of the role. The response is
+     * {@link ToAgent.InputData}, whose data is the cause if it cannot be read.
+     */
+    @TypeName("ReadBundle")
+    @Requires(Capabilities.BUNDLES)
+    record ReadBundle(long requestId, Role role, boolean manifest, String sha256, long offset) implements ToMaster {}
+
     /** The usage of the tasks that ran throughout the last interval. A lost report is not sent again. */
     @TypeName("UsageReport")
     @Requires("task-usage")

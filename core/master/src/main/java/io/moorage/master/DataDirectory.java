@@ -167,6 +167,14 @@ final class DataDirectory implements AutoCloseable {
         return dir.resolve("stores");
     }
 
+    Path bundles() {
+        return dir.resolve("store");
+    }
+
+    Path unpackedBundleStore() {
+        return dir.resolve("bundle-store-unpacked");
+    }
+
     Path unpackedStores() {
         return dir.resolve("stores-unpacked");
     }

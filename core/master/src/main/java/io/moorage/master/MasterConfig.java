@@ -1,5 +1,6 @@
 package io.moorage.master;
 
+import io.moorage.master.bundles.BundleStore;
 import io.moorage.api.PluginId;
 import io.moorage.api.Role;
 import io.moorage.api.scheduler.ReleaseDefaults;
@@ -437,17 +438,24 @@ public record MasterConfig(
 
     /** Loads the store of the archive, if there is one. */
     Optional<StoreZips> openStore(DataDirectory data) throws IOException {
+        return retention.archive().isEmpty()
+                ? Optional.empty()
+                : Optional.of(openStore(data, retention.archive().get().location(), data.unpackedStores()));
+    }
+
+    BundleStore bundleStore(DataDirectory data, Optional<StoreZips> archive) throws IOException {
+        return new BundleStore(
+                retention.bundles(),
+                archive.map(StoreZips::store),
+                data.bundles(),
+                location -> openStore(data, location, data.unpackedBundleStore()));
+    }
+
+    private StoreZips openStore(DataDirectory data, String location, Path unpacked) throws IOException {
         var shipped = plugins.bundled().stream()
                 .map(directory -> directory.resolve("stores"))
                 .toList();
-        return retention.archive().isEmpty()
-                ? Optional.empty()
-                : Optional.of(StoreZips.open(
-                        retention.archive().get().location(),
-                        data.stores(),
-                        shipped,
-                        data.unpackedStores(),
-                        plugins.settings()));
+        return StoreZips.open(location, data.stores(), shipped, unpacked, plugins.settings());
     }
 
     PluginHostConfig pluginHost(DataDirectory data) {

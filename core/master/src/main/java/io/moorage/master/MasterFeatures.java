@@ -1,5 +1,7 @@
 package io.moorage.master;
 
+import io.moorage.master.bundles.Bundles;
+import io.moorage.master.bundles.BundleRoutes;
 import io.moorage.api.Epoch;
 import io.moorage.api.machine.NodeProvider;
 import io.moorage.api.scheduler.ReleaseDefaults;
@@ -127,6 +129,7 @@ final class MasterFeatures {
     private final Membership membership;
     private final Chronicle chronicle;
     private final Secrets secrets;
+    private final Bundles bundles;
     private final ProviderZips providerZips;
     private final NodeProviders providers;
     private final UsageReports usageReports;
@@ -215,6 +218,8 @@ final class MasterFeatures {
                         history,
                         agents.links().files()));
         archive.ifPresent(target -> agents.links().archiveLogsWith(target::rotate));
+        bundles = new Bundles(context, retention.bundles(), resources.bundleStore());
+        agents.links().readBundlesWith(bundles::read);
         publication = config.zooKeeper()
                 .map(zooKeeper -> new LeaderPublication(
                         zooKeeper,
@@ -284,7 +289,7 @@ final class MasterFeatures {
                 plugins.host(),
                 membership::masters,
                 () -> publication.flatMap(LeaderPublication::problem),
-                () -> history.problem().or(() -> archive.flatMap(Archive::problem)),
+                () -> history.problem().or(() -> archive.flatMap(Archive::problem)).or(bundles::problem),
                 authority,
                 excluded);
         return List.of(
@@ -319,6 +324,7 @@ final class MasterFeatures {
                 new BackupRoutes(context, resources.data().plugins(), workloads, volumes),
                 new UsageReportRoutes(context, links.usage(), chronicle.evictions(), usage.store(), usageReports),
                 new ExplainRoutes(context),
+                new BundleRoutes(context, bundles),
                 new ExecRoutes(context, links),
                 new FileRoutes(
                         vertx, new TaskFileSource(context, links.files(), history, archive.map(Archive::reader))),
@@ -379,6 +385,7 @@ final class MasterFeatures {
         publication.ifPresent(LeaderPublication::close);
         usage.close();
         archive.ifPresent(Archive::close);
+        bundles.close();
         history.close();
         plugins.host().close();
         providers.close();

@@ -1,5 +1,6 @@
 package io.moorage.master;
 
+import io.moorage.master.bundles.BundleStore;
 import io.moorage.engine.registry.Registry;
 import io.moorage.master.identity.Tokens;
 import io.moorage.master.plugins.allocator.AllocatorZip;
@@ -32,6 +33,7 @@ record MasterResources(
         Optional<AllocatorZip> allocator,
         ExternalStores secretStores,
         Optional<StoreZips> archiveStore,
+        BundleStore bundleStore,
         Registry registry,
         LastCommit lastCommit,
         int registryPort,
@@ -54,6 +56,7 @@ record MasterResources(
             var ruleFlags = FlagFiles.open(data.ruleFlags(), config.identity().ruleFlags(), Instant.now());
             stores.load(data.secretStores(), config.plugins().settings());
             var archiveStore = config.openStore(data);
+            var bundleStore = config.bundleStore(data, archiveStore);
             int registryPort = config.group().isPresent()
                     ? config.group().get().own().member().port() // the others know it
                     : data.holdPort(config.registryPort(), "registry").number();
@@ -73,6 +76,7 @@ record MasterResources(
                     allocator,
                     stores,
                     archiveStore,
+                    bundleStore,
                     registry,
                     lastCommit,
                     registryPort,
@@ -103,6 +107,7 @@ record MasterResources(
 
     void close() {
         secretStores.close();
+        bundleStore.close();
         archiveStore.ifPresent(StoreZips::close);
         registry.close();
         lastCommit.close();

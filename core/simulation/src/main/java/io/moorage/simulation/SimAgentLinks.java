@@ -199,6 +199,8 @@ final class SimAgentLinks implements SimLink.End {
 
             case ToMaster.ReadInput request ->
                 state.get().ifPresent(current -> inputs.read(new InputAccess(current, registered(agentId), request)));
+            case ToMaster.ReadBundle request ->
+                state.get().ifPresent(current -> inputs.readBundle(current, registered(agentId), request));
             case ToMaster.ResolveSecrets request ->
                 state.get()
                         .ifPresent(current -> send(

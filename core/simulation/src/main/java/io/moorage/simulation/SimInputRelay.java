@@ -1,5 +1,7 @@
 package io.moorage.simulation;
 
+import io.moorage.engine.state.ClusterState;
+import io.moorage.engine.command.tasks.BundleAccess;
 import io.moorage.api.AgentId;
 import io.moorage.api.Blob;
 import io.moorage.api.TaskFiles;
@@ -44,6 +46,17 @@ final class SimInputRelay {
                         TaskFiles.ARCHIVE,
                         request.offset(),
                         CHUNK_BYTES));
+    }
+
+    /** Every simulated bundle exists, and its manifest is its digest. */
+    void readBundle(ClusterState state, AgentId requester, ToMaster.ReadBundle request) {
+        boolean allowed = BundleAccess.allows(state, requester, request.role());
+        send.accept(
+                requester,
+                new InputData(
+                        request.requestId(),
+                        allowed ? Availability.READ : Availability.RETRY,
+                        allowed ? Blob.utf8(request.sha256()) : Blob.EMPTY));
     }
 
     void received(ToMaster.FileContent content) {

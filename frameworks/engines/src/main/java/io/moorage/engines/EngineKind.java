@@ -65,7 +65,7 @@ record EngineKind(Clusters clusters, Controller controller, Notifier notifier) i
         if (!definition.problems().all().isEmpty()) {
             return () -> {};
         }
-        var role = spec.hasVolumes() ? PersistentVolumes.roleFor(change.role()) : change.role();
+        var role = role(change, spec);
         var users = admit(change, role, spec);
         boolean protect = PortProtection.decide(
                 spec, users, clusters.find(change.id()), change.turn().caller().confined());
@@ -74,6 +74,15 @@ record EngineKind(Clusters clusters, Controller controller, Notifier notifier) i
             throw new RejectedException(409, message);
         });
         return () -> clusters.put(cluster);
+    }
+
+    @Override
+    public Role roleOf(Change change, Cursor definition) {
+        return role(change, ClusterReader.read(template(definition), definition.node(), definition.problems()));
+    }
+
+    private static Role role(Change change, ClusterSpec spec) {
+        return spec.hasVolumes() ? PersistentVolumes.roleFor(change.role()) : change.role();
     }
 
     private static JsonNode template(Cursor definition) {

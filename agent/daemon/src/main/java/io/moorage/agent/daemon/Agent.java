@@ -104,6 +104,7 @@ public final class Agent implements AutoCloseable {
     private final Duration recovery;
     private final MasterRequests requests = new MasterRequests();
     private final InputRequests inputs;
+    private final BundleRequests bundles = new BundleRequests(requests);
     private final LogRotation rotation;
     private final AddressReceiver addresses = new AddressReceiver();
     private volatile Supplier<Predicate<Withdrawal>> addressUse = () -> withdrawal -> false;
@@ -357,6 +358,14 @@ public final class Agent implements AutoCloseable {
         return inputs.read(container, input, offset);
     }
 
+    public BundleRequests bundles() {
+        return bundles;
+    }
+
+    public void forwardPortsWith(Sessions.PortConnector connector) {
+        sessions.connectPortsWith(connector);
+    }
+
     /** Asks the master to remove this agent, which then kills its tasks and ends. */
     public void unregister() {
         offer(new AgentInput.Unregister());
@@ -545,6 +554,11 @@ public final class Agent implements AutoCloseable {
         @Override
         public void exec(WebSocketBase socket, ToAgent.OpenExec exec) {
             ExecConnection.serve(socket, exec, loop.image(), sessions);
+        }
+
+        @Override
+        public void forward(WebSocketBase socket, ToAgent.OpenPort port) {
+            ExecConnection.serve(socket, port, loop.image(), sessions);
         }
     }
 }

@@ -85,6 +85,9 @@ final class MasterLink implements AutoCloseable {
 
         /** Takes over the separate connection of an exec session. */
         void exec(WebSocketBase socket, ToAgent.OpenExec exec);
+
+        /** The same for a connection to a task's port. */
+        void forward(WebSocketBase socket, ToAgent.OpenPort port);
     }
 
     private final RecordCodec<Frame> codec = RecordCodec.cbor(Frame.class);
@@ -477,9 +480,9 @@ final class MasterLink implements AutoCloseable {
                 toEngine(connection, epoch, new ToAgent.Ping(0, ping.position().get()));
             }
         } else if (message instanceof ToAgent.OpenExec exec) {
-            client.connect(toPath(connection.master).setURI(ExecFrame.PATH + "?ticket=" + exec.ticket()))
-                    .onSuccess(socket -> listener.exec(socket, exec))
-                    .onFailure(e -> LOG.warn("Cannot connect an exec session to the master: {}", e.toString()));
+            openSession(connection, exec.ticket(), socket -> listener.exec(socket, exec));
+        } else if (message instanceof ToAgent.OpenPort port) {
+            openSession(connection, port.ticket(), socket -> listener.forward(socket, port));
         } else if (message instanceof ToAgent.ReadFile
                 || message instanceof ToAgent.BrowseFiles
                 || message instanceof ToAgent.CheckWithdrawals
@@ -488,6 +491,12 @@ final class MasterLink implements AutoCloseable {
         } else {
             toEngine(connection, epoch, message);
         }
+    }
+
+    private void openSession(Open connection, String ticket, Consumer<WebSocketBase> serve) {
+        client.connect(toPath(connection.master).setURI(ExecFrame.PATH + "?ticket=" + ticket))
+                .onSuccess(serve::accept)
+                .onFailure(e -> LOG.warn("Cannot connect an exec session to the master: {}", e.toString()));
     }
 
     private void toEngine(Open connection, Epoch epoch, ToAgent message) {

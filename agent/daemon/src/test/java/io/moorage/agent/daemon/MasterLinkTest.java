@@ -98,6 +98,9 @@ class MasterLinkTest {
         public void asked(ToAgent message, Consumer<ToMaster> answer) {}
 
         @Override
+        public void forward(WebSocketBase socket, ToAgent.OpenPort port) {}
+
+        @Override
         public void exec(WebSocketBase socket, ToAgent.OpenExec exec) {}
     }
 }

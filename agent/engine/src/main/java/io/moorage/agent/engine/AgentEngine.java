@@ -258,6 +258,7 @@ public final class AgentEngine {
             case ToAgent.Addresses addresses -> {}
             case ToAgent.LogArchived archived -> {}
             case ToAgent.CheckWithdrawals check -> {}
+            case ToAgent.OpenPort port -> {}
             case ToAgent.OpenExec exec -> {} // The daemon runs sessions; they are not journalled.
             case ToAgent.ReadFile read ->
                 session.send(turn, new ToMaster.FileContent(read.requestId(), 0, -1, Blob.EMPTY, NO_FILES));

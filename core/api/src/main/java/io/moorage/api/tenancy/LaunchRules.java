@@ -110,6 +110,9 @@ public record LaunchRules(
         }
         process.container().ifPresent(container -> checkContainer(container, process, found));
         for (var uri : process.command().uris()) {
+            if (uri.bundle().isPresent()) {
+                continue; // The master serves only the bundles of the task's own role.
+            }
             if (uri.needsHadoop() ? !HadoopGrants.allow(values("hadoop_uris"), uri.value()) : !allowsUri(uri.value())) {
                 found.add(new Violation(
                         uri.needsHadoop() ? "hadoop_uris" : "file_uris", "fetching '%s'".formatted(uri.value())));

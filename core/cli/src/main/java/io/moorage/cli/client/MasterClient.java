@@ -41,6 +41,7 @@ public final class MasterClient {
     private final boolean bare;
 
     private final AtomicInteger failures = new AtomicInteger();
+    private Optional<HttpClient> webSockets = Optional.empty();
 
     /** @param from what named the address, for the message when nothing answers there */
     public MasterClient(MasterAddress address, String from) {
@@ -154,6 +155,17 @@ public final class MasterClient {
         return ask("PUT", path, Optional.of(body));
     }
 
+    /** Sends a binary body. */
+    public Answer put(String path, byte[] body) {
+        var connection = open("PUT", path, SLOW_READ_MILLIS_MAX);
+        try {
+            write(connection, "application/octet-stream", body);
+            return answer("PUT " + path, connection);
+        } catch (IOException broken) {
+            throw unreachable(broken);
+        }
+    }
+
     public Answer delete(String path) {
         return ask("DELETE", path, Optional.empty());
     }
@@ -237,13 +249,8 @@ public final class MasterClient {
 
     /** Opens a WebSocket. The path carries its own ticket, so no token is sent. */
     public WebSocket webSocket(String path, WebSocket.Listener listener) {
-        var client = HttpClient.newBuilder();
-        authorities
-                .filter(known -> address().secure())
-                .flatMap(Authorities::context)
-                .ifPresent(client::sslContext);
         try {
-            return client.build()
+            return webSockets()
                     .newWebSocketBuilder()
                     .connectTimeout(Duration.ofMillis(READ_MILLIS_MAX))
                     .buildAsync(URI.create(address().url().replaceFirst("^http", "ws") + path), listener)
@@ -251,6 +258,19 @@ public final class MasterClient {
         } catch (CompletionException e) {
             throw unreachable(new IOException(e.getMessage(), e));
         }
+    }
+
+    /** A client has a thread of its own, so the connections of a forwarded port share one. */
+    private synchronized HttpClient webSockets() {
+        if (webSockets.isEmpty()) {
+            var client = HttpClient.newBuilder();
+            authorities
+                    .filter(known -> address().secure())
+                    .flatMap(Authorities::context)
+                    .ifPresent(client::sslContext);
+            webSockets = Optional.of(client.build());
+        }
+        return webSockets.get();
     }
 
     /** Returns the response to a GET, and one of its headers. */
@@ -296,18 +316,21 @@ public final class MasterClient {
         connection.setRequestProperty("Accept", "application/json, */*;q=0.5");
         try {
             if (body.isPresent()) {
-                byte[] bytes = Json.compact(body.get()).getBytes(StandardCharsets.UTF_8);
-                connection.setRequestProperty("Content-Type", "application/json");
-                connection.setRequestProperty(Request.NATIVE_CLIENT_HEADER, "cli");
-                connection.setDoOutput(true);
-                connection.setFixedLengthStreamingMode(bytes.length);
-                try (var out = connection.getOutputStream()) {
-                    out.write(bytes);
-                }
+                write(connection, "application/json", Json.compact(body.get()).getBytes(StandardCharsets.UTF_8));
             }
             return answer(method + " " + path, connection);
         } catch (IOException broken) {
             throw unreachable(broken);
+        }
+    }
+
+    private static void write(HttpURLConnection connection, String type, byte[] body) throws IOException {
+        connection.setRequestProperty("Content-Type", type);
+        connection.setRequestProperty(Request.NATIVE_CLIENT_HEADER, "cli");
+        connection.setDoOutput(true);
+        connection.setFixedLengthStreamingMode(body.length);
+        try (var out = connection.getOutputStream()) {
+            out.write(body);
         }
     }
 

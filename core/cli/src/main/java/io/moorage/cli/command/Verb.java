@@ -1,5 +1,10 @@
 package io.moorage.cli.command;
 
+import java.util.Map;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.ArgSpec;
+import picocli.CommandLine.IParameterPreprocessor;
+import java.util.Stack;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.moorage.cli.client.ExitCode;
 import io.moorage.cli.client.FailedException;
@@ -21,6 +26,7 @@ public abstract class Verb implements Callable<Integer> {
     @Option(
             names = {"-o", "--output"},
             paramLabel = "FORMAT",
+            preprocessor = OutputPath.class,
             description = "output format: text (default) or json")
     private Output output = Output.text;
 
@@ -34,6 +40,27 @@ public abstract class Verb implements Callable<Integer> {
 
     protected Verb(Surroundings surroundings) {
         this.surroundings = surroundings;
+    }
+
+    /** Lets a command take values of {@code --output} that are not formats. */
+    static final class OutputPath implements IParameterPreprocessor {
+        @Override
+        @SuppressWarnings("JdkObsolete") // picocli passes a Stack.
+        public boolean preprocess(Stack<String> arguments, CommandSpec command, ArgSpec option, Map<String, Object> info) {
+            if (!arguments.isEmpty()
+                    && !arguments.peek().matches("(?i)text|json|-.*")
+                    && command.userObject() instanceof Verb verb
+                    && verb.takeOutputPath(arguments.peek())) {
+                arguments.pop();
+                return true;
+            }
+            return false;
+        }
+    }
+
+    /** Returns whether the command has accepted this value of {@code --output}, which is not a format. */
+    protected boolean takeOutputPath(String path) {
+        return false;
     }
 
     protected abstract ExitCode run() throws InterruptedException;

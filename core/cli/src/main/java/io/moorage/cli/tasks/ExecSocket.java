@@ -39,6 +39,11 @@ public final class ExecSocket implements AutoCloseable {
         socket = master.webSocket(open.read(session).path(), new Receiver());
     }
 
+    /** Connects to a session that has been requested. */
+    ExecSocket(MasterClient master, String path) {
+        socket = master.webSocket(path, new Receiver());
+    }
+
     /** Returns the next frame; an ERROR frame if the connection is lost or silent. */
     public ExecFrame receive() throws InterruptedException {
         var message = received.poll(ExecFrame.SILENCE_MAX.toSeconds(), TimeUnit.SECONDS);

@@ -1,5 +1,6 @@
 package io.moorage.cli.tasks;
 
+import io.moorage.cli.command.Verb;
 import io.moorage.api.FrameworkId;
 import io.moorage.api.TaskId;
 import io.moorage.api.TaskKey;
@@ -29,8 +30,6 @@ import picocli.CommandLine.Parameters;
         showEndOfOptionsDelimiterInUsageHelp = true,
         footer = {"", "Example: moor exec -it web -- sh"})
 public final class ExecVerb extends AskingVerb {
-    private static final TerminalSize SIZE_DEFAULT = new TerminalSize(24, 80);
-
     @Parameters(
             index = "0",
             paramLabel = "ID",
@@ -64,20 +63,10 @@ public final class ExecVerb extends AskingVerb {
 
     @Override
     protected ExitCode run() throws InterruptedException {
-        var terminal = tty ? LocalTerminal.find() : Optional.<LocalTerminal>empty();
-        var request = request(terminal);
         var master = master();
-        var raw = terminal.filter(local -> interactive);
-        var input = Optional.of(interactive ? System.in : InputStream.nullInputStream())
-                .filter(in -> interactive || !tty);
-        try (var socket = new ExecSocket(master, task(master), request)) {
-            raw.ifPresent(LocalTerminal::enterRawMode);
-            commandExitCode = new ExecStreams(socket, input, terminal)
-                    .run(surroundings().out(), surroundings().err());
-            return ExitCode.OK;
-        } finally {
-            raw.ifPresent(LocalTerminal::restore);
-        }
+        commandExitCode = new ExecSession(command, environment, interactive, tty)
+                .run(surroundings(), master, () -> runningTask(this, master, id, "Cannot run the command in '%s'.".formatted(id)));
+        return ExitCode.OK;
     }
 
     @Override
@@ -85,35 +74,18 @@ public final class ExecVerb extends AskingVerb {
         return commandExitCode;
     }
 
-    private ExecRequest request(Optional<LocalTerminal> terminal) {
-        var variables = new TreeMap<>(environment);
-        if (tty) {
-            variables.putIfAbsent("TERM", surroundings().variable("TERM").orElse("xterm"));
-        }
-        try {
-            return new ExecRequest(
-                    command,
-                    variables,
-                    tty ? Optional.of(terminal.flatMap(LocalTerminal::size).orElse(SIZE_DEFAULT)) : Optional.empty());
-        } catch (IllegalArgumentException e) {
-            throw FailedException.usage(
-                    "Invalid arguments for 'moor exec'.",
-                    String.valueOf(e.getMessage()),
-                    "Example: moor exec web -- ls -l");
-        }
-    }
-
-    private TaskKey task(MasterClient master) {
+    /** Returns the first running task of a workload, or the task with this ID. */
+    static TaskKey runningTask(Verb verb, MasterClient master, String id, String failure) {
         var workload = new WorkloadResolver(master).find(id);
         var running = workload.running();
         var target = running.stream()
                 .min(Comparator.comparing(Sandbox::taskId))
                 .orElseThrow(() -> FailedException.refused(
-                        "Cannot run the command in '%s'.".formatted(id),
+                        failure,
                         "It has no running task.",
                         "List running tasks with 'moor ps --tasks'."));
         if (running.size() > 1) {
-            warn("'%s' has %d running tasks; using '%s'.".formatted(workload.id(), running.size(), target.taskId()));
+            verb.warn("'%s' has %d running tasks; using '%s'.".formatted(workload.id(), running.size(), target.taskId()));
         }
         return new TaskKey(new FrameworkId(target.frameworkId()), new TaskId(target.taskId()));
     }

@@ -37,6 +37,7 @@ import picocli.CommandLine.Parameters;
             "A definition with 'kind' goes to the plugin that serves that kind.",
             "Without it, a definition with 'schedule' or 'parents' is a cron job, with 'tasks', 'array', 'matrix' "
                     + "or 'steps' a batch job, otherwise a service.",
+            "With 'kind', the fields 'command', 'image', 'env' and 'workdir' mean the same in all three.",
             "An existing service is updated; fields omitted from the file keep their values unless --replace is set.",
             "In an existing workflow, steps that have failed or not started are corrected, and earlier results are kept.",
             "A batch definition with 'parameters' is only stored; run it with 'moor batch dispatch'."
@@ -78,6 +79,7 @@ public final class RunVerb extends AskingVerb {
                     "The file defines a batch job, and batch jobs have no deployments.",
                     "Retry without --force.");
         }
+        definitions.forEach(new Workdirs(this, master(), !dryRun, replace)::resolve);
         var submissions = submissions(definitions);
         var results = dryRun ? submissions.stream().map(Submission::preview).toList() : apply(submissions);
         answer(

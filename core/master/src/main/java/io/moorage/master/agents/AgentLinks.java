@@ -1,5 +1,6 @@
 package io.moorage.master.agents;
 
+import io.vertx.core.Future;
 import io.moorage.api.AgentId;
 import io.moorage.api.Epoch;
 import io.moorage.api.scheduler.ReleaseDefaults;
@@ -44,6 +45,7 @@ public final class AgentLinks {
     private volatile Optional<Epoch> epoch = Optional.empty();
 
     private volatile Optional<LogArchive> archive = Optional.empty();
+    private volatile Optional<BundleReader> bundles = Optional.empty();
 
     /** Archives the logs that agents want to trim. It must not block. */
     public interface LogArchive {
@@ -68,6 +70,19 @@ public final class AgentLinks {
     /** Sets the archive, before the first agent connects. */
     public void archiveLogsWith(LogArchive target) {
         archive = Optional.of(target);
+    }
+
+    /** Responds to an agent's request for a range of a bundle. */
+    public interface BundleReader {
+        Future<ToAgent> read(AgentId requester, ToMaster.ReadBundle request);
+    }
+
+    public void readBundlesWith(BundleReader reader) {
+        bundles = Optional.of(reader);
+    }
+
+    Optional<BundleReader> bundles() {
+        return bundles;
     }
 
     Optional<LogArchive> archive() {

@@ -366,6 +366,8 @@ final class AgentSession implements FrameSender.Port<ToAgent> {
                 registered(id -> new InputRelay(links.loop().published().state(), links.files())
                         .read(id, request)
                         .onSuccess(this::send));
+            case ToMaster.ReadBundle request ->
+                registered(id -> links.bundles().ifPresent(bundles -> bundles.read(id, request).onSuccess(this::send)));
             case ToMaster.ArchiveLog request ->
                 registered(id -> links.archive().ifPresent(archive -> archive.rotate(id, request, this::send)));
             case ToMaster.UsageReport report ->

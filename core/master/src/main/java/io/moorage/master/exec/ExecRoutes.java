@@ -1,5 +1,8 @@
 package io.moorage.master.exec;
 
+import java.util.function.Function;
+import java.util.function.Consumer;
+import io.moorage.link.Capabilities;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.moorage.api.FrameworkId;
 import io.moorage.api.Role;
@@ -33,7 +36,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicLong;
 
-/** The routes of signals and exec sessions. A session starts with an audited POST that yields a WebSocket ticket. */
+/** The routes of signals, exec sessions and forwarded ports. A session starts with an audited POST that yields a WebSocket ticket. */
 public final class ExecRoutes implements Feature {
 
     private final MasterContext master;
@@ -51,6 +54,7 @@ public final class ExecRoutes implements Feature {
         routes.add(
                 TaskApi.OPEN_EXEC,
                 context -> JsonBody.read(context, TaskApi.OPEN_EXEC.request(), body -> open(context, body)));
+        routes.handle(TaskApi.OPEN_PORT, call -> withTask(call.context(), target -> forward(target, call.body().port())));
         routes.command(
                 TaskApi.SIGNAL,
                 (call, ticket) -> new Command.SignalTask(
@@ -78,6 +82,39 @@ public final class ExecRoutes implements Feature {
                 given.command(),
                 new TreeMap<>(given.env().orElse(Map.of())),
                 given.tty().map(tty -> new TerminalSize(tty.rows(), tty.columns())));
+        withTask(
+                context,
+                target -> reserve(
+                        target,
+                        "exec",
+                        ticket -> new ToAgent.OpenExec(ticket, target.task().key(), request),
+                        TaskApi.ExecTicket::new));
+    }
+
+    private void forward(Target target, String wanted) {
+        var task = target.task();
+        var port = TaskPort.find(task.info(), wanted);
+        if (port.isEmpty()) {
+            var ports = TaskPort.all(task.info()).stream().map(one -> Integer.toString(one.port())).toList();
+            Answers.refuse(
+                    target.context(),
+                    403,
+                    "Port '%.60s' was not allocated to task '%s'. Its ports: %.200s."
+                            .formatted(wanted, task.key().taskId().value(), ports.isEmpty() ? "none" : String.join(", ", ports)));
+            return;
+        }
+        reserve(
+                target,
+                Capabilities.PORT_FORWARD,
+                ticket -> new ToAgent.OpenPort(ticket, task.key(), port.get().port(), port.get().hostPort()),
+                path -> new TaskApi.PortTicket(path, port.get().port()));
+    }
+
+    /** A running task that the caller may enter. */
+    private record Target(RoutingContext context, LiveAgent agent, LiveTask task, ActiveRules.Version authorizedUnder) {}
+
+    /** Calls the action, or rejects the request. */
+    private void withTask(RoutingContext context, Consumer<Target> action) {
         var key = task(context);
         var rules = master.authority().rules().current();
         var published = master.loop().published();
@@ -101,7 +138,7 @@ public final class ExecRoutes implements Feature {
                 key,
                 Optional.of(task.get().role()),
                 ExecPolicy.user(task.get().info()))) {
-            reserve(context, agent.orElseThrow(), task.get(), request, rules);
+            action.accept(new Target(context, agent.orElseThrow(), task.get(), rules));
         }
     }
 
@@ -110,28 +147,24 @@ public final class ExecRoutes implements Feature {
     }
 
     private void reserve(
-            RoutingContext context,
-            LiveAgent agent,
-            LiveTask task,
-            ExecRequest request,
-            ActiveRules.Version authorizedUnder) {
-        var agentId = agent.id();
-        if (!agent.info().capabilities().contains("exec")) {
+            Target target, String capability, Function<String, ToAgent> invitation, Function<String, Record> response) {
+        var context = target.context();
+        var agentId = target.agent().id();
+        if (!target.agent().info().capabilities().contains(capability)) {
             Answers.refuse(
                     context,
                     409,
-                    "Agent '%s' lacks the capability 'exec'. Upgrade the agent.".formatted(agentId.value()));
+                    "Agent '%s' lacks the capability '%s'. Upgrade the agent.".formatted(agentId.value(), capability));
             return;
         }
-        var checked = new AtomicLong(authorizedUnder.stored().version());
+        var checked = new AtomicLong(target.authorizedUnder().stored().version());
         relays.open(
-                        ticket -> agents.sendIfConnected(agentId, new ToAgent.OpenExec(ticket, task.key(), request)),
+                        ticket -> agents.sendIfConnected(agentId, invitation.apply(ticket)),
                         () -> master.loop().published().leads()
                                 && master.gate().stillValid(context)
-                                && stillAuthorized(context, task, checked))
+                                && stillAuthorized(context, target.task(), checked))
                 .ifPresentOrElse(
-                        ticket -> Answers.json(
-                                context, 201, new TaskApi.ExecTicket(ExecFrame.PATH + "?ticket=" + ticket)),
+                        ticket -> Answers.json(context, 201, response.apply(ExecFrame.PATH + "?ticket=" + ticket)),
                         () -> Answers.later(
                                 context, "Too many exec sessions (limit %d).".formatted(ExecRelays.SESSIONS_MAX)));
     }

@@ -40,7 +40,7 @@ public final class StoreZips implements AutoCloseable {
         var parts = LOCATION.matcher(location.startsWith("/") ? "file://" + location : location);
         if (!parts.matches()) {
             throw new IOException(
-                    "Cannot open the archive: its location must be an absolute path or a URL such as s3://BUCKET/PREFIX.");
+                    "Cannot open the store: its location must be an absolute path or a URL such as s3://BUCKET/PREFIX.");
         }
         var scheme = parts.group(1);
         var zips = new ExtensionZips<>(
@@ -55,7 +55,7 @@ public final class StoreZips implements AutoCloseable {
         } catch (RuntimeException | LinkageError e) {
             zips.close();
             throw new IOException(
-                    "Cannot open the archive: " + (e instanceof IllegalArgumentException ? e.getMessage() : e), e);
+                    "Cannot open the store: " + (e instanceof IllegalArgumentException ? e.getMessage() : e), e);
         }
     }
 

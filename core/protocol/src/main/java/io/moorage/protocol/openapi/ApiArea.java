@@ -1,5 +1,6 @@
 package io.moorage.protocol.openapi;
 
+import io.moorage.protocol.api.BundleApi;
 import io.moorage.protocol.Operation;
 import io.moorage.protocol.api.AgentApi;
 import io.moorage.protocol.api.AgentLinkApi;
@@ -59,7 +60,7 @@ public record ApiArea(String tag, String description, List<Class<?>> declaration
                     "Access tokens, secrets and rules",
                     List.of(TokenApi.class, LoginApi.class, RightsApi.class, SecretApi.class, RulesApi.class)),
             new ApiArea("backup", "Backup and restore", List.of(BackupApi.class)),
-            new ApiArea("workloads", "Workloads of every kind", List.of(WorkloadApi.class)),
+            new ApiArea("workloads", "Workloads of every kind", List.of(WorkloadApi.class, BundleApi.class)),
             new ApiArea("batch", "Batch jobs and workflows", List.of()),
             new ApiArea("lists", "Paged lists for the console", List.of(ListApi.class)),
             new ApiArea("usage", "Usage history and cost", List.of(UsageApi.class)),

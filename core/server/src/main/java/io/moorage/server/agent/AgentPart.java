@@ -1,5 +1,6 @@
 package io.moorage.server.agent;
 
+import io.moorage.agent.runtime.forwarder.TaskSockets;
 import io.moorage.agent.daemon.Agent;
 import io.moorage.agent.daemon.AgentSettings;
 import io.moorage.agent.daemon.Host;
@@ -155,6 +156,8 @@ public final class AgentPart {
             fetcher.cache().follow(agent::defaults);
             fetcher.connect(id -> agent.image().roleOf(id));
             fetcher.inputs().connect(agent::readInput);
+            fetcher.bundles().connect(agent.bundles()::read);
+            agent.forwardPortsWith(new TaskSockets(users, settings.ip())::connect);
             agent.findAddressUseWith(this::addressUse);
             agent.sendAddressesTo(addresses::replace, addresses::change);
             return agent;

@@ -1,5 +1,6 @@
 package io.moorage.server.master;
 
+import io.moorage.master.bundles.BundleConfig;
 import io.moorage.cli.client.FailedException;
 import io.moorage.master.RetentionConfig;
 import io.moorage.master.archive.ArchiveConfig;
@@ -11,7 +12,7 @@ import java.time.Duration;
 import java.util.Optional;
 import picocli.CommandLine.Option;
 
-/** The flags of the task history and the archive. */
+/** The flags of the task history, the archive and bundles. */
 final class RetentionOptions {
     private static final int DAYS_MAX = 3_650;
     private static final long BYTES_MIN = 1 << 20;
@@ -42,6 +43,26 @@ final class RetentionOptions {
             description = "how long the return of a machine waits for its uploads (default: ${DEFAULT-VALUE})")
     private int wait = (int) ArchiveConfig.DRAIN_WAIT.toSeconds();
 
+    @Option(
+            names = "--bundles",
+            paramLabel = "DIR|s3://BUCKET/PREFIX",
+            description = "keep uploaded directories here; the same on all masters (default: in the archive, or on a single master)")
+    private Optional<String> bundles = Optional.empty();
+
+    @Option(
+            names = "--bundle-max",
+            paramLabel = "SIZE",
+            converter = ByteSize.class,
+            description = "size of one uploaded directory (default: 1GB)")
+    private long bundleBytes = BundleConfig.DEFAULT.bundleBytesMax();
+
+    @Option(
+            names = "--bundle-quota",
+            paramLabel = "SIZE",
+            converter = ByteSize.class,
+            description = "size of all uploaded directories of one tenant (default: 10GB)")
+    private long quotaBytes = BundleConfig.DEFAULT.quotaBytes();
+
     RetentionConfig config() {
         if (days < (archive.isPresent() ? 1 : 0) || days > DAYS_MAX) {
             throw FailedException.usage(
@@ -55,18 +76,19 @@ final class RetentionOptions {
                     "Expected at least 1MB.",
                     "Example: --history-max 2GB");
         }
-        if (archive.filter(String::isBlank).isPresent()) {
-            throw FailedException.usage(
-                    "Invalid value for --archive: it is empty.",
-                    "Expected a directory or s3://BUCKET/PREFIX.",
-                    "Example: --archive /srv/moorage-archive");
-        }
         return new RetentionConfig(
                 new HistoryConfig(Duration.ofDays(days), bytes),
-                archive.map(location -> new ArchiveConfig(
-                        location.contains("://")
-                                ? location
-                                : Path.of(location).toAbsolutePath().normalize().toString(),
-                        HostVerb.seconds("--archive-wait", wait))));
+                archive.map(location -> new ArchiveConfig(absolute("--archive", location), HostVerb.seconds("--archive-wait", wait))),
+                new BundleConfig(bundles.map(location -> absolute("--bundles", location)), bundleBytes, quotaBytes));
+    }
+
+    private static String absolute(String flag, String location) {
+        if (location.isBlank()) {
+            throw FailedException.usage(
+                    "Invalid value for %s: it is empty.".formatted(flag),
+                    "Expected a directory or s3://BUCKET/PREFIX.",
+                    "Example: %s /srv/moorage-archive".formatted(flag));
+        }
+        return location.contains("://") ? location : Path.of(location).toAbsolutePath().normalize().toString();
     }
 }

@@ -136,6 +136,11 @@ final class MasterProcesses implements AutoCloseable {
                                 addresses.get(index).port()),
                 "--masters=" + addresses.stream().map(MasterAddress::authority).collect(Collectors.joining(","))));
         arguments.addAll(flags.masterArguments());
+        var retention = flags.master().config().retention();
+        if (retention.archive().isEmpty() && retention.bundles().location().isEmpty()) {
+            // The first master's own directory, from which that master moves the bundles if a store is set later.
+            arguments.add("--bundles=" + local.directory(0).resolve("store"));
+        }
         arguments.add("--config=" + settingsFile());
         var log = local.directory(index).resolve("master.log");
         long logStart = Background.size(log);

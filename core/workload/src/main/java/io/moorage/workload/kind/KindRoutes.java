@@ -227,9 +227,11 @@ public final class KindRoutes {
             action.run();
             storeNotify.ifPresent(Runnable::run);
         }
-        return Answer.json(
-                existing.isEmpty() && !dryRun ? 201 : 200,
-                result(id).put("created", existing.isEmpty()).put("dryRun", dryRun));
+        var result = result(id).put("created", existing.isEmpty()).put("dryRun", dryRun);
+        if (dryRun) {
+            result.put("role", kind.roleOf(change, definition).value());
+        }
+        return Answer.json(existing.isEmpty() && !dryRun ? 201 : 200, result);
     }
 
     private Response scale(Change change, List<String> scalable) {

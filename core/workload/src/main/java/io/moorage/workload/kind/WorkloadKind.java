@@ -1,5 +1,6 @@
 package io.moorage.workload.kind;
 
+import io.moorage.api.Role;
 import io.moorage.api.Experimental;
 import io.moorage.workload.Turn;
 import io.moorage.workload.json.Cursor;
@@ -37,6 +38,15 @@ public interface WorkloadKind {
      * @param definition the definition, with {@code role} filled in unless it is {@code *}; {@code kind}, {@code id} and {@code role} are already read
      */
     Runnable prepare(Change change, Cursor definition);
+
+    /**
+     * Returns the role in which a valid definition would run. A dry run reports it, so that a client uploads bundles to that role.
+     *
+     * @since 0.4
+     */
+    default Role roleOf(Change change, Cursor definition) {
+        return change.role();
+    }
 
     /** Resizes an existing {@link Workload#scalableComponent}. The count is at most {@link KindRoutes#COUNT_MAX}. */
     default void scale(Change change, String component, int count) {

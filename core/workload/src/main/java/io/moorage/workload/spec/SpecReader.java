@@ -114,6 +114,16 @@ public abstract class SpecReader {
         return Set.of();
     }
 
+    /**
+     * Returns whether the kind has the field {@code workdir}, which becomes the first file to fetch. Masters keep a bundle while
+     * the plugin's stored state contains its ID as text.
+     *
+     * @since 0.4
+     */
+    protected boolean readsWorkdir() {
+        return false;
+    }
+
     private TaskOptions options(Cursor workload, boolean customExecutor) {
         var supported = supportedOptions();
         return new TaskOptions(
@@ -196,6 +206,12 @@ public abstract class SpecReader {
 
     protected List<FetchUri> fetch(Cursor workload) {
         var all = new ArrayList<>(fetchEntries(workload, "destPath"));
+        if (readsWorkdir()) {
+            CommonFields.workdir(workload).ifPresent(bundle -> {
+                all.removeIf(uri -> uri.bundle().isPresent() && uri.outputFile().isEmpty());
+                all.addFirst(bundle);
+            });
+        }
         for (var uri : uris(workload)) {
             if (all.stream().noneMatch(listed -> listed.value().equals(uri.value()))) {
                 all.add(uri);

@@ -193,6 +193,7 @@ public final class LinkedAgent implements AutoCloseable, WebSocket.Listener {
             case ToAgent.CheckWithdrawals check -> say(check.response(withdrawal -> false));
             case ToAgent.SignalTask signal -> {}
             case ToAgent.OpenExec exec -> {}
+            case ToAgent.OpenPort port -> {}
             case ToAgent.BrowseFiles browse -> {}
         }
     }

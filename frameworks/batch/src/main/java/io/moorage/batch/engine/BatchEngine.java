@@ -52,6 +52,10 @@ public final class BatchEngine {
         return state;
     }
 
+    public Leases leases() {
+        return steering.leases();
+    }
+
     public Commands commands() {
         return commands;
     }

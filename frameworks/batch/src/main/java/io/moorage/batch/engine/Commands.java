@@ -1,5 +1,7 @@
 package io.moorage.batch.engine;
 
+import java.util.Set;
+import java.util.stream.Collectors;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.moorage.batch.model.DefinitionReader;
 import io.moorage.batch.model.JobDefinition;
@@ -50,6 +52,20 @@ public final class Commands {
                     }
                     return jobs;
                 });
+    }
+
+    /** Returns the caller's job or workflow that an earlier request with the same definition created. */
+    public Optional<List<Job>> createdBy(Turn turn, JsonNode body) {
+        var jobs = state.members(body.path("id").asText());
+        if (jobs.isEmpty() || jobs.getFirst().removing() || !turn.caller().owns(jobs.getFirst().definition().role())) {
+            return Optional.empty();
+        }
+        var stored = jobs.stream().map(Job::definition).collect(Collectors.toSet());
+        return DefinitionReader.read(body)
+                .flatMap(given -> JobAdmission.admit(turn.caller(), given, List.of()))
+                .toOptional()
+                .filter(given -> stored.equals(Set.copyOf(given)))
+                .map(same -> jobs);
     }
 
     /** Replaces the definition of a workflow. Unless {@code keep} is set, the change is only validated. */
@@ -115,6 +131,13 @@ public final class Commands {
                 return Result.refused(
                         Kind.INVALID,
                         "Job '%s' depends on job '%s', which does not exist. Create that job first, or remove the dependency.",
+                        job.id(),
+                        id);
+            }
+            if (other.get().definition().options().leaseSeconds().isPresent()) {
+                return Result.refused(
+                        Kind.INVALID,
+                        "Job '%s' cannot depend on job '%s', which is cancelled when its lease expires.",
                         job.id(),
                         id);
             }

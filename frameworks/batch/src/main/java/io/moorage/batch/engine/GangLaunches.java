@@ -68,7 +68,7 @@ final class GangLaunches implements GangLauncher {
     private static Gang gang(Job job) {
         var spec = job.definition().spec().withRevocable(job.revocable(0));
         var members = IntStream.range(0, job.tasks())
-                .mapToObj(rank -> new Member("rank", rank, spec, 1))
+                .mapToObj(rank -> new Member("rank", rank, spec, job.definition().options().ports() + 1))
                 .toList();
         return new Gang(job.id(), job.definition().priority(), members, Map.of());
     }
@@ -86,7 +86,7 @@ final class GangLaunches implements GangLauncher {
         var tasks = new ArrayList<TaskInfo>();
         for (var member : members) {
             tasks.add(launches.launch(job, member.rank(), member.agentId(), member.location(), variables -> {
-                variables.putAll(member.variables(members));
+                variables.putAll(GangVariables.of(member, members));
                 return member.task(variables);
             }));
         }

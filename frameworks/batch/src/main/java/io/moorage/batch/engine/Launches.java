@@ -79,7 +79,7 @@ final class Launches {
         // The agent enforces the limit too, because no kill reaches it during a partition.
         return task.toBuilder()
                 .maxCompletionTime(limit.map(Duration::ofSeconds))
-                .files(filesOf(job))
+                .files(savesOutputs(job.definition(), ordinal) ? filesOf(job) : Optional.empty())
                 .build();
     }
 
@@ -87,6 +87,10 @@ final class Launches {
         return step.dependencies().stream()
                 .map(name -> step.workflow() + "--" + name)
                 .toList();
+    }
+
+    private static boolean savesOutputs(JobDefinition job, int ordinal) {
+        return job.options().outputsFrom().map(index -> index == job.work().range().index(ordinal)).orElse(true);
     }
 
     private static boolean usesFiles(JobDefinition job) {

@@ -17,6 +17,7 @@ final class Steering implements EventDispatcher.Planner {
     private final Reconciliation<LiveTask> reconciliation;
     private final JobQueue queue;
     private final KeptOutputs outputs;
+    private final Leases leases;
     private final WakeTimer timer = new WakeTimer();
     /** When jobs that are over are forgotten by themselves. */
     private final Alarms<String> forgetting = new Alarms<>();
@@ -26,6 +27,11 @@ final class Steering implements EventDispatcher.Planner {
         this.reconciliation = reconciliation;
         this.queue = queue;
         this.outputs = outputs;
+        leases = new Leases(state);
+    }
+
+    Leases leases() {
+        return leases;
     }
 
     @Override
@@ -49,6 +55,7 @@ final class Steering implements EventDispatcher.Planner {
         forget(turn);
         if (reconciliation.subscribed()) {
             state.takeExpired(turn.now()).forEach(task -> new TaskFacts(state).expired(turn, task));
+            leases.expire(turn);
         }
         // The end of one job may let others begin.
         for (var touched = state.takeTouched(); !touched.isEmpty(); touched = state.takeTouched()) {
@@ -58,7 +65,7 @@ final class Steering implements EventDispatcher.Planner {
 
             outputs.settle(turn);
             var wakeAt = earlier(reconciliation.wakeAt(turn.now()), Optional.of(queue.settle(turn)));
-            timer.wakeAt(turn, earlier(earlier(wakeAt, state.nextDeadline()), forgetting.first()));
+            timer.wakeAt(turn, earlier(earlier(earlier(wakeAt, state.nextDeadline()), forgetting.first()), leases.nextDeadline()));
         }
         state.flush(turn);
     }
@@ -93,6 +100,7 @@ final class Steering implements EventDispatcher.Planner {
             alignGang(job);
         }
         queue.update(turn, job);
+        leases.track(turn, job);
         outputs.update(job);
         var workflow = state.workflowOf(job);
         if (job.removing() && job.live().isEmpty()) {

@@ -1,5 +1,6 @@
 package io.moorage.batch.http;
 
+import java.util.Optional;
 import static io.moorage.framework.http.Routes.reject;
 import static io.moorage.framework.http.Routes.require;
 import static io.moorage.framework.http.Routes.requireMethod;
@@ -31,7 +32,7 @@ record JobRoutes(BatchEngine engine) {
     Response handleAll(Turn turn, Call call) {
         return switch (call.method()) {
             case "GET" -> list(turn);
-            case "POST" -> create(turn, call, body(call));
+            case "POST" -> create(turn, call, body(call), call.flag("idempotent", false));
             default -> throw wrongMethod("GET or POST");
         };
     }
@@ -55,7 +56,12 @@ record JobRoutes(BatchEngine engine) {
         return Answer.json(200, body);
     }
 
-    Response create(Turn turn, Call call, JsonNode definition) {
+    /** With {@code idempotent}, a repeated request gets the job that the first one created. */
+    Response create(Turn turn, Call call, JsonNode definition, boolean idempotent) {
+        var earlier = idempotent ? engine.commands().createdBy(turn, definition) : Optional.<List<Job>>empty();
+        if (earlier.isPresent()) {
+            return Answer.json(200, withDefinition(turn, definition.path("id").asText(), earlier.get()).put("created", false));
+        }
         boolean dryRun = call.flag("dryRun", false);
         var jobs = require(engine.commands().create(turn, definition, !dryRun));
         var id = jobs.getFirst().submissionId();
@@ -130,6 +136,17 @@ record JobRoutes(BatchEngine engine) {
 
     static boolean isWorkflow(String id, List<Job> jobs) {
         return !jobs.getFirst().id().equals(id);
+    }
+
+    Response renewLease(Turn turn, Call call, String id) {
+        requireMethod(call, "POST");
+        var job = members(engine, id).getFirst();
+        var seconds = job.definition()
+                .options()
+                .leaseSeconds()
+                .orElseThrow(() -> reject(Kind.CONFLICT, "Job '%s' has no 'leaseSeconds'.".formatted(id)));
+        engine.leases().renew(turn, job);
+        return Answer.json(200, JsonText.object().put("id", id).put("leaseSeconds", seconds));
     }
 
     Response handleRetry(Call call, String id) {

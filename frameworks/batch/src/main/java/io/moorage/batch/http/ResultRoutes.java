@@ -104,6 +104,7 @@ record ResultRoutes(BatchEngine engine) {
         if (job.definition().claim().revocable()) {
             json.put("revocable", job.revocable(ordinal)).put("evictions", job.evictions(ordinal));
         }
+        job.live(ordinal).ifPresent(task -> json.put("started", task.started()));
         job.lastTaskId(ordinal).ifPresent(taskId -> json.put("taskId", taskId.value()));
         job.lastAgentId(ordinal).ifPresent(agentId -> json.put("agentId", agentId.value()));
         return json;

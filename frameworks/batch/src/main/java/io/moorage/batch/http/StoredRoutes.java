@@ -58,7 +58,7 @@ record StoredRoutes(BatchEngine engine) {
         var stored = require(engine.state().stored().get(turn.caller(), id));
         var request = call.request().body().length() == 0 ? JsonText.object() : JobRoutes.body(call);
         return new JobRoutes(engine)
-                .create(turn, call, require(stored.run(turn.entropy().hex(), request)));
+                .create(turn, call, require(stored.run(turn.entropy().hex(), request)), request.hasNonNull("id"));
     }
 
     private static ObjectNode whole(StoredDefinition stored) {

@@ -33,6 +33,11 @@ final class BatchSpecReader extends SpecReader {
     }
 
     @Override
+    protected boolean readsWorkdir() {
+        return true;
+    }
+
+    @Override
     protected MachineChoice machines(Cursor job) {
         return MachineChoice.read(job);
     }

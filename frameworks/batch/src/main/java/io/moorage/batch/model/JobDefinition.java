@@ -34,6 +34,7 @@ public record JobDefinition(
         int priority,
         boolean gang,
         UnreachablePolicy unreachable,
+        JobOptions options,
         Optional<Step> step) {
     /** The task id is this and at most 30 characters more. It has no dot, so that the task id can be taken apart. */
     public static final int ID_LENGTH_MAX = 64;
@@ -155,6 +156,7 @@ public record JobDefinition(
                 priority,
                 gang,
                 unreachable,
+                options,
                 step);
     }
 }

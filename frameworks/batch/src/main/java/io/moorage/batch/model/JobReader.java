@@ -1,5 +1,7 @@
 package io.moorage.batch.model;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.moorage.workload.spec.CommonFields;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.moorage.batch.model.JobDefinition.Work;
 import io.moorage.framework.model.Refusal;
@@ -34,7 +36,7 @@ public final class JobReader {
             return Result.refused(Kind.MALFORMED, "The job definition must be a JSON object.");
         }
         var problems = new Problems(Dialect.NATIVE);
-        var fields = new Cursor(node, problems);
+        var fields = new Cursor(withImage((ObjectNode) node, problems), problems);
         var id = readId(fields);
         var work = readWork(fields, step.isPresent());
         int concurrency = fields.integer("concurrency", 1, JobLimits.LIVE_MAX).orElse(JobLimits.CONCURRENCY_DEFAULT);
@@ -45,7 +47,9 @@ public final class JobReader {
         var after = readAfter(fields, id);
         var forgetAfter = fields.integer("forgetAfterSeconds", 1, JobLimits.SECONDS_MAX);
         int priority = fields.integer("priority", 0, -JobLimits.PRIORITY_MAX, JobLimits.PRIORITY_MAX);
-        boolean gang = fields.bool("gang", false);
+        var options = JobOptions.read(fields, work.map(Work::range), step.isPresent());
+        // Only the placement of gangs assigns ports.
+        boolean gang = fields.bool("gang", false) || options.ports() > 0;
         if (gang && work.isPresent()) {
             checkGang(fields, work.get().range().count(), concurrency);
         }
@@ -66,7 +70,18 @@ public final class JobReader {
                         priority,
                         gang,
                         unreachable,
+                        options,
                         step));
+    }
+
+    /** Moves {@code image} into the container. {@link SpecReader} reads {@code workdir} itself. */
+    private static JsonNode withImage(ObjectNode job, Problems problems) {
+        if (!job.has(CommonFields.IMAGE)) {
+            return job;
+        }
+        var unused = new Cursor(job, problems).text(CommonFields.IMAGE, Cursor.VALUE_LENGTH_MAX);
+        var converted = CommonFields.toBatch(job.deepCopy().without(CommonFields.WORKDIR));
+        return job.has(CommonFields.WORKDIR) ? converted.set(CommonFields.WORKDIR, job.get(CommonFields.WORKDIR)) : converted;
     }
 
     static <T> Result<T> result(Problems problems, String message, Supplier<T> value) {
@@ -127,8 +142,8 @@ public final class JobReader {
             }
             return Matrix.read(fields).map(matrix -> new Work.Combinations(command, matrix));
         }
-        if (step && !fields.has("array")) {
-            return Optional.of(new Work.Single(command));
+        if (!fields.has("array")) {
+            return Optional.of(step ? new Work.Single(command) : new Work.Indexed(command, IndexRange.ofCount(1)));
         }
         return readRange(fields).map(range -> new Work.Indexed(command, range));
     }
@@ -152,7 +167,7 @@ public final class JobReader {
             fields.invalidAt(
                     "array",
                     "The value is %s, but must be a count such as 100, or a range of indices such as \"0-99\" or \"10-100:5\".",
-                    given.isMissingNode() ? "absent" : Cursor.shorten(given.toString()));
+                    Cursor.shorten(given.toString()));
         } else if (range.get().count() > JobLimits.TASKS_MAX) {
             fields.invalidAt(
                     "array",

@@ -62,6 +62,7 @@ public final class JobWriter {
             json.put("gang", true);
         }
         job.unreachable().write(json);
+        job.options().write(json);
         return json;
     }
 

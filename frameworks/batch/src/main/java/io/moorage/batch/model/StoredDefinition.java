@@ -63,10 +63,10 @@ public record StoredDefinition(String id, List<Parameter> parameters, List<JobDe
         var defaults = parameters.stream()
                 .collect(Collectors.toMap(
                         Parameter::name, one -> one.defaultValue().orElse("")));
-        return DefinitionReader.read(changed.run(SAMPLE_TAG, defaults)).flatMap(valid -> read(changed.toJson()));
+        return DefinitionReader.read(changed.definitionOfRun(id + "-" + SAMPLE_TAG, defaults)).flatMap(valid -> read(changed.toJson()));
     }
 
-    /** Returns the definition of one run. The request has the values in {@code parameters}. */
+    /** Returns the definition of one run. The request has the values in {@code parameters}, and may have an {@code id}. */
     public Result<JsonNode> run(String tag, JsonNode request) {
         if (!request.isObject()) {
             return Result.malformed(
@@ -75,10 +75,11 @@ public record StoredDefinition(String id, List<Parameter> parameters, List<JobDe
         var problems = new Problems(Dialect.NATIVE);
         var fields = new Cursor(request, problems);
         var values = new TreeMap<>(fields.textByName("parameters", JobLimits.PARAMETERS_MAX));
+        var runId = fields.has("id") ? JobReader.readId(fields) : id + "-" + tag;
         fields.rejectUnknown();
         return JobReader.result(problems, "The request is not valid", () -> values)
                 .flatMap(this::withDefaults)
-                .map(all -> run(tag, all));
+                .map(all -> definitionOfRun(runId, all));
     }
 
     private Result<Map<String, String>> withDefaults(Map<String, String> given) {
@@ -101,8 +102,8 @@ public record StoredDefinition(String id, List<Parameter> parameters, List<JobDe
                 : Result.refused(Kind.INVALID, "'%s' requires a value for '%s'.", id, String.join("', '", missing));
     }
 
-    private JsonNode run(String tag, Map<String, String> values) {
-        var json = jobsToJson().put("id", id + "-" + tag);
+    private JsonNode definitionOfRun(String runId, Map<String, String> values) {
+        var json = jobsToJson().put("id", runId);
         values.forEach((name, value) -> json.withObjectProperty("env").put(name, value));
         return json;
     }

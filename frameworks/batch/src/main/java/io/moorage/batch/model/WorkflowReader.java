@@ -1,5 +1,6 @@
 package io.moorage.batch.model;
 
+import io.moorage.workload.spec.CommonFields;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.moorage.framework.model.Result;
@@ -105,6 +106,9 @@ public final class WorkflowReader {
                     json.set(name, value);
                 }
             });
+        }
+        if (step.at("/container/docker").has(CommonFields.IMAGE) && !step.has(CommonFields.IMAGE)) {
+            json.remove(CommonFields.IMAGE);
         }
         return json;
     }

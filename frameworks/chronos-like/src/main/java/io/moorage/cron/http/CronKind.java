@@ -1,5 +1,6 @@
 package io.moorage.cron.http;
 
+import io.moorage.workload.spec.CommonFields;
 import io.moorage.api.TaskState;
 import io.moorage.cron.engine.CronEngine;
 import io.moorage.cron.engine.HistoryEntry;
@@ -85,12 +86,19 @@ public final class CronKind extends ForwardingKind {
 
     @Override
     public String readId(Cursor definition) {
-        return definition.requiredText("name", JobName.LENGTH_MAX);
+        return definition.requiredText(definition.has("id") && !definition.has("name") ? "id" : "name", JobName.LENGTH_MAX);
     }
 
     @Override
     public Runnable prepare(Change change, Cursor definition) {
-        var job = fields(definition);
+        var unused = CommonFields.workdir(definition);
+        if (definition.has("env") && !definition.get("env").isObject()) {
+            definition.invalidAt("env", "Must be an object with the value of each variable.");
+        }
+        if (!definition.problems().all().isEmpty()) {
+            return () -> {};
+        }
+        var job = CommonFields.toChronos(fields(definition));
         forward(change, "POST", ROOT + "dry-run", Map.of(), JsonText.object().set("job", job));
         return () -> forward(
                 change, "POST", ROOT + (job.path("parents").isEmpty() ? "iso8601" : "dependency"), Map.of(), job);

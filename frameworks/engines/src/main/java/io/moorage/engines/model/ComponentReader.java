@@ -59,6 +59,11 @@ final class ComponentReader extends SpecReader {
     }
 
     @Override
+    protected boolean readsWorkdir() {
+        return true;
+    }
+
+    @Override
     protected MachineChoice machines(Cursor json) {
         return MachineChoice.read(json);
     }

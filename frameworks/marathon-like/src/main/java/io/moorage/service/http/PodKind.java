@@ -1,5 +1,10 @@
 package io.moorage.service.http;
 
+import io.moorage.api.Role;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.moorage.workload.spec.CommonFields;
+import io.moorage.api.bundle.BundleManifest;
+import io.moorage.service.model.AppDefinition;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.moorage.service.engine.ServiceEngine;
 import io.moorage.service.engine.stored.App;
@@ -22,11 +27,28 @@ public final class PodKind extends ServiceKind {
 
     @Override
     public Runnable prepare(Change change, Cursor definition) {
-        var pod = fields(definition);
-        PodReader.read(pod, Optional.empty())
+        var pod = CommonFields.toMarathonPod(fields(definition));
+        var unused = CommonFields.workdir(definition);
+        for (var container : definition.node().path("containers")) {
+            if (container.hasNonNull(CommonFields.WORKDIR) && !BundleManifest.isId(container.get(CommonFields.WORKDIR).asText())) {
+                definition.invalidAt("containers", "A 'workdir' must be the ID of an uploaded bundle.");
+            }
+        }
+        if (definition.problems().all().isEmpty()) {
+            preview(change, pod);
+        }
+        return () -> put(change, pod);
+    }
+
+    @Override
+    public Role roleOf(Change change, Cursor definition) {
+        return preview(change, CommonFields.toMarathonPod(fields(definition))).roles().role();
+    }
+
+    private AppDefinition preview(Change change, ObjectNode pod) {
+        return PodReader.read(pod, Optional.empty())
                 .flatMap(given -> engine.commands().preview(change.turn(), given, change.force()))
                 .orElseThrow(refusal -> new RejectedException(MarathonAnswer.refused(refusal)));
-        return () -> put(change, pod);
     }
 
     @Override

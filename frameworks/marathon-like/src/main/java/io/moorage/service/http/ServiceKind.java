@@ -1,5 +1,8 @@
 package io.moorage.service.http;
 
+import io.moorage.api.Role;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.moorage.workload.spec.CommonFields;
 import io.moorage.service.engine.ServiceEngine;
 import io.moorage.service.engine.stored.App;
 import io.moorage.service.engine.stored.AppHistory;
@@ -87,11 +90,37 @@ public sealed class ServiceKind extends ForwardingKind permits PodKind {
 
     @Override
     public Runnable prepare(Change change, Cursor definition) {
-        var app = fields(definition).put("id", change.id());
+        var app = app(change, definition);
+        if (!definition.problems().all().isEmpty()) {
+            return () -> {};
+        }
         var flags =
-                Map.of("force", change.force(), "partialUpdate", !change.call().flag("replace", false));
+                Map.of("force", change.force(), "partialUpdate", isPartial(change));
         forward(change, "POST", "/v2/dry-run", flags, app);
         return () -> forward(change, "PUT", path(change), flags, app);
+    }
+
+    @Override
+    public Role roleOf(Change change, Cursor definition) {
+        var id = AppId.parse(change.id()).orElseThrow();
+        return engine.commands()
+                .preview(change.turn(), id, app(change, definition), isPartial(change), change.force())
+                .toOptional()
+                .map(app -> app.roles().role())
+                .orElse(change.role());
+    }
+
+    private ObjectNode app(Change change, Cursor definition) {
+        var unused = CommonFields.workdir(definition);
+        var stored = app(change.id())
+                .filter(app -> isPartial(change))
+                .map(app -> AppWriter.write(app.definition()))
+                .orElseGet(JsonText::object);
+        return CommonFields.toMarathon(fields(definition).put("id", change.id()), stored);
+    }
+
+    private static boolean isPartial(Change change) {
+        return !change.call().flag("replace", false);
     }
 
     @Override

@@ -12,6 +12,8 @@ import java.util.concurrent.Semaphore;
 
 /** The agent's end of an exec WebSocket. It always reads, so it notices a disconnect even if the command is blocked. */
 public final class ExecConnection {
+    private static final ExecFrame NOT_RUNNING = ExecFrame.error("The task is not running.");
+
     private final WebSocketBase socket;
     private final Context context = Vertx.currentContext();
     private final Semaphore window = new Semaphore(ExecFrame.WINDOW);
@@ -29,11 +31,20 @@ public final class ExecConnection {
         var connection = new ExecConnection(socket);
         Target.ofTask(image, open.task())
                 .ifPresentOrElse(
-                        target -> connection.bind(sessions.start(target, open.request(), connection::output)),
-                        () -> connection.finish(ExecFrame.error("The task is not running.")));
+                        target -> connection.bind(sessions.start(target, open.request(), connection::output), "The command did not start"),
+                        () -> connection.finish(NOT_RUNNING));
     }
 
-    private void bind(Session session) {
+    /** Connects to the port that the master authorized. The connection takes the place of a command's input and output. */
+    public static void serve(WebSocketBase socket, ToAgent.OpenPort open, AgentImage image, Sessions sessions) {
+        var connection = new ExecConnection(socket);
+        Target.ofTask(image, open.task())
+                .ifPresentOrElse(
+                        target -> connection.bind(sessions.connect(target, open, connection::output), "Cannot connect to the task"),
+                        () -> connection.finish(NOT_RUNNING));
+    }
+
+    private void bind(Session session, String failure) {
         long timer = context.owner().setPeriodic(ExecFrame.HEARTBEAT_INTERVAL.toMillis(), tick -> heartbeat());
         socket.exceptionHandler(error -> socket.close());
         socket.closeHandler(nothing -> {
@@ -55,7 +66,7 @@ public final class ExecConnection {
                 .compose(nothing -> session.exited())
                 // Queued behind the last output.
                 .onSuccess(exit -> context.runOnContext(nothing -> finish(exitFrame(exit))))
-                .onFailure(error -> finish(ExecFrame.error("The command did not start: " + error.getMessage() + ".")));
+                .onFailure(error -> finish(ExecFrame.error(failure + ": " + error.getMessage() + ".")));
     }
 
     private void announce() {

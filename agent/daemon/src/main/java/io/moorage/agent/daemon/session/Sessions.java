@@ -1,5 +1,8 @@
 package io.moorage.agent.daemon.session;
 
+import io.moorage.link.ToAgent;
+import java.net.Socket;
+import java.util.concurrent.Callable;
 import io.moorage.api.ContainerId;
 import io.moorage.api.ExitStatus;
 import io.moorage.api.containerizer.ContainerConfig;
@@ -25,6 +28,15 @@ public final class Sessions implements AutoCloseable {
     private final Launcher launcher;
     private final Predicate<ContainerId> runs;
 
+    private volatile PortConnector ports = (config, pid, port, hostPort) -> {
+        throw new IOException("the agent is starting");
+    };
+
+    /** Opens a connection to a port of a container, as {@link ToAgent.OpenPort} describes it. */
+    public interface PortConnector {
+        Socket connect(ContainerConfig config, long pid, int port, Optional<Integer> hostPort) throws IOException;
+    }
+
     /** Starts a command through the runtime of its container. */
     public interface Launcher {
         ExecProcess exec(ContainerConfig config, long pid, ExecRequest request) throws IOException;
@@ -37,7 +49,27 @@ public final class Sessions implements AutoCloseable {
 
     /** Starts a command. {@link Session#started} reports a failure. */
     public Session start(Target target, ExecRequest request, Session.Output output) {
-        var session = new Session(request.terminal().isPresent());
+        return start(
+                target,
+                new Session(request.terminal().isPresent()),
+                output,
+                () -> launcher.exec(target.config(), target.pid(), request));
+    }
+
+    public void connectPortsWith(PortConnector connector) {
+        ports = connector;
+    }
+
+    /** Connects to a port of the container. {@link Session#started} reports a failure. */
+    Session connect(Target target, ToAgent.OpenPort open, Session.Output output) {
+        return start(
+                target,
+                new Session(false),
+                output,
+                () -> new PortConnection(ports.connect(target.config(), target.pid(), open.port(), open.hostPort())));
+    }
+
+    private Session start(Target target, Session session, Session.Output output, Callable<ExecProcess> launch) {
         session.attach(output);
         if (!free.tryAcquire()) {
             session.fail(new IOException("the agent has reached its limit of %d sessions".formatted(SESSIONS_MAX)));
@@ -45,18 +77,18 @@ public final class Sessions implements AutoCloseable {
         }
         running.put(session, target.id());
         Thread.ofPlatform().daemon().name("session-output").start(() -> {
-            session.run(() -> launch(target, request));
+            session.run(() -> launch(target, launch));
             running.remove(session);
             free.release();
         });
         return session;
     }
 
-    private ExecProcess launch(Target target, ExecRequest request) throws IOException {
+    private ExecProcess launch(Target target, Callable<ExecProcess> launch) throws Exception {
         if (target.pid() == 0 || !runs.test(target.id())) {
             throw new IOException("the container has no running process");
         }
-        return launcher.exec(target.config(), target.pid(), request);
+        return launch.call();
     }
 
     /** Completes when the container of a task or executor exits. */

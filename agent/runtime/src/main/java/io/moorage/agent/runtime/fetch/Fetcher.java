@@ -1,5 +1,6 @@
 package io.moorage.agent.runtime.fetch;
 
+import java.io.EOFException;
 import io.moorage.agent.runtime.HostUser;
 import io.moorage.api.ContainerId;
 import io.moorage.api.FetchUri;
@@ -21,6 +22,7 @@ import java.util.function.Function;
 public final class Fetcher {
     private final FetchSources sources;
     private final FetchCache cache;
+    private final TaskBundles bundles;
     private final TaskInputs inputs = new TaskInputs();
     private final CompletableFuture<Function<ContainerId, Optional<Role>>> roles = new CompletableFuture<>();
     private final LongAdder succeeded = new LongAdder();
@@ -32,6 +34,7 @@ public final class Fetcher {
                 new Downloader(settings.stall(), new ProxyVariables(environment)),
                 new HadoopClient(settings.hadoopHome(), settings.hadoopTimeout(), environment));
         cache = new FetchCache(settings.cacheDirectory(), settings.cacheBytes(), FetchCache.FILES_MAX);
+        bundles = new TaskBundles(cache);
     }
 
     /** Clears the cache and opens it. Call this once the agent has locked its data, so that no running agent loses files. */
@@ -40,8 +43,32 @@ public final class Fetcher {
         roles.complete(roleOf);
     }
 
+    /** Extracts a container's bundles. They come first, so that no other file is replaced and no other link is followed. */
+    void fetchBundles(ContainerConfig container, Optional<HostUser> user) throws IOException, InterruptedException {
+        for (var uri : container.task().command().uris()) {
+            try {
+                if (uri.bundle().isPresent()) {
+                    var role = roles.join()
+                            .apply(container.containerId())
+                            .orElseThrow(() -> new IOException("the master named no role for the task"));
+                    bundles.extract(uri, role, Path.of(container.sandbox()), user);
+                }
+            } catch (IOException | IllegalArgumentException e) {
+                throw failure(uri, e instanceof EOFException ? new IOException("it is truncated", e) : e);
+            }
+        }
+    }
+
+    private IOException failure(FetchUri uri, Exception cause) throws InterruptedException {
+        if (Thread.interrupted()) {
+            throw new InterruptedException();
+        }
+        failed.increment();
+        return new IOException("failed to fetch '%s': %s".formatted(shown(uri.value()), reason(cause)), cause);
+    }
+
     /**
-     * Fetches a container's URIs in order, with the rights of the user.
+     * Fetches a container's other URIs in order, with the rights of the user.
      *
      * @param user the owner of the sandbox; absent for the agent's user
      * @return the lines about the cache that were written to the task's stderr
@@ -57,11 +84,7 @@ public final class Fetcher {
                         .ifPresent(
                                 line -> notes.append("[moorage: %s]\n".formatted(line.replaceAll("\\p{Cntrl}", " "))));
             } catch (IOException | IllegalArgumentException e) {
-                if (Thread.interrupted()) {
-                    throw new InterruptedException();
-                }
-                failed.increment();
-                throw new IOException("failed to fetch '%s': %s".formatted(shown(uri.value()), reason(e)), e);
+                throw failure(uri, e);
             }
         }
         if (!notes.isEmpty()) {
@@ -86,6 +109,10 @@ public final class Fetcher {
         return inputs;
     }
 
+    public TaskBundles bundles() {
+        return bundles;
+    }
+
     public FetchCache cache() {
         return cache;
     }
@@ -104,6 +131,9 @@ public final class Fetcher {
     /** Returns how the cache was used, if the URI asks for it. */
     private Optional<String> fetch(ContainerConfig container, SandboxWriter writer, FetchUri uri)
             throws IOException, InterruptedException {
+        if (uri.bundle().isPresent()) {
+            return Optional.empty();
+        }
         var target = target(writer.sandbox(), uri);
         var source = sources.of(uri, writer.user());
         var result = Optional.<FetchCache.Result>empty();

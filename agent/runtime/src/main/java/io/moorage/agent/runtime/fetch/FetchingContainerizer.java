@@ -122,9 +122,10 @@ public final class FetchingContainerizer extends ForwardingContainerizer {
             var sandbox = Path.of(config.sandbox());
             var user = users.fetching(config.task());
             Sandbox.create(sandbox, user);
-            fetcher.inputs().extractAll(config, user);
             var reporter = Thread.ofVirtual().name("fetch-progress").start(() -> reportProgress(id));
             try {
+                fetcher.fetchBundles(config, user);
+                fetcher.inputs().extractAll(config, user);
                 var written = fetcher.fetch(config, user);
                 notes.computeIfPresent(id, (same, none) -> written);
             } finally {

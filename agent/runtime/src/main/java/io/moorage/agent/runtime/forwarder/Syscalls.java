@@ -22,6 +22,11 @@ final class Syscalls {
 
     static native int setns(int fd, int type);
 
+    /** Affects only the calling thread, and returns the previous ID. */
+    static native int setfsuid(int uid);
+
+    static native int setfsgid(int gid);
+
     static native int setrlimit(int resource, long[] limits);
 
     static native int socket(int domain, int type, int protocol);

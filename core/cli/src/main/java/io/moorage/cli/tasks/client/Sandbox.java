@@ -72,6 +72,11 @@ public record Sandbox(MasterClient master, String frameworkId, String taskId, Op
         }
     }
 
+    /** Returns whether a file exists and can be read. */
+    public boolean exists(String file) {
+        return master.header(path(file, 0) + "&length=1", "x-moor-size").isPresent();
+    }
+
     public TaskApi.FileList list(String directory) {
         var request =
                 onAgent(ApiRequest.of(TaskApi.LIST_FILES, frameworkId, taskId).query("path", directory));

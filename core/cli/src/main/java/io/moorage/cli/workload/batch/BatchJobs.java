@@ -109,6 +109,15 @@ public record BatchJobs(MasterClient master) implements BundledKind {
         return master.post(ROOT + (dryRun ? "?dryRun=true" : ""), Optional.of(definition));
     }
 
+    /** Creates the job, or returns the one that the same definition created earlier. */
+    Answer createOnce(JsonNode definition) {
+        return master.post(ROOT + "?idempotent=true", Optional.of(definition));
+    }
+
+    void renewLease(String id) {
+        master.post(path(id) + "/lease", Optional.empty());
+    }
+
     Answer correct(String id, JsonNode definition, boolean dryRun) {
         return master.put(path(id) + (dryRun ? "?dryRun=true" : ""), definition);
     }
@@ -140,6 +149,10 @@ public record BatchJobs(MasterClient master) implements BundledKind {
         return master.get(path(id) + "/results?" + query)
                 .orFail("Cannot read the results of batch job '%s'.".formatted(id), REMEDY)
                 .json();
+    }
+
+    List<JsonNode> firstResults(String id, int count) {
+        return Json.elements(results(id, "limit=" + count).path("results"));
     }
 
     /** Returns the state of the task with this index, or else of the next one. */

@@ -1,19 +1,32 @@
 package io.moorage.cli.workload.batch;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import io.moorage.cli.client.ExitCode;
-import io.moorage.cli.client.FailedException;
-import io.moorage.cli.client.Json;
+import java.util.UUID;
+import io.moorage.api.TaskKey;
+import io.moorage.api.TaskFiles;
 import io.moorage.cli.client.Surroundings;
+import io.moorage.cli.tasks.PortForward;
+import java.nio.file.Path;
+import io.moorage.cli.workdir.OutputCopy;
+import java.util.Optional;
+import io.moorage.cli.client.MasterClient;
+import java.util.Map;
+import io.moorage.cli.workdir.LocalBundle;
+import java.util.List;
+import com.fasterxml.jackson.databind.JsonNode;
+import java.nio.file.InvalidPathException;
+import java.io.IOException;
+import io.moorage.cli.client.FailedException;
+import io.moorage.cli.client.ExitCode;
+import io.moorage.cli.tasks.ExecSession;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.stream.Collectors;
 import io.moorage.cli.command.AskingVerb;
 import java.util.ArrayList;
-import java.util.List;
-import java.util.Map;
-import java.util.Optional;
-import java.util.TreeMap;
-import java.util.UUID;
-import java.util.stream.Collectors;
+import io.moorage.cli.tasks.client.Sandbox;
+import java.io.File;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -21,70 +34,53 @@ import picocli.CommandLine.Parameters;
         name = "batch run",
         description = "Run one command in the cluster, stream its output and exit with its exit code.",
         showEndOfOptionsDelimiterInUsageHelp = true,
-        footer = {"", "Ctrl-C kills the task.", "Example: moor batch run --mem 512 -- sh -c 'hostname; nproc'"})
+        footer = {
+            "",
+            "--output also takes a PATH: a file or directory to bring back. It can be repeated.",
+            "Ctrl-C kills the task.",
+            "Examples:",
+            "  moor batch run --workdir . --output model.pt -- python train.py",
+            "  moor batch run -it -- bash"
+        })
 public final class BatchRunVerb extends AskingVerb {
     /** Deletes the job if this process dies before it can. */
-    private static final int FORGET_AFTER_SECONDS = 3600;
+    private static final Duration FORGET_AFTER = Duration.ofHours(1);
+
+    /** How long a job with an ID stays, so that a retry finds it. */
+    private static final Duration NAMED_FORGET_AFTER = Duration.ofDays(1);
 
     private static final int SIGNAL_BASE = 128;
 
     @Parameters(arity = "1..*", paramLabel = "COMMAND", description = "program and arguments")
     private List<String> command = new ArrayList<>();
 
-    @Option(names = "--cpus", paramLabel = "N", description = "CPUs (default: ${DEFAULT-VALUE})")
-    private double cpus = 1;
+    @Mixin
+    private RunOptions options = new RunOptions();
 
-    @Option(names = "--mem", paramLabel = "MB", description = "memory (default: ${DEFAULT-VALUE})")
-    private int mem = 128;
+    @Option(names = "--workdir", paramLabel = "DIR", description = "upload this directory and run in it")
+    private Optional<Path> workdir = Optional.empty();
 
-    @Option(names = "--gpus", paramLabel = "N", description = "GPUs, or a share of one such as 0.5")
-    private double gpus;
+    @Option(names = "--overwrite", description = "let outputs replace local files")
+    private boolean overwrite;
 
-    @Option(names = "--image", paramLabel = "IMAGE", description = "run in this Docker image")
-    private Optional<String> image = Optional.empty();
+    @Option(names = {"-i", "--interactive"}, description = "pass standard input to the command")
+    private boolean interactive;
 
-    @Option(names = "--role", paramLabel = "ROLE", description = "run in this role")
-    private Optional<String> role = Optional.empty();
-
-    @Option(names = "--priority", paramLabel = "N", description = "start before the role's jobs with a lower priority")
-    private Optional<Integer> priority = Optional.empty();
-
-    @Option(names = "--revocable", description = "run on idle resources; an evicted command starts again")
-    private boolean revocable;
-
-    @Option(names = "--remote-regions", description = "also run outside the masters' region")
-    private boolean remoteRegions;
+    @Option(names = {"-t", "--tty"}, description = "run the command on a terminal")
+    private boolean tty;
 
     @Option(
-            names = "--interruptible",
-            description = "also run on interruptible machines; an interrupted command starts again")
-    private boolean interruptible;
+            names = "--port",
+            arity = "0..1",
+            fallbackValue = "0",
+            paramLabel = "LOCAL",
+            description = "give the task a port in $PORT, and forward this local port to it (default: any free one)")
+    private Optional<Integer> port = Optional.empty();
 
-    @Option(
-            names = {"-e", "--env"},
-            paramLabel = "NAME=VALUE",
-            description = "set an environment variable")
-    private Map<String, String> environment = new TreeMap<>();
+    @Option(names = "--id", paramLabel = "ID", description = "name the job and keep it for a day; the same command then joins it")
+    private Optional<String> id = Optional.empty();
 
-    @Option(names = "--time-limit", paramLabel = "SECONDS", description = "kill the task after this long")
-    private Optional<Integer> timeLimit = Optional.empty();
-
-    @Option(
-            names = "--unreachable-timeout",
-            paramLabel = "SECONDS",
-            description = "fail once the task's agent has been unreachable this long (default: ${DEFAULT-VALUE})")
-    private int unreachableTimeoutSeconds = 300;
-
-    @Option(
-            names = "--notify",
-            paramLabel = "URL",
-            description =
-                    "send a webhook when the command exits or waits too long; secret:NAME reads the URL from a secret")
-    private Optional<String> notifyUrl = Optional.empty();
-
-    @Option(names = "--notify-format", paramLabel = "FORMAT", description = "json (default) or slack")
-    private Optional<String> notifyFormat = Optional.empty();
-
+    private final List<String> outputs = new ArrayList<>();
     private int commandExitCode;
 
     public BatchRunVerb(Surroundings surroundings) {
@@ -92,30 +88,53 @@ public final class BatchRunVerb extends AskingVerb {
     }
 
     @Override
-    protected ExitCode run() throws InterruptedException {
+    protected boolean takeOutputPath(String path) {
+        outputs.add(path.replace(File.separatorChar, '/').replaceAll("^\\./|/$", ""));
+        return true;
+    }
 
+    @Override
+    protected ExitCode run() throws InterruptedException {
+        checkFlags();
         var jobs = new BatchJobs(master());
-        var job = new BatchJob(
-                jobs,
-                jobs.create(definition(), false)
-                        .orFail("Cannot submit the command.", "Fix the error above and retry.")
-                        .json());
-        var cancel = new Thread(() -> remove(job));
-        Runtime.getRuntime().addShutdownHook(cancel);
+        var copy = new OutputCopy(workdir.orElse(Path.of(".")), outputs, overwrite, this::warn);
+        if (id.isEmpty() || jobs.search(id.get()).isEmpty()) {
+            copy.checkFree();
+        }
+        var forward = port.map(PortForward::new);
         try {
-            job.submittedNeverFits().ifPresent(why -> {
-                throw FailedException.refused(
-                        "The command cannot be placed on any agent.", why, "Request fewer resources.");
-            });
-            commandExitCode = exitCode(new BatchTaskFollower(this, jobs, job.id()).follow());
-            return ExitCode.OK;
-        } finally {
-            try {
-                Runtime.getRuntime().removeShutdownHook(cancel);
-                remove(job);
-            } catch (IllegalStateException shuttingDown) {
-                cancel.join();
+            var job = submit(jobs);
+            var cancel = new Thread(() -> remove(job));
+            Runtime.getRuntime().addShutdownHook(cancel);
+            boolean keep = false;
+            try (var lease = new Lease(jobs, job.id(), hasLease())) {
+                job.submittedNeverFits().ifPresent(why -> {
+                    throw FailedException.refused("The command cannot be placed on any agent.", why, "Request fewer resources.");
+                });
+                keep = id.isPresent();
+                var follower = new BatchTaskFollower(this, jobs, job.id(), options.nodes());
+                var results = follow(follower, jobs.master(), forward);
+                boolean wasKept = keep;
+                keep = true; // If the copy fails, the job still has the outputs.
+                save(copy, follower.sandbox(results.getFirst()), job.id());
+                keep = wasKept;
+                return ExitCode.OK;
+            } finally {
+                finish(job, cancel, keep);
             }
+        } finally {
+            forward.ifPresent(PortForward::close);
+        }
+    }
+
+    private void finish(BatchJob job, Thread cancel, boolean keep) throws InterruptedException {
+        try {
+            Runtime.getRuntime().removeShutdownHook(cancel);
+            if (!keep) {
+                remove(job);
+            }
+        } catch (IllegalStateException shuttingDown) {
+            cancel.join();
         }
     }
 
@@ -124,42 +143,110 @@ public final class BatchRunVerb extends AskingVerb {
         return commandExitCode;
     }
 
-    private JsonNode definition() {
-        var json = Json.object()
-                .put("id", "run-" + UUID.randomUUID().toString().substring(0, 8))
-                .put(
-                        "command",
-                        command.stream()
-                                .map(word -> "'" + word.replace("'", "'\\''") + "'")
-                                .collect(Collectors.joining(" ", "exec ", "")))
-                .put("array", 1)
-                .put("cpus", cpus)
-                .put("mem", mem)
-                .put("gpus", gpus)
-                .put("unreachableTimeoutSeconds", unreachableTimeoutSeconds)
-                .put("forgetAfterSeconds", FORGET_AFTER_SECONDS);
-        image.ifPresent(name -> json.putObject("container").putObject("docker").put("image", name));
-        role.ifPresent(name -> json.put("role", name));
-        priority.ifPresent(value -> json.put("priority", value));
-        if (remoteRegions) {
-            json.put("remoteRegions", true);
-        }
-        if (interruptible) {
-            json.put("interruptible", true);
-        }
-        if (revocable) {
-            json.put("revocable", true);
-        }
-        timeLimit.ifPresent(seconds -> json.put("timeoutSeconds", seconds));
-        notifyUrl.ifPresent(url -> json.putObject("notify")
-                .put(url.startsWith("secret:") ? "secret" : "url", url.replaceFirst("^secret:", "")));
-        notifyFormat.ifPresent(format -> json.withObjectProperty("notify").put("format", format));
-        environment.forEach(json.putObject("env")::put);
-        return json;
+    private boolean hasSession() {
+        return interactive || tty;
     }
 
-    /** Follows the conventions of the shell, timeout(1) and docker run. */
-    private int exitCode(JsonNode result) {
+    private boolean hasLease() {
+        return hasSession() || port.isPresent();
+    }
+
+    private void checkFlags() {
+        var problem = outputs.stream()
+                .filter(path -> !TaskFiles.isValidPath(path) || path.contains("*"))
+                .findFirst()
+                .map("The output '%s' must be a relative path without '..' or wildcards."::formatted)
+                .or(() -> Optional.of("-i and -t cannot be combined with --nodes, --id, --attempts, --revocable or --interruptible.")
+                        .filter(any -> hasSession() && (options.nodes() > 1 || id.isPresent() || options.restarts())));
+        problem.ifPresent(why -> {
+            throw FailedException.usage("Invalid arguments for 'moor batch run'.", why, "Run 'moor batch run --help' for usage.");
+        });
+    }
+
+    private BatchJob submit(BatchJobs jobs) {
+        var json = options.job()
+                .put("id", id.orElseGet(() -> "run-" + UUID.randomUUID().toString().substring(0, 8)))
+                .put("command", hasSession() ? InteractiveRun.HOLDER : shellLine())
+                .put("forgetAfterSeconds", (id.isPresent() ? NAMED_FORGET_AFTER : FORGET_AFTER).toSeconds());
+        outputs.forEach(output -> json.withArrayProperty("outputs").add(output));
+        if (!outputs.isEmpty() && options.nodes() > 1) {
+            json.put("outputsFrom", 0);
+        }
+        port.ifPresent(local -> json.put("ports", 1));
+        if (hasLease()) {
+            json.put("leaseSeconds", Lease.DURATION.toSeconds());
+        }
+        workdir.map(directory -> new LocalBundle(this, jobs.master(), directory, outputs))
+                .ifPresent(bundle -> json.put("workdir", bundle.upload(options.role().orElseGet(bundle::defaultRole))));
+        var answer = id.isPresent() ? jobs.createOnce(json) : jobs.create(json, false);
+        var job = answer.orFail(
+                        "Cannot submit the command.",
+                        answer.conflict() && id.isPresent()
+                                ? "A retry needs the same flags and files. For a new run, use another --id."
+                                : "Fix the error above and retry.")
+                .json();
+        if (!job.path("created").asBoolean(true)) {
+            note("Job %s exists already; following it.".formatted(id.orElseThrow()));
+        }
+        return new BatchJob(jobs, job);
+    }
+
+    private String shellLine() {
+        return command.stream()
+                .map(word -> "'" + word.replace("'", "'\\''") + "'")
+                .collect(Collectors.joining(" ", "exec ", ""));
+    }
+
+    /** Waits for the job, sets the exit code, and returns the result of each task. */
+    private List<JsonNode> follow(BatchTaskFollower follower, MasterClient master, Optional<PortForward> forward)
+            throws InterruptedException {
+        var running = hasLease() ? follower.awaitRunning() : Optional.<TaskKey>empty();
+        running.ifPresent(task -> forward.ifPresent(local -> {
+            // Fails now, and not at the first connection, if the caller may not reach the port.
+            int remote = PortForward.request(master, task, "PORT0").port();
+            local.start(master, follower::firstTask, "PORT0", failure -> warn(failure.why()));
+            note("Forwarding %s to port %d of %s.".formatted(local.address(), remote, task.taskId().value()));
+        }));
+        if (hasSession() && running.isPresent()) {
+            var words = outputs.isEmpty() ? command : InteractiveRun.inSandbox(command);
+            new InteractiveRun(this, master, follower).run(new ExecSession(words, Map.of(), interactive, tty));
+        }
+        var results = follower.follow();
+        commandExitCode = exitCode(results);
+        return results;
+    }
+
+    /** A failed task saves the outputs that exist, which may be none. */
+    private void save(OutputCopy copy, Optional<Sandbox> sandbox, String jobId) {
+        if (outputs.isEmpty() || sandbox.isEmpty()) {
+            return;
+        }
+        var remedy = "Get them with 'moor batch outputs %s 0 > outputs.tar'.".formatted(jobId);
+        try {
+            if (commandExitCode != 0 && !sandbox.get().exists(TaskFiles.ARCHIVE)) {
+                return;
+            }
+            try (var archive = sandbox.get().open(TaskFiles.ARCHIVE, 0, false)) {
+                note("Saved %s.".formatted(String.join(", ", copy.copy(archive))));
+            }
+        } catch (IOException | InvalidPathException e) {
+            throw FailedException.refused("Cannot save the outputs.", "The copy failed: %s.".formatted(e.getMessage()), remedy);
+        } catch (FailedException e) {
+            throw FailedException.refused("Cannot save the outputs.", e.why(), remedy);
+        }
+    }
+
+    /** Standard output belongs to the command. */
+    private void note(String line) {
+        surroundings().err().println(printable(line));
+    }
+
+    /** Follows the conventions of the shell, timeout(1) and docker run. In a gang, the member that failed first decides. */
+    private int exitCode(List<JsonNode> results) {
+        var result = results.stream()
+                .filter(one -> one.has("outcome"))
+                .min(Comparator.comparing(one -> one.path("outcome").asText().equals("killed")))
+                .orElse(results.getFirst());
         if (result.has("exitCode")) {
             return result.path("exitCode").asInt();
         }

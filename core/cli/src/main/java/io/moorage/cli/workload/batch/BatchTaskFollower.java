@@ -1,72 +1,139 @@
 package io.moorage.cli.workload.batch;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import io.moorage.cli.client.FailedException;
-import io.moorage.cli.client.Outage;
 import io.moorage.cli.command.Verb;
-import io.moorage.cli.explain.causes.Causes;
-import io.moorage.cli.tasks.client.RemoteFile;
-import io.moorage.cli.tasks.client.Sandbox;
-import io.moorage.endpoints.TrimNotice;
-import java.io.PrintStream;
+import io.moorage.api.TaskKey;
+import io.moorage.api.TaskId;
+import io.moorage.cli.client.Outage;
+import java.util.Optional;
+import java.util.List;
+import com.fasterxml.jackson.databind.JsonNode;
+import io.moorage.cli.client.Json;
+import java.util.stream.IntStream;
+import io.moorage.api.FrameworkId;
+import io.moorage.cli.client.FailedException;
 import java.time.Duration;
-import java.util.HashMap;
-import java.util.Map;
+import io.moorage.cli.explain.causes.Causes;
+import java.util.ArrayList;
+import io.moorage.cli.tasks.client.Sandbox;
 
-/** Copies the output of a job's only task until it finishes. It polls by offset, so a failover repeats and drops nothing. */
+/**
+ * Copies the output of a job's only task, or of a gang's members, until the job finishes. It polls by offset, so a failover repeats
+ * and drops nothing.
+ */
 final class BatchTaskFollower {
     private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
     private static final Duration OUTAGE_MAX = Duration.ofMinutes(5);
     private static final int POLLS_BEFORE_EXPLAINING = 50;
+    private static final int POLLS_FOR_AN_END = 20;
+
     /** After a failover, the result can be known before the agent has reconnected. */
     private static final int FINAL_READS_MAX = 300;
 
     private final Verb verb;
     private final BatchJobs jobs;
     private final String id;
-    private final Map<String, Long> offsets = new HashMap<>();
+    private final Outage outage;
+    private final List<TaskOutput> members;
+    private volatile String frameworkId = "";
+    private volatile JsonNode first = Json.object();
 
-    BatchTaskFollower(Verb verb, BatchJobs jobs, String id) {
+    BatchTaskFollower(Verb verb, BatchJobs jobs, String id, int tasks) {
         this.verb = verb;
         this.jobs = jobs;
         this.id = id;
+        outage = new Outage(jobs.master(), OUTAGE_MAX, line -> verb.warn(line.strip()));
+        members = IntStream.range(0, tasks)
+                .mapToObj(rank -> new TaskOutput(verb.surroundings(), tasks == 1 ? "" : "[" + rank + "] "))
+                .toList();
     }
 
-    /** Returns the task's result. */
-    JsonNode follow() throws InterruptedException {
-        var master = jobs.master();
-        var outage = new Outage(master, OUTAGE_MAX, line -> verb.warn(line.strip()));
-        var frameworkId = "";
+    /** Returns the latest attempt of the first task. Thread-safe. */
+    TaskKey firstTask() {
+        return new TaskKey(new FrameworkId(frameworkId), new TaskId(first.path("taskId").asText()));
+    }
+
+    Optional<Sandbox> sandbox(JsonNode result) {
+        return Optional.of(result).filter(one -> one.has("taskId")).map(one -> Sandbox.of(jobs.master(), frameworkId, one));
+    }
+
+    /** Waits until the first task runs, and returns it; empty if it has ended by then. */
+    Optional<TaskKey> awaitRunning() throws InterruptedException {
+        for (int polls = 1; !isFinal(poll().getFirst()); polls++) {
+            if (first.path("started").asBoolean()) {
+                return Optional.of(firstTask());
+            }
+            if (polls == POLLS_BEFORE_EXPLAINING) {
+                explain();
+            }
+            Thread.sleep(POLL_INTERVAL);
+        }
+        return Optional.empty();
+    }
+
+    /** Returns whether the first task has its result within two seconds. */
+    boolean endsSoon() throws InterruptedException {
+        for (int polls = 0; polls < POLLS_FOR_AN_END && !isFinal(poll().getFirst()); polls++) {
+            Thread.sleep(POLL_INTERVAL);
+        }
+        return isFinal(first);
+    }
+
+    /** Returns the result of each task. */
+    List<JsonNode> follow() throws InterruptedException {
         int unreadable = 0;
         int finalReads = 0;
         while (true) {
-            var result = outage.bridge(() -> jobs.resultFrom(id, 0));
-            frameworkId = frameworkId.isEmpty() ? outage.bridge(jobs::frameworkId) : frameworkId;
-            boolean copied = result.has("taskId") && copy(Sandbox.of(master, frameworkId, result));
-            if (result.has("exitCode") ? copied || ++finalReads == FINAL_READS_MAX : result.has("outcome")) {
-                if (!copied) {
-                    verb.warn("Cannot read the task's output from its agent.");
-                    jobs.get(id).lastFailures().stream().limit(1).forEach(verb::warn);
-                }
-                return result;
+            var results = poll();
+            var unread = copy(results);
+            if (results.stream().allMatch(BatchTaskFollower::isFinal)
+                    && (unread.stream().noneMatch(result -> result.has("exitCode")) || ++finalReads == FINAL_READS_MAX)) {
+                report(results, unread);
+                return results;
             }
-            unreadable = copied ? 0 : unreadable + 1;
+            unreadable = unread.isEmpty() ? 0 : unreadable + 1;
             if (unreadable == POLLS_BEFORE_EXPLAINING) {
-                Causes.of(master, "batch", id)
-                        .before(outage.bridge(() -> jobs.get(id)).why())
-                        .forEach(verb::warn);
+                explain();
             }
             Thread.sleep(POLL_INTERVAL);
         }
     }
 
-    /** Returns false if the sandbox does not exist yet or its agent is disconnected. */
-    private boolean copy(Sandbox sandbox) {
-        try {
-            copy(sandbox, "stdout", verb.surroundings().out());
-            copy(sandbox, "stderr", verb.surroundings().err());
-        } catch (FailedException unavailable) {
-            return false;
+    private void report(List<JsonNode> results, List<JsonNode> unread) {
+        members.forEach(TaskOutput::finish);
+        if (!unread.isEmpty()) {
+            verb.warn("Cannot read the task's output from its agent.");
+        }
+        if (results.stream().anyMatch(result -> result.has("outcome"))) {
+            // An exit code says all, unless the agent set it because an output is missing.
+            jobs.get(id).lastFailures().stream()
+                    .filter(failure -> !unread.isEmpty() || failure.contains("outputs cannot be saved"))
+                    .limit(1)
+                    .forEach(verb::warn);
+        }
+    }
+
+    private List<JsonNode> poll() {
+        var results = outage.bridge(() -> jobs.firstResults(id, members.size()));
+        frameworkId = frameworkId.isEmpty() ? outage.bridge(jobs::frameworkId) : frameworkId;
+        first = results.getFirst();
+        return results;
+    }
+
+    private static boolean isFinal(JsonNode result) {
+        return result.has("exitCode") || result.has("outcome");
+    }
+
+    private void explain() {
+        Causes.of(jobs.master(), "batch", id).before(outage.bridge(() -> jobs.get(id)).why()).forEach(verb::warn);
+    }
+
+    /** Returns the tasks whose sandbox does not exist yet, or whose agent is disconnected. */
+    private List<JsonNode> copy(List<JsonNode> results) {
+        var unread = new ArrayList<JsonNode>();
+        for (int rank = 0; rank < results.size(); rank++) {
+            if (!sandbox(results.get(rank)).map(members.get(rank)::copy).orElse(false)) {
+                unread.add(results.get(rank));
+            }
         }
         if (verb.surroundings().out().checkError()) {
             throw FailedException.refused(
@@ -74,20 +141,6 @@ final class BatchTaskFollower {
                     "Standard output was closed.",
                     "Read all of the output to let the command finish.");
         }
-        return true;
-    }
-
-    private void copy(Sandbox sandbox, String file, PrintStream out) {
-        var key = sandbox.taskId() + "/" + file;
-        long offset = offsets.getOrDefault(key, 0L);
-        for (long end = Long.MAX_VALUE; offset < end; ) {
-            var part = sandbox.file(file).read(offset, RemoteFile.PART_BYTES);
-            out.writeBytes(TrimNotice.of(part.offset() - offset, offset > 0));
-            out.writeBytes(part.data().toBytes());
-            out.flush();
-            offset = part.offset() + part.data().length();
-            offsets.put(key, offset);
-            end = part.data().length() == 0 ? offset : Math.min(end, part.size());
-        }
+        return unread;
     }
 }

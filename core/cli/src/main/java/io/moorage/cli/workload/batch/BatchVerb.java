@@ -85,6 +85,9 @@ public final class BatchVerb extends AskingVerb {
     @Option(names = "--stderr", description = "show stderr instead of stdout")
     private boolean stderr;
 
+    @Option(names = "--id", paramLabel = "ID", description = "the ID of a dispatched run; repeating it starts no second run")
+    private Optional<String> runId = Optional.empty();
+
     @Option(names = "--detach", description = "dispatch and return without waiting")
     private boolean detach;
 
@@ -132,8 +135,8 @@ public final class BatchVerb extends AskingVerb {
     }
 
     private void dispatch(BatchJobs jobs) throws InterruptedException {
-        var job = new BatchJob(jobs, new StoredDefinitions(master()).run(id(), arguments));
-        say("Created %s: %s.".formatted(job.id(), Words.count(job.count("tasks"), "task")));
+        var job = new BatchJob(jobs, new StoredDefinitions(master()).run(id(), arguments, runId));
+        say("%s %s: %s.".formatted(job.json().path("created").asBoolean(true) ? "Created" : "Already dispatched", job.id(), Words.count(job.count("tasks"), "task")));
         answer(job.follow(this, detach, Duration.ofSeconds(timeoutSeconds)));
     }
 
@@ -231,7 +234,7 @@ public final class BatchVerb extends AskingVerb {
         if (action == Action.outputs && jobs.get(id()).json().path("outputs").isEmpty()) {
             throw FailedException.refused(
                     "Cannot copy the outputs of '%s'.".formatted(id()),
-                    "The job declares no outputs. Only the steps of a workflow have the field 'outputs'.",
+                    "The job declares no outputs.",
                     "List the task's files with 'moor files %s'.".formatted(sandbox.taskId()));
         }
         sandbox.copy(file, surroundings().out());

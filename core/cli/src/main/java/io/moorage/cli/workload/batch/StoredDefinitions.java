@@ -39,8 +39,9 @@ record StoredDefinitions(MasterClient master) {
     }
 
     /** Starts a run with arguments of the form {@code NAME=VALUE}, and returns its job. */
-    JsonNode run(String id, List<String> arguments) {
+    JsonNode run(String id, List<String> arguments, Optional<String> runId) {
         var request = Json.object();
+        runId.ifPresent(given -> request.put("id", given));
         var values = request.putObject("parameters");
         for (var argument : arguments) {
             var parts = argument.split("=", 2);

@@ -1,5 +1,6 @@
 package io.moorage.cli.workload.definition;
 
+import io.moorage.workload.spec.CommonFields;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.moorage.cli.client.Json;
@@ -54,6 +55,23 @@ public record Definition(Kind kind, ObjectNode json, String file, SourceMap sour
         return json.path("kind").isTextual();
     }
 
+    /** Returns whether the definition goes to the native API. Marathon's and Chronos' routes ignore {@link CommonFields}. */
+    public boolean readsCommonFields() {
+        return namesKind() || kind == Kind.BATCH;
+    }
+
+    /** Returns the definition without {@code kind}, in the spelling of the {@code stored} one. */
+    public ObjectNode inStoredSpelling(JsonNode stored) {
+        ObjectNode given = json.deepCopy().without("kind");
+        return switch (kind) {
+            case SERVICE -> CommonFields.toMarathon(given, stored);
+            case POD -> CommonFields.toMarathonPod(given);
+            case CRON -> CommonFields.toChronos(given);
+            case BATCH -> CommonFields.toBatch(given);
+            case OTHER -> given;
+        };
+    }
+
     /** Returns whether this is a batch definition that is stored, and run later by name. */
     public boolean isStored() {
         return kind == Kind.BATCH && json.has("parameters");
@@ -88,6 +106,6 @@ public record Definition(Kind kind, ObjectNode json, String file, SourceMap sour
     }
 
     private String idField() {
-        return kind == Kind.CRON ? "name" : "id";
+        return kind == Kind.CRON && (json.has("name") || !namesKind()) ? "name" : "id";
     }
 }

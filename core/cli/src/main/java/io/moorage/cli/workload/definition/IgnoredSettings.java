@@ -1,5 +1,6 @@
 package io.moorage.cli.workload.definition;
 
+import java.util.List;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.moorage.api.SecretRules;
 import java.time.Duration;
@@ -26,6 +27,15 @@ final class IgnoredSettings {
                             "a list of roles or \"*\"",
                             value -> value.isArray() || value.asText().equals("*"))));
 
+    /** The fields that need a {@code kind}, each with the older fields that take precedence over it. */
+    private static final Map<Definition.Kind, Map<String, List<String>>> OLDER_SPELLINGS = Map.of(
+            Definition.Kind.SERVICE,
+            Map.of("command", List.of("/cmd", "/args"), "image", List.of("/container/docker/image"), "workdir", List.of()),
+            Definition.Kind.POD,
+            Map.of("workdir", List.of()),
+            Definition.Kind.CRON,
+            Map.of("env", List.of(), "id", List.of("/name"), "image", List.of("/container/image"), "workdir", List.of()));
+
     private record Shape(String name, Predicate<JsonNode> test) {}
 
     private IgnoredSettings() {}
@@ -46,6 +56,7 @@ final class IgnoredSettings {
                         "'%s' is ignored, because it is not %s.".formatted(field, shape.name()));
             }
         });
+        reportCommonFields(definition, warnings);
         if (definition.kind() != Definition.Kind.CRON) {
             return;
         }
@@ -71,6 +82,23 @@ final class IgnoredSettings {
                     source.line(container, "network"),
                     "Network USER is ignored without a 'networkName'. The job uses Docker's bridge, or the host's network with type MESOS.");
         }
+    }
+
+    private static void reportCommonFields(Definition definition, BiConsumer<Integer, String> warnings) {
+        var json = definition.json();
+        OLDER_SPELLINGS.getOrDefault(definition.kind(), Map.of()).entrySet().stream()
+                .filter(field -> json.hasNonNull(field.getKey()))
+                .sorted(Map.Entry.comparingByKey())
+                .forEach(field -> {
+                    int line = definition.source().line(json, field.getKey());
+                    var older = field.getValue().stream().filter(pointer -> !json.at(pointer).isMissingNode()).findFirst();
+                    if (!definition.namesKind()) {
+                        warnings.accept(line, "'%s' is ignored, because the definition has no 'kind'. Add 'kind: %s'%s."
+                                .formatted(field.getKey(), definition.kindName(), definition.kind() == Definition.Kind.SERVICE ? ", or 'kind: batch' to run it once" : ""));
+                    } else if (older.isPresent()) {
+                        warnings.accept(line, "'%s' is ignored, because '%s' is set.".formatted(field.getKey(), older.get().substring(1).replace('/', '.')));
+                    }
+                });
     }
 
     private static boolean isNotify(JsonNode value) {

@@ -1,5 +1,6 @@
 package io.moorage.cli.workload.kind;
 
+import com.fasterxml.jackson.databind.node.TextNode;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.moorage.cli.client.Json;
@@ -22,8 +23,13 @@ public final class FieldDiff {
             return before.isEmpty() ? "+" : after.isEmpty() ? "-" : "~";
         }
 
-        /** Returns the change as a line of text. */
+        /** Returns the change as a line, or as the changed lines of a longer text. */
         public String line() {
+            var texts = Stream.of(before, after).map(side -> side.orElse(TextNode.valueOf(""))).toList();
+            if (texts.stream().allMatch(JsonNode::isTextual) && texts.stream().anyMatch(text -> text.asText().strip().contains("\n"))) {
+                return LineDiff.of(texts.getFirst().asText(), texts.getLast().asText()).stream()
+                        .collect(Collectors.joining("\n      ", "  %s %s:\n      ".formatted(sign(), path), ""));
+            }
             return "  %s %s: %s"
                     .formatted(
                             sign(),

@@ -89,7 +89,7 @@ public record KindClient(MasterClient master, String name, String plugin, String
                 "List the workloads with 'moor ps'."));
     }
 
-    Answer submit(JsonNode definition, boolean dryRun, boolean force, boolean replace) {
+    public Answer submit(JsonNode definition, boolean dryRun, boolean force, boolean replace) {
         return master.post(
                 path("") + "?dryRun=%b&force=%b&replace=%b".formatted(dryRun, force, replace), Optional.of(definition));
     }

@@ -56,9 +56,8 @@ public final class KindRun implements Submission {
             verb.warn("'%s' was not validated: it depends on a job that does not exist yet.".formatted(id));
         }
         var current = kind.find(id);
-        var diff = FieldDiff.between(
-                current.map(found -> found.json().path("definition")).orElse(Json.object()),
-                definition.json().deepCopy().without("kind"));
+        var stored = current.map(found -> found.json().path("definition")).orElse(Json.object());
+        var diff = FieldDiff.between(stored, definition.inStoredSpelling(request.replace() ? Json.object() : stored));
         var json = Json.object()
                 .put("kind", kind.name())
                 .put("id", id)

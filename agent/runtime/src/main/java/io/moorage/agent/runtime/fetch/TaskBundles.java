@@ -1,0 +1,153 @@
+package io.moorage.agent.runtime.fetch;
+
+import java.io.EOFException;
+import io.moorage.api.Role;
+import java.nio.file.Path;
+import java.util.Optional;
+import java.util.Map;
+import java.util.List;
+import java.util.Iterator;
+import java.io.InterruptedIOException;
+import java.io.InputStream;
+import java.io.IOException;
+import io.moorage.agent.runtime.HostUser;
+import java.nio.file.Files;
+import io.moorage.api.FetchUri;
+import java.util.concurrent.CompletableFuture;
+import java.io.ByteArrayInputStream;
+import io.moorage.api.bundle.BundleManifest;
+import io.moorage.api.bundle.BundleEntry;
+import java.io.BufferedOutputStream;
+import java.io.BufferedInputStream;
+import java.util.ArrayList;
+
+/** Extracts the bundles of a starting task into its sandbox. Their manifests and parts go through the fetcher cache. Blocks. */
+public final class TaskBundles {
+    private static final String EXTRACT =
+            "mkdir -p \"$0\" && exec tar -xmf - -C \"$0\" --no-same-owner --no-same-permissions";
+    private static final int BUFFER_BYTES = 64 * 1024;
+
+    /** The provider of manifests and parts. */
+    public interface Source {
+        /** Returns a whole object. {@code partBytes} is absent for a manifest. */
+        byte[] read(Role role, String sha256, Optional<Integer> partBytes) throws IOException, InterruptedException;
+    }
+
+    private final CompletableFuture<Source> source = new CompletableFuture<>();
+    private final FetchCache cache;
+
+    TaskBundles(FetchCache cache) {
+        this.cache = cache;
+    }
+
+    public void connect(Source connected) {
+        source.complete(connected);
+    }
+
+    /** Extracts the bundle that the URI names, as the user. */
+    void extract(FetchUri uri, Role role, Path sandbox, Optional<HostUser> user)
+            throws IOException, InterruptedException {
+        var directory = uri.outputFile();
+        if (directory.filter(path -> !BundleEntry.isInside(path) || BundleEntry.isReserved(path)).isPresent()) {
+            throw new IOException("its destination must be a directory inside the sandbox");
+        }
+        BundleManifest manifest;
+        try (var in = open(role, BundleManifest.digestOf(uri.bundle().orElseThrow()), Optional.empty())) {
+            manifest = BundleManifest.decode(in.readAllBytes());
+        }
+        try (var content = new Parts(role, manifest.parts().iterator());
+                var tar = new TarProcess(sandbox, user, List.of("/bin/sh", "-c", EXTRACT, "./" + directory.orElse("")))) {
+            try (var out = new BufferedOutputStream(tar.process().getOutputStream(), BUFFER_BYTES)) {
+                new BundleArchive(directory.isEmpty()).convert(new BufferedInputStream(content, BUFFER_BYTES), out);
+            } catch (IOException e) {
+                if (content.failed || e instanceof EOFException) {
+                    throw e;
+                }
+                tar.awaitSuccess(); // Tar has closed the pipe, and its exit status has the cause.
+                throw e;
+            }
+            tar.awaitSuccess();
+        }
+    }
+
+    private InputStream open(Role role, String sha256, Optional<Integer> partBytes)
+            throws IOException, InterruptedException {
+        var object = new StoredObject(source.join(), role, sha256, partBytes);
+        var scope = new CacheScope("role " + role.value(), List.of(partBytes.isEmpty() ? "manifest" : "part"));
+        // An open file stays readable if the cache evicts it.
+        var opened = new ArrayList<InputStream>();
+        cache.fetch(new CacheEntries.Key(scope, sha256), object, file -> opened.add(Files.newInputStream(file)));
+        return opened.isEmpty() ? new ByteArrayInputStream(object.download()) : opened.getFirst();
+    }
+
+    private record StoredObject(Source source, Role role, String sha256, Optional<Integer> partBytes)
+            implements FetchSource {
+        byte[] download() throws IOException, InterruptedException {
+            var content = source.read(role, sha256, partBytes);
+            if (!BundleManifest.digest(content).equals(sha256)) {
+                throw new IOException("object '%s' is damaged in the masters' store".formatted(sha256));
+            }
+            return content;
+        }
+
+        @Override
+        public void fetchTo(SandboxWriter writer, Path target) throws IOException, InterruptedException {
+            writer.write(new ByteArrayInputStream(download()), target);
+        }
+
+        @Override
+        public void fill(Slot slot) throws IOException, InterruptedException {
+            var content = download();
+            try (var out = slot.open(content.length, Map.of("sha256", sha256))) {
+                out.write(content);
+            }
+        }
+    }
+
+    /** The concatenation of a bundle's parts, each of which is fetched when it is needed. */
+    private final class Parts extends InputStream {
+        private final Role role;
+        private final Iterator<BundleManifest.Part> remaining;
+        private InputStream current = InputStream.nullInputStream();
+        private boolean failed;
+
+        Parts(Role role, Iterator<BundleManifest.Part> remaining) {
+            this.role = role;
+            this.remaining = remaining;
+        }
+
+        @Override
+        public int read() throws IOException {
+            var one = new byte[1];
+            return read(one, 0, 1) < 0 ? -1 : Byte.toUnsignedInt(one[0]);
+        }
+
+        @Override
+        public int read(byte[] buffer, int offset, int length) throws IOException {
+            int count = current.read(buffer, offset, length);
+            while (count < 0 && remaining.hasNext()) {
+                openNext();
+                count = current.read(buffer, offset, length);
+            }
+            return count;
+        }
+
+        private void openNext() throws IOException {
+            current.close();
+            var part = remaining.next();
+            failed = true;
+            try {
+                current = open(role, part.sha256(), Optional.of(part.size()));
+            } catch (InterruptedException killed) {
+                Thread.currentThread().interrupt();
+                throw new InterruptedIOException();
+            }
+            failed = false;
+        }
+
+        @Override
+        public void close() throws IOException {
+            current.close();
+        }
+    }
+}

@@ -1,0 +1,101 @@
+package io.moorage.api.bundle;
+
+import java.util.stream.Stream;
+import java.nio.charset.StandardCharsets;
+import java.util.Optional;
+import java.util.List;
+import java.io.IOException;
+import io.moorage.api.Experimental;
+import java.io.DataInputStream;
+import java.nio.ByteBuffer;
+
+/**
+ * The header of one entry of a bundle: a type byte, the path's length in 2 bytes, the path in UTF-8, and the content's length
+ * in 8 bytes. Numbers are big-endian. The content follows, which for a link is its target.
+ *
+ * @param path relative to the bundle, with forward slashes
+ * @since 0.4
+ */
+@Experimental(since = "0.4")
+public record BundleEntry(Type type, String path, long size) {
+    public static final int ENTRIES_MAX = 200_000;
+    public static final int LINKS_MAX = 10_000;
+    public static final int PATH_BYTES_MAX = 1_024;
+
+    /** The type of an entry. */
+    @Experimental(since = "0.4")
+    public enum Type {
+        DIRECTORY('d'),
+        FILE('f'),
+        EXECUTABLE('x'),
+        LINK('l');
+
+        private final char code;
+
+        Type(char code) {
+            this.code = code;
+        }
+    }
+
+    public BundleEntry {
+        if (!isInside(path)) {
+            throw new IllegalArgumentException("the path '%.200s' is not inside the bundle".formatted(path));
+        }
+        if (path.getBytes(StandardCharsets.UTF_8).length > PATH_BYTES_MAX) {
+            throw new IllegalArgumentException("the path '%.200s' exceeds %d bytes".formatted(path, PATH_BYTES_MAX));
+        }
+        if (size < 0 || (type == Type.DIRECTORY && size > 0) || (type == Type.LINK && size > PATH_BYTES_MAX)) {
+            throw new IllegalArgumentException("'%.200s' cannot have %d bytes".formatted(path, size));
+        }
+    }
+
+    public byte[] encode() {
+        var name = path.getBytes(StandardCharsets.UTF_8);
+        return ByteBuffer.allocate(1 + Short.BYTES + name.length + Long.BYTES)
+                .put((byte) type.code)
+                .putShort((short) name.length)
+                .put(name)
+                .putLong(size)
+                .array();
+    }
+
+    /** Reads the next header; empty at the end of the bundle. Throws an {@link IllegalArgumentException} if it is invalid. */
+    public static Optional<BundleEntry> read(DataInputStream in) throws IOException {
+        int code = in.read();
+        if (code < 0) {
+            return Optional.empty();
+        }
+        var type = Stream.of(Type.values())
+                .filter(one -> one.code == code)
+                .findFirst()
+                .orElseThrow(() -> new IllegalArgumentException("an entry has the unknown type " + code));
+        var path = new String(in.readNBytes(in.readUnsignedShort()), StandardCharsets.UTF_8);
+        return Optional.of(new BundleEntry(type, path, in.readLong()));
+    }
+
+    /** Returns whether a path is relative and normalized. */
+    public static boolean isInside(String path) {
+        return path.indexOf('\0') < 0
+                && Stream.of(path.split("/", -1))
+                        .noneMatch(name -> name.isEmpty() || name.equals(".") || name.equals(".."));
+    }
+
+    /** Returns whether a path belongs to the agent: the logs and Moorage's own files at the top of a sandbox. */
+    public static boolean isReserved(String path) {
+        var top = path.split("/", 2)[0];
+        return top.equals("stdout") || top.equals("stderr") || top.startsWith(".moorage-");
+    }
+
+    /**
+     * Returns whether a link stays inside the tree. The target may go up only at its start, because after a name that is another
+     * link, {@code ..} could lead anywhere. The link's own parents must not be links.
+     */
+    public static boolean staysInside(String link, String target) {
+        var names = List.of(target.split("/", -1));
+        int up = (int) names.stream().takeWhile(".."::equals).count();
+        return up <= link.chars().filter(character -> character == '/').count()
+                && (up == names.size()
+                        || target.equals(".")
+                        || isInside(String.join("/", names.subList(up, names.size()))));
+    }
+}

@@ -1,0 +1,46 @@
+package io.moorage.cli.workdir;
+
+import io.moorage.cli.text.Table;
+import io.moorage.cli.client.Surroundings;
+import java.util.Optional;
+import io.moorage.cli.client.ExitCode;
+import io.moorage.protocol.api.BundleApi;
+import io.moorage.cli.command.AskingVerb;
+import io.moorage.cli.client.ApiRequest;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+
+@Command(
+        name = "bundles",
+        description = "List the directories that were uploaded for 'workdir', and the use of their quota.",
+        footer = {"", "A bundle that is not in use is deleted after a day, or sooner if its tenant needs the room."})
+public final class BundlesVerb extends AskingVerb {
+    @Option(names = "--remove", paramLabel = "ID", description = "delete a bundle that is not in use")
+    private Optional<String> removed = Optional.empty();
+
+    public BundlesVerb(Surroundings surroundings) {
+        super(surroundings);
+    }
+
+    @Override
+    protected ExitCode run() {
+        if (removed.isPresent()) {
+            call(
+                    ApiRequest.of(BundleApi.REMOVE_BUNDLE, removed.get()).takingMinutes(),
+                    "Cannot remove bundle '%s'.".formatted(removed.get()),
+                    "List the bundles with 'moor bundles'. Remove the workload that uses one first.");
+            say("Removed %s.".formatted(removed.get()));
+            return ExitCode.OK;
+        }
+        var list = call(
+                ApiRequest.of(BundleApi.LIST_BUNDLES).takingMinutes(),
+                "Cannot list the bundles.",
+                "Run 'moor doctor' to diagnose the problem.");
+        var table = new Table("BUNDLE", "ROLE", "SIZE", "IN USE");
+        list.bundles().forEach(bundle -> table.row(bundle.id(), bundle.role(), LocalBundle.size(bundle.bytes()), bundle.inUse() ? "yes" : "no"));
+        say(table.isEmpty() ? "No bundles. Upload one with 'moor batch run --workdir . -- COMMAND'.\n" : table);
+        list.roles().forEach(role -> say("Role %s uses %s; the quota is %s."
+                .formatted(role.role(), LocalBundle.size(role.bytes()), LocalBundle.size(list.quotaBytes()))));
+        return ExitCode.OK;
+    }
+}

@@ -1,0 +1,73 @@
+package io.moorage.cli.workdir;
+
+import java.nio.file.StandardCopyOption;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.Objects;
+import java.util.Map;
+import java.util.List;
+import java.io.IOException;
+import java.util.HashMap;
+import java.nio.file.Files;
+import java.util.concurrent.ConcurrentHashMap;
+import io.moorage.api.bundle.BundleManifest;
+import java.util.ArrayList;
+
+/** The parts of a directory's segments at its last upload, so that unchanged files are not read again. Losing it costs only time. */
+final class DigestCache {
+    private final Path file;
+    private final Map<String, List<BundleManifest.Part>> stored = new HashMap<>();
+    private final Map<String, List<BundleManifest.Part>> current = new ConcurrentHashMap<>();
+
+    DigestCache(Path moorHome, Path directory) {
+        var name = BundleManifest.digest(directory.toAbsolutePath().normalize().toString().getBytes(StandardCharsets.UTF_8));
+        file = moorHome.resolve("workdirs").resolve(name);
+        try {
+            for (var line : Files.readAllLines(file)) {
+                var words = line.split(" ", -1);
+                stored.computeIfAbsent(words[0], version -> new ArrayList<>())
+                        .add(new BundleManifest.Part(words[1], Integer.parseInt(words[2])));
+            }
+        } catch (IOException | RuntimeException missingOrDamaged) {
+            stored.clear();
+        }
+    }
+
+    /** Returns a segment's parts, and reads its files unless they are known. Thread-safe. */
+    List<BundleManifest.Part> partsOf(Segment segment) throws IOException {
+        var version = segment.version();
+        var parts = new ArrayList<>(version.map(stored::get).orElse(List.of()));
+        long bytes = segment.entries().stream().mapToLong(LocalEntry::bytes).sum();
+        if (parts.stream().mapToLong(BundleManifest.Part::size).sum() != bytes) {
+            parts.clear();
+            segment.read(content -> parts.add(BundleManifest.Part.of(content)));
+        }
+        version.ifPresent(key -> current.put(key, parts));
+        return parts;
+    }
+
+    /** Keeps the segments that {@link #partsOf} has seen. */
+    void save() {
+        if (!current.equals(stored)) {
+            var text = new StringBuilder();
+            current.forEach((version, parts) ->
+                    parts.forEach(part -> text.append(version + " " + part.sha256() + " " + part.size() + "\n")));
+            write(text);
+        }
+    }
+
+    /** Forgets everything, because a file's content differs from what is known of it. */
+    void clear() {
+        write("");
+    }
+
+    private void write(CharSequence text) {
+        try {
+            var directory = Files.createDirectories(Objects.requireNonNull(file.getParent()));
+            var next = Files.writeString(Files.createTempFile(directory, "next", ""), text);
+            Files.move(next, file, StandardCopyOption.ATOMIC_MOVE);
+        } catch (IOException readOnlyHome) {
+            // The next upload reads all files again.
+        }
+    }
+}

@@ -1,0 +1,167 @@
+package io.moorage.cli.workdir;
+
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.Optional;
+import java.util.Objects;
+import java.util.Map;
+import java.util.List;
+import java.nio.file.LinkOption;
+import java.time.Instant;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.attribute.FileTime;
+import java.time.Duration;
+import java.util.function.Consumer;
+import java.util.Comparator;
+import io.moorage.api.bundle.BundleEntry;
+import java.nio.file.attribute.BasicFileAttributes;
+import java.util.ArrayList;
+import java.io.File;
+
+/** Lists what a directory's bundle contains, in a fixed order. It follows no link. */
+final class DirectoryScan {
+    private static final String GIT = ".git";
+    private static final List<String> IGNORE_FILES = List.of(".gitignore", ".moorignore");
+
+    /** The time stamps of some file systems are this coarse, so a newer file could change again without a trace. */
+    private static final Duration TIME_RESOLUTION = Duration.ofSeconds(2);
+
+    private final List<LocalEntry> entries = new ArrayList<>();
+    private final List<IgnoreRule> rules = new ArrayList<>();
+    private final Instant settledBefore = Instant.now().minus(TIME_RESOLUTION);
+    private final Path root;
+    private final Consumer<String> warnings;
+    private final boolean unix;
+
+    /** The root as rules see it: relative to its git repository, with a final slash. */
+    private String prefix = "";
+
+    private int links;
+
+    private DirectoryScan(Path root, Consumer<String> warnings) {
+        this.root = root;
+        this.warnings = warnings;
+        unix = root.getFileSystem().supportedFileAttributeViews().contains("unix");
+    }
+
+    /** Lists a directory, without the {@code omitted} paths unless an ignore file includes them again. */
+    static List<LocalEntry> of(Path directory, List<String> omitted, Consumer<String> warnings) throws IOException {
+        var scan = new DirectoryScan(directory.toRealPath(), warnings);
+        scan.readOuterRules(omitted);
+        scan.visit(scan.root, "");
+        return scan.entries;
+    }
+
+    /** A directory inside a repository also obeys the ignore files above it, unless they exclude the directory itself. */
+    private void readOuterRules(List<String> omitted) throws IOException {
+        var top = Stream.iterate(root, Objects::nonNull, Path::getParent)
+                .filter(directory -> Files.exists(directory.resolve(GIT)))
+                .findFirst()
+                .orElse(root);
+        read(top.resolve(GIT).resolve("info").resolve("exclude"), "");
+        var directory = top;
+        for (var name : top.equals(root) ? List.<Path>of() : top.relativize(root)) {
+            readIgnoreFiles(directory, prefix);
+            if (IgnoreRule.excludes(rules, prefix + name, true)) {
+                rules.clear();
+            }
+            directory = directory.resolve(name);
+            prefix += name + "/";
+        }
+        rules.addAll(IgnoreRule.parse(prefix, GIT + "\n/" + OutputCopy.DIRECTORY_PREFIX + "*/"));
+        omitted.forEach(path -> rules.addAll(IgnoreRule.parse(prefix, "/" + path.replaceAll("[^\\w/]", "\\\\$0"))));
+    }
+
+    private void readIgnoreFiles(Path directory, String base) throws IOException {
+        for (var name : IGNORE_FILES) {
+            read(directory.resolve(name), base);
+        }
+    }
+
+    private void read(Path file, String base) throws IOException {
+        if (Files.isRegularFile(file)) {
+            try (var in = Files.newInputStream(file)) {
+                rules.addAll(IgnoreRule.parse(base, decode(in.readAllBytes())));
+            }
+        }
+    }
+
+    /** PowerShell writes UTF-16, and ignoring such a file would upload what it is meant to exclude. */
+    private static String decode(byte[] text) {
+        boolean marked = text.length > 1 && Byte.toUnsignedInt(text[0]) + Byte.toUnsignedInt(text[1]) == 0xFF + 0xFE;
+        return new String(text, marked ? StandardCharsets.UTF_16 : StandardCharsets.UTF_8);
+    }
+
+    private void visit(Path directory, String base) throws IOException {
+        int outerRules = rules.size();
+        readIgnoreFiles(directory, prefix + base);
+        List<Path> children;
+        try (var listed = Files.list(directory)) {
+            children = listed.sorted(Comparator.comparing(Path::toString)).toList();
+        }
+        for (var child : children) {
+            var path = base + child.getFileName();
+            var attributes = Files.readAttributes(child, BasicFileAttributes.class, LinkOption.NOFOLLOW_LINKS);
+            if (!IgnoreRule.excludes(rules, prefix + path, attributes.isDirectory())) {
+                add(child, path, attributes);
+            }
+        }
+        rules.subList(outerRules, rules.size()).clear();
+    }
+
+    private void add(Path file, String path, BasicFileAttributes attributes) throws IOException {
+        if (entries.size() >= BundleEntry.ENTRIES_MAX) {
+            throw new IOException("it has more than %d files and directories".formatted(BundleEntry.ENTRIES_MAX));
+        } else if (path.contains("\uFFFD")) {
+            throw new IOException("the name '%s' is not valid in this locale's character set".formatted(path));
+        } else if (BundleEntry.isReserved(path)) {
+            warnings.accept("Skipped '%s': the name is reserved in a sandbox.".formatted(path));
+        } else if (attributes.isDirectory()) {
+            entries.add(new LocalEntry(new BundleEntry(BundleEntry.Type.DIRECTORY, path, 0), file, "", Optional.of("")));
+            visit(file, path + "/");
+        } else if (attributes.isSymbolicLink()) {
+            addLink(file, path);
+        } else if (attributes.isRegularFile()) {
+            addFile(file, path, attributes);
+        } else {
+            warnings.accept("Skipped '%s': it is not a file, directory or link.".formatted(path));
+        }
+    }
+
+    private void addLink(Path link, String path) throws IOException {
+        var parent = Objects.requireNonNull(link.getParent());
+        var resolved = parent.resolve(Files.readSymbolicLink(link)).normalize();
+        if (!resolved.startsWith(root)) {
+            warnings.accept("Skipped the link '%s', which leads out of the directory. Copy its target, or list it in .moorignore.".formatted(path));
+            return;
+        }
+        if (++links > BundleEntry.LINKS_MAX) {
+            throw new IOException("it has more than %d links".formatted(BundleEntry.LINKS_MAX));
+        }
+        var relative = parent.relativize(resolved).toString().replace(File.separatorChar, '/');
+        var target = relative.isEmpty() ? "." : relative;
+        var header = new BundleEntry(BundleEntry.Type.LINK, path, target.getBytes(StandardCharsets.UTF_8).length);
+        entries.add(new LocalEntry(header, link, target, Optional.of(target)));
+    }
+
+    /** The time of the last status change reveals edits that keep the size and the modification time. */
+    private void addFile(Path file, String path, BasicFileAttributes attributes) throws IOException {
+        var more = unix ? Files.readAttributes(file, "unix:ctime,mode", LinkOption.NOFOLLOW_LINKS) : Map.<String, Object>of();
+        var changed = more.get("ctime") instanceof FileTime time ? time : attributes.lastModifiedTime();
+        boolean executable = more.get("mode") instanceof Integer mode ? (mode & 0100) != 0 : isScript(file);
+        var version = Optional.of(attributes.lastModifiedTime().to(TimeUnit.NANOSECONDS) + " " + changed.to(TimeUnit.NANOSECONDS) + " " + attributes.fileKey())
+                .filter(any -> changed.toInstant().isBefore(settledBefore));
+        var type = executable ? BundleEntry.Type.EXECUTABLE : BundleEntry.Type.FILE;
+        entries.add(new LocalEntry(new BundleEntry(type, path, attributes.size()), file, "", version));
+    }
+
+    /** Windows has no executable bit. */
+    private static boolean isScript(Path file) throws IOException {
+        try (var in = Files.newInputStream(file)) {
+            return in.read() == '#' && in.read() == '!';
+        }
+    }
+}

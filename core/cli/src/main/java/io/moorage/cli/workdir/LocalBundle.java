@@ -1,0 +1,197 @@
+package io.moorage.cli.workdir;
+
+import io.moorage.cli.text.Words;
+import io.moorage.cli.command.Verb;
+import java.io.UncheckedIOException;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import io.moorage.api.Role;
+import java.nio.file.Path;
+import io.moorage.cli.client.Outage;
+import java.util.Objects;
+import java.nio.file.NoSuchFileException;
+import io.moorage.cli.client.MasterClient;
+import java.util.List;
+import java.util.stream.IntStream;
+import java.io.IOException;
+import java.nio.file.Files;
+import io.moorage.cli.client.FailedException;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ExecutionException;
+import java.time.Duration;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.Comparator;
+import java.util.stream.Collectors;
+import java.util.concurrent.Callable;
+import io.moorage.api.bundle.BundleManifest;
+import io.moorage.api.bundle.BundleEntry;
+import io.moorage.protocol.api.BundleApi;
+import java.util.ArrayList;
+import io.moorage.cli.client.ApiRequest;
+import io.moorage.cli.client.Answer;
+import java.nio.file.AccessDeniedException;
+
+/** The bundle of a local directory, which is within the master's limit and can be uploaded to any role. */
+public final class LocalBundle {
+    private static final int THREADS = 4;
+    private static final int LARGEST_SHOWN = 5;
+    private static final int ROUNDS_MAX = 3;
+    private static final long ANNOUNCED_BYTES = 16 << 20;
+    private static final Duration OUTAGE_MAX = Duration.ofMinutes(1);
+
+    private final Verb verb;
+    private final MasterClient master;
+    private final String failure;
+    private final DigestCache cache;
+    private final BundleApi.BundleLimits limits;
+    private final List<Segment> segments;
+    private final List<List<BundleManifest.Part>> parts;
+
+    /** Reads the directory, without the {@code omitted} paths. Sends none of it. */
+    public LocalBundle(Verb verb, MasterClient master, Path directory, List<String> omitted) {
+        this.verb = verb;
+        this.master = master;
+        failure = "Cannot upload the directory '%s'.".formatted(directory);
+        if (!Files.isDirectory(directory)) {
+            throw FailedException.refused(failure, "It does not exist, or is not a directory.", "Name a local directory, such as '.'.");
+        }
+        limits = readLimits();
+        cache = new DigestCache(verb.surroundings().moorHome(), directory);
+        try {
+            var entries = DirectoryScan.of(directory, omitted, verb::warn);
+            checkSize(entries);
+            segments = Segment.split(entries);
+        } catch (IOException | UncheckedIOException | IllegalArgumentException e) {
+            throw unreadable(e);
+        }
+        parts = inParallel(segments.stream().<Callable<List<BundleManifest.Part>>>map(segment -> () -> cache.partsOf(segment)));
+        cache.save();
+    }
+
+    /** Returns the role of the caller's workloads that name none. */
+    public String defaultRole() {
+        return limits.defaultRole();
+    }
+
+    /** Returns the ID that the bundle has in a role. */
+    public String id(String role) {
+        return manifest(role).id();
+    }
+
+    /** Sends the parts that the role lacks, and returns the bundle's ID. */
+    public String upload(String role) {
+        var request = ApiRequest.of(BundleApi.CREATE_BUNDLE)
+                .query("role", role)
+                .takingMinutes()
+                .with(new BundleApi.BundleParts(parts.stream()
+                        .flatMap(List::stream)
+                        .map(part -> new BundleApi.BundlePart(part.sha256(), part.size()))
+                        .toList()));
+        for (int round = 0; round < ROUNDS_MAX; round++) {
+            var response = request.read(send(() -> master.send(request)));
+            if (response.missing().isEmpty()) {
+                return response.id();
+            }
+            sendParts(role, response.missing());
+        }
+        throw FailedException.refused(failure, "The master's store does not keep the uploaded parts.", "Ask an operator to check it.");
+    }
+
+    private void sendParts(String role, List<String> digests) {
+        var missing = ConcurrentHashMap.<String>newKeySet();
+        missing.addAll(digests);
+        long bytes = parts.stream().flatMap(List::stream).distinct().filter(part -> missing.contains(part.sha256())).mapToLong(BundleManifest.Part::size).sum();
+        if (bytes >= ANNOUNCED_BYTES) {
+            verb.surroundings().err().println("Uploading %s.".formatted(size(bytes)));
+        }
+        inParallel(IntStream.range(0, segments.size())
+                .filter(i -> parts.get(i).stream().anyMatch(part -> missing.contains(part.sha256())))
+                .<Callable<Integer>>mapToObj(i -> () -> {
+                    var expected = parts.get(i).iterator();
+                    segments.get(i).read(content -> {
+                        var digest = expected.hasNext() ? expected.next().sha256() : "";
+                        if (missing.remove(digest)) {
+                            sendPart(role, digest, content);
+                        }
+                    });
+                    return i;
+                }));
+    }
+
+    private void sendPart(String role, String digest, byte[] content) throws IOException {
+        if (!BundleManifest.digest(content).equals(digest)) {
+            cache.clear();
+            throw new IOException("a file changed while it was being uploaded");
+        }
+        var url = ApiRequest.of(BundleApi.PUT_BUNDLE_PART, digest).query("role", role).url();
+        send(() -> master.put(url, content));
+    }
+
+    private Answer send(Supplier<Answer> request) {
+        return new Outage(master, OUTAGE_MAX, line -> verb.warn(line.strip()))
+                .bridge(() -> request.get()
+                        .orFail(failure, "List and remove bundles with 'moor bundles', or leave files out with .moorignore."));
+    }
+
+    private BundleApi.BundleLimits readLimits() {
+        var request = ApiRequest.of(BundleApi.GET_BUNDLE_LIMITS);
+        var answer = master.send(request);
+        if (answer.notFound()) {
+            throw FailedException.refused(failure, "The master is older than release 0.4.", "Upgrade it, or fetch the files with 'uris'.");
+        }
+        return request.read(answer.orFail(failure, "Until then, fetch the files with 'uris'."));
+    }
+
+    private void checkSize(List<LocalEntry> entries) {
+        long bytes = entries.stream().mapToLong(LocalEntry::bytes).sum();
+        if (bytes > limits.bundleBytes()) {
+            var largest = entries.stream()
+                    .map(LocalEntry::header)
+                    .filter(header -> header.size() > 0)
+                    .sorted(Comparator.comparingLong(BundleEntry::size).reversed())
+                    .limit(LARGEST_SHOWN)
+                    .map(header -> "'%s' (%s)".formatted(header.path(), size(header.size())))
+                    .collect(Collectors.joining(", "));
+            throw FailedException.refused(
+                    failure,
+                    "It has %s, and the limit is %s. Its largest files are %s.".formatted(size(bytes), size(limits.bundleBytes()), largest),
+                    "List large files in .moorignore and fetch them with 'uris', or ask an operator to raise --bundle-max.");
+        }
+    }
+
+    private BundleManifest manifest(String role) {
+        return new BundleManifest(new Role(role), parts.stream().flatMap(List::stream).toList());
+    }
+
+    private <T> List<T> inParallel(Stream<Callable<T>> work) {
+        var threads = Executors.newFixedThreadPool(THREADS, Thread.ofPlatform().daemon().name("bundle").factory());
+        try {
+            var results = new ArrayList<T>();
+            for (var result : work.map(threads::submit).toList()) {
+                results.add(result.get());
+            }
+            return results;
+        } catch (ExecutionException e) {
+            throw e.getCause() instanceof FailedException failed ? failed : unreadable(Objects.requireNonNullElse(e.getCause(), e));
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw unreadable(e);
+        } finally {
+            threads.shutdownNow();
+        }
+    }
+
+    private FailedException unreadable(Throwable cause) {
+        var why = switch (cause) {
+            case UncheckedIOException wrapped -> String.valueOf(wrapped.getCause());
+            case AccessDeniedException denied -> "you may not read '%s'".formatted(denied.getFile());
+            case NoSuchFileException gone -> "'%s' was deleted meanwhile".formatted(gone.getFile());
+            default -> String.valueOf(cause.getMessage());
+        };
+        return FailedException.refused(failure, "Cannot read it: %s.".formatted(why), "Retry, or leave files out with .moorignore.");
+    }
+
+    static String size(long bytes) {
+        return bytes < 1 << 20 ? Math.ceilDiv(bytes, 1024) + " KiB" : Words.mebibytes(bytes / (double) (1 << 20));
+    }
+}

@@ -1,0 +1,186 @@
+package io.moorage.cli.workdir;
+
+import java.util.UUID;
+import java.nio.file.StandardCopyOption;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.LinkedHashSet;
+import java.nio.file.LinkOption;
+import java.nio.file.InvalidPathException;
+import java.io.InputStream;
+import java.io.IOException;
+import java.nio.file.Files;
+import io.moorage.cli.client.FailedException;
+import java.util.function.Consumer;
+import io.moorage.api.bundle.BundleEntry;
+import java.io.BufferedInputStream;
+import java.io.File;
+import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
+import org.apache.commons.compress.archivers.tar.TarArchiveInputStream;
+
+/**
+ * Copies the outputs of a task into a local directory. The task chooses the archive's names, so it is extracted into a new
+ * directory first, and no link is followed on either side.
+ *
+ * @param outputs the declared paths; the archive may contain nothing else
+ * @param overwrite whether local files may be replaced
+ */
+public record OutputCopy(Path directory, List<String> outputs, boolean overwrite, Consumer<String> warnings) {
+    /** The start of the name of that new directory, which stays if a result would replace a local file. */
+    static final String DIRECTORY_PREFIX = "moor-outputs-";
+
+    private static final int ENTRIES_MAX = 1_000_000;
+
+    /** Fails if the outputs would collide with local files, so that the user learns it before the job runs. */
+    public void checkFree() {
+        for (var output : outputs) {
+            var local = directory.resolve(output);
+            if (!hasPlainParents(directory, output) || Files.isSymbolicLink(local)) {
+                throw FailedException.refused(
+                        "Cannot save the output '%s'.".formatted(output),
+                        "Its local path is a link, or passes through a link or file.",
+                        "Choose another path.");
+            }
+            var inside = local.toFile().list();
+            if (!overwrite && Files.exists(local) && (inside == null || inside.length > 0)) {
+                throw FailedException.refused(
+                        "Cannot save the output '%s'.".formatted(output),
+                        "'%s' already exists.".formatted(local.normalize()),
+                        "Move it away, or pass --overwrite.");
+            }
+        }
+    }
+
+    /** Extracts the archive and moves its files into place. Returns the outputs that it contained. */
+    public List<String> copy(InputStream archive) throws IOException {
+        var staging = Files.createDirectory(directory.resolve(DIRECTORY_PREFIX + UUID.randomUUID().toString().substring(0, 8)));
+        List<String> paths;
+        try {
+            paths = extract(archive, staging);
+        } catch (IOException | RuntimeException e) {
+            delete(staging);
+            throw e;
+        }
+        for (var path : paths) {
+            if (!fits(staging, path)) {
+                throw new IOException("'%s' is in the way, so the outputs were saved in '%s'".formatted(directory.resolve(path).normalize(), staging.normalize()));
+            }
+        }
+        for (var path : paths) {
+            var local = directory.resolve(path);
+            boolean isDirectory = Files.isDirectory(staging.resolve(path), LinkOption.NOFOLLOW_LINKS);
+            Files.createDirectories(isDirectory ? local : local.resolveSibling(""));
+            if (!isDirectory) {
+                Files.move(staging.resolve(path), local, StandardCopyOption.REPLACE_EXISTING);
+            }
+        }
+        delete(staging);
+        return outputs.stream().filter(output -> paths.stream().anyMatch(path -> isWithin(path, output))).toList();
+    }
+
+    private List<String> extract(InputStream archive, Path staging) throws IOException {
+        var paths = new LinkedHashSet<String>();
+        var tar = new TarArchiveInputStream(new BufferedInputStream(archive), StandardCharsets.UTF_8.name());
+        for (var entry = tar.getNextEntry(); entry != null; entry = tar.getNextEntry()) {
+            var path = entry.getName().replaceAll("^(\\./)+|/+$", "");
+            if (paths.size() == ENTRIES_MAX) {
+                throw new IOException("they have more than %d files".formatted(ENTRIES_MAX));
+            }
+            if (!isDeclared(path) || !hasPlainParents(staging, path)) {
+                throw new IOException("the archive contains '%s', which is not inside a declared output".formatted(path));
+            }
+            // One output can be inside another.
+            if (!paths.contains(path) && write(entry, tar, staging, path)) {
+                paths.add(path);
+            }
+        }
+        return List.copyOf(paths);
+    }
+
+    private boolean write(TarArchiveEntry entry, InputStream content, Path staging, String path) throws IOException {
+        var file = staging.resolve(path);
+        Files.createDirectories(file.resolveSibling(""));
+        if (entry.isDirectory()) {
+            Files.createDirectories(file);
+        } else if (entry.isSymbolicLink() && BundleEntry.staysInside(path, entry.getLinkName().replaceAll("^\\./|/$", "")) && !entry.getLinkName().startsWith("/")) {
+            return link(file, path, entry.getLinkName());
+        } else if (entry.isLink()) {
+            var original = entry.getLinkName().replaceFirst("^(\\./)+", "");
+            if (!isDeclared(original)
+                    || !hasPlainParents(staging, original)
+                    || !Files.isRegularFile(staging.resolve(original), LinkOption.NOFOLLOW_LINKS)) {
+                throw new IOException("'%s' is a hard link to a file that is not an output".formatted(path));
+            }
+            Files.copy(staging.resolve(original), file);
+        } else if (entry.isSymbolicLink() || entry.isFIFO() || entry.isBlockDevice() || entry.isCharacterDevice()) {
+            warnings.accept("Skipped '%s': it is a special file, or a link that leads out of the directory.".formatted(path));
+            return false;
+        } else {
+            Files.copy(content, file);
+            var unused = (entry.getMode() & 0100) != 0 && file.toFile().setExecutable(true, false);
+        }
+        return true;
+    }
+
+    private boolean link(Path file, String path, String target) {
+        try {
+            if (target.contains("\\") || Path.of(target).getRoot() != null) {
+                throw new IOException("its target could leave the directory on Windows");
+            }
+            Files.createSymbolicLink(file, Path.of(target));
+            return true;
+        } catch (IOException | InvalidPathException | UnsupportedOperationException e) {
+            warnings.accept("Skipped the link '%s': %s.".formatted(path, e.getMessage()));
+            return false;
+        }
+    }
+
+    /** On Windows, a backslash or a drive letter in a name could also leave the directory. */
+    private boolean isDeclared(String path) {
+        return BundleEntry.isInside(path)
+                && (File.separatorChar == '/' || !path.matches("(?s).*[\\\\:].*"))
+                && outputs.stream().anyMatch(output -> isWithin(path, output));
+    }
+
+    private static boolean isWithin(String path, String output) {
+        return path.equals(output) || path.startsWith(output + "/");
+    }
+
+    /** Returns whether every parent is a real directory, or does not exist yet. */
+    private static boolean hasPlainParents(Path root, String path) {
+        for (int end = path.indexOf('/'); end > 0; end = path.indexOf('/', end + 1)) {
+            var parent = root.resolve(path.substring(0, end));
+            if (Files.exists(parent, LinkOption.NOFOLLOW_LINKS) && !Files.isDirectory(parent, LinkOption.NOFOLLOW_LINKS)) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    /** Returns whether an extracted entry can take its place without the loss of anything that the user wants to keep. */
+    private boolean fits(Path staging, String path) throws IOException {
+        var local = directory.resolve(path);
+        var result = staging.resolve(path);
+        if (!hasPlainParents(directory, path) || !Files.exists(local, LinkOption.NOFOLLOW_LINKS)) {
+            return hasPlainParents(directory, path);
+        }
+        boolean localDirectory = Files.isDirectory(local, LinkOption.NOFOLLOW_LINKS);
+        if (localDirectory || Files.isDirectory(result, LinkOption.NOFOLLOW_LINKS)) {
+            return localDirectory && Files.isDirectory(result, LinkOption.NOFOLLOW_LINKS);
+        }
+        if (Files.isSymbolicLink(local) || Files.isSymbolicLink(result)) {
+            return overwrite
+                    || (Files.isSymbolicLink(local) && Files.isSymbolicLink(result) && Files.readSymbolicLink(local).equals(Files.readSymbolicLink(result)));
+        }
+        return overwrite || Files.mismatch(local, result) < 0;
+    }
+
+    private static void delete(Path tree) throws IOException {
+        try (var all = Files.walk(tree)) {
+            for (var path : all.toList().reversed()) {
+                Files.delete(path);
+            }
+        }
+    }
+}

@@ -1,0 +1,100 @@
+package io.moorage.cli.workload;
+
+import io.moorage.cli.command.Verb;
+import java.util.stream.Stream;
+import java.nio.file.Path;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.moorage.cli.client.MasterClient;
+import java.util.Map;
+import io.moorage.cli.workdir.LocalBundle;
+import java.util.List;
+import io.moorage.cli.workload.kind.KindClient;
+import com.fasterxml.jackson.databind.JsonNode;
+import java.nio.file.InvalidPathException;
+import java.util.HashMap;
+import io.moorage.cli.client.FailedException;
+import io.moorage.cli.workload.definition.Definition;
+import io.moorage.workload.spec.CommonFields;
+import io.moorage.api.bundle.BundleManifest;
+import io.moorage.cli.client.Answer;
+
+/** Replaces the local directories in the {@code workdir} fields of a file with the IDs of their bundles. */
+final class Workdirs {
+    /** Stands for a bundle in the dry run that finds the role to upload to. */
+    private static final String PLACEHOLDER = BundleManifest.idOf("0".repeat(64));
+
+    /** The fields whose elements can have a {@code workdir} of their own. */
+    private static final List<String> PARTS = List.of("steps", "containers", "components");
+
+    private final Map<Path, LocalBundle> bundles = new HashMap<>();
+    private final Verb verb;
+    private final MasterClient master;
+    private final boolean upload;
+    private final boolean replace;
+
+    /** Without {@code upload}, it only computes the IDs. */
+    Workdirs(Verb verb, MasterClient master, boolean upload, boolean replace) {
+        this.verb = verb;
+        this.master = master;
+        this.upload = upload;
+        this.replace = replace;
+    }
+
+    /** Changes the definition in place. A directory is relative to the definition's file. */
+    void resolve(Definition definition) {
+        var holders = definition.readsCommonFields() ? holders(definition.json()) : List.<ObjectNode>of();
+        // A plugin that accepts the path has a field of this name for another purpose.
+        if (holders.isEmpty() || (definition.kind() == Definition.Kind.OTHER && dryRun(definition, definition.json()).ok())) {
+            return;
+        }
+        var local = holders.stream().map(holder -> read(definition, holder)).toList();
+        var role = role(definition, local.getFirst());
+        for (int i = 0; i < holders.size(); i++) {
+            holders.get(i).put(CommonFields.WORKDIR, upload ? local.get(i).upload(role) : local.get(i).id(role));
+        }
+    }
+
+    private static List<ObjectNode> holders(ObjectNode json) {
+        return Stream.concat(Stream.of(json), PARTS.stream().flatMap(field -> json.path(field).valueStream()))
+                .filter(node -> node.path(CommonFields.WORKDIR).isTextual()
+                        && !BundleManifest.isId(node.get(CommonFields.WORKDIR).asText()))
+                .map(ObjectNode.class::cast)
+                .toList();
+    }
+
+    private LocalBundle read(Definition definition, ObjectNode holder) {
+        var given = holder.get(CommonFields.WORKDIR).asText();
+        try {
+            if (given.isBlank()) {
+                throw new InvalidPathException(given, "It is empty");
+            }
+            var directory = Path.of(definition.file()).toAbsolutePath().resolveSibling(given).normalize();
+            return bundles.computeIfAbsent(directory, path -> new LocalBundle(verb, master, path, List.of()));
+        } catch (InvalidPathException e) {
+            throw FailedException.refused(
+                    "Invalid 'workdir' in '%s', line %d.".formatted(definition.file(), definition.source().line(holder, CommonFields.WORKDIR)),
+                    e.getReason() + ".",
+                    "Name a local directory, such as \".\".");
+        }
+    }
+
+    /**
+     * Asks the plugin, because the role can follow from a group, a volume or the existing workload. A rejection is reported by the
+     * submission, and need not be final here: the definition may depend on another one of its file.
+     */
+    private String role(Definition definition, LocalBundle bundle) {
+        var probe = definition.json().deepCopy();
+        holders(probe).forEach(holder -> holder.put(CommonFields.WORKDIR, PLACEHOLDER));
+        var known = definition.isStored()
+                ? master.get(MasterClient.path("/moorage/v1/batch/_stored", definition.id())).json()
+                : dryRun(definition, probe).json();
+        var named = definition.json().path("role");
+        return definition.isStored() && named.isTextual()
+                ? named.asText()
+                : known.path("role").asText(named.asText(bundle.defaultRole()));
+    }
+
+    private Answer dryRun(Definition definition, JsonNode json) {
+        return KindClient.named(master, definition.kindName()).submit(json, true, true, replace);
+    }
+}

@@ -1,0 +1,143 @@
+package io.moorage.cli.workload.batch;
+
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import java.util.Optional;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.util.Map;
+import java.util.Locale;
+import java.util.List;
+import io.moorage.cli.client.Json;
+import io.moorage.cli.client.FailedException;
+import java.util.ArrayList;
+import picocli.CommandLine.Option;
+
+/** The flags of {@code moor batch run} that become fields of its job. */
+final class RunOptions {
+    @Option(names = "--cpus", paramLabel = "N", description = "CPUs (default: ${DEFAULT-VALUE})")
+    private double cpus = 1;
+
+    @Option(names = "--mem", paramLabel = "MB", description = "memory (default: ${DEFAULT-VALUE})")
+    private int mem = 128;
+
+    @Option(names = "--gpus", paramLabel = "N", description = "GPUs, or a share of one such as 0.5")
+    private double gpus;
+
+    @Option(names = "--image", paramLabel = "IMAGE", description = "run in this Docker image")
+    private Optional<String> image = Optional.empty();
+
+    @Option(names = "--role", paramLabel = "ROLE", description = "run in this role")
+    private Optional<String> role = Optional.empty();
+
+    @Option(names = "--priority", paramLabel = "N", description = "start before the role's jobs with a lower priority")
+    private Optional<Integer> priority = Optional.empty();
+
+    @Option(names = "--revocable", description = "run on idle resources; an evicted command starts again")
+    private boolean revocable;
+
+    @Option(names = "--remote-regions", description = "also run outside the masters' region")
+    private boolean remoteRegions;
+
+    @Option(
+            names = "--interruptible",
+            description = "also run on interruptible machines; an interrupted command starts again")
+    private boolean interruptible;
+
+    @Option(
+            names = {"-e", "--env"},
+            paramLabel = "NAME=VALUE",
+            description = "set an environment variable")
+    private Map<String, String> environment = new TreeMap<>();
+
+    @Option(names = "--time-limit", paramLabel = "SECONDS", description = "kill the task after this long")
+    private Optional<Integer> timeLimit = Optional.empty();
+
+    @Option(
+            names = "--unreachable-timeout",
+            paramLabel = "SECONDS",
+            description = "fail once the task's agent has been unreachable this long (default: ${DEFAULT-VALUE})")
+    private int unreachableTimeoutSeconds = 300;
+
+    @Option(
+            names = "--notify",
+            paramLabel = "URL",
+            description =
+                    "send a webhook when the command exits or waits too long; secret:NAME reads the URL from a secret")
+    private Optional<String> notifyUrl = Optional.empty();
+
+    @Option(names = "--notify-format", paramLabel = "FORMAT", description = "json (default) or slack")
+    private Optional<String> notifyFormat = Optional.empty();
+
+    @Option(names = "--nodes", paramLabel = "N", description = "run N copies as a gang, with the variables of torchrun")
+    private Optional<Integer> nodes = Optional.empty();
+
+    @Option(names = "--attempts", paramLabel = "N", description = "run a failed command up to N times in all")
+    private Optional<Integer> attempts = Optional.empty();
+
+    @Option(names = "--constraint", paramLabel = "FIELD:OPERATOR[:VALUE]", description = "restrict the agents, such as hostname:UNIQUE")
+    private List<String> constraints = new ArrayList<>();
+
+    @Option(names = "--volume", paramLabel = "HOST:PATH[:ro]", description = "mount a directory of the agent")
+    private List<String> volumes = new ArrayList<>();
+
+    Optional<String> role() {
+        return role;
+    }
+
+    int nodes() {
+        return nodes.orElse(1);
+    }
+
+    boolean restarts() {
+        return attempts.isPresent() || revocable || interruptible;
+    }
+
+    /** Returns a job without its ID and command. */
+    ObjectNode job() {
+        var json = Json.object()
+                .put("array", nodes())
+                .put("cpus", cpus)
+                .put("mem", mem)
+                .put("gpus", gpus)
+                .put("unreachableTimeoutSeconds", unreachableTimeoutSeconds);
+        image.ifPresent(name -> json.putObject("container").putObject("docker").put("image", name));
+        role.ifPresent(name -> json.put("role", name));
+        priority.ifPresent(value -> json.put("priority", value));
+        if (remoteRegions) {
+            json.put("remoteRegions", true);
+        }
+        if (interruptible) {
+            json.put("interruptible", true);
+        }
+        if (revocable) {
+            json.put("revocable", true);
+        }
+        timeLimit.ifPresent(seconds -> json.put("timeoutSeconds", seconds));
+        notifyUrl.ifPresent(url -> json.putObject("notify")
+                .put(url.startsWith("secret:") ? "secret" : "url", url.replaceFirst("^secret:", "")));
+        notifyFormat.ifPresent(format -> json.withObjectProperty("notify").put("format", format));
+        environment.forEach(json.putObject("env")::put);
+        nodes.ifPresent(count -> json.put("gang", true));
+        attempts.ifPresent(count -> json.putObject("retry").put("attempts", count));
+        for (var constraint : constraints) {
+            Stream.of(constraint.split(":", 3)).forEach(json.withArrayProperty("constraints").addArray()::add);
+        }
+        volumes.forEach(volume -> addVolume(json, volume));
+        return json;
+    }
+
+    private static void addVolume(ObjectNode job, String volume) {
+        if (!volume.matches("(?i)[^:]+:[^:]+(:r[ow])?")) {
+            throw FailedException.usage(
+                    "Invalid value for --volume: '%s'.".formatted(volume),
+                    "Expected HOST:PATH or HOST:PATH:ro.",
+                    "Example: --volume /srv/checkpoints:checkpoints");
+        }
+        var parts = volume.split(":", -1);
+        job.withArray("/container/volumes")
+                .addObject()
+                .put("hostPath", parts[0])
+                .put("containerPath", parts[1])
+                .put("mode", parts.length > 2 ? parts[2].toUpperCase(Locale.ROOT) : "RW");
+    }
+}

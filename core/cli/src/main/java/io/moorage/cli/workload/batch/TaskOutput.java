@@ -1,0 +1,98 @@
+package io.moorage.cli.workload.batch;
+
+import io.moorage.endpoints.TrimNotice;
+import io.moorage.cli.client.Surroundings;
+import java.nio.charset.StandardCharsets;
+import io.moorage.cli.tasks.client.RemoteFile;
+import java.io.PrintStream;
+import java.util.Optional;
+import java.util.List;
+import io.moorage.cli.client.FailedException;
+import java.io.ByteArrayOutputStream;
+import io.moorage.cli.tasks.client.Sandbox;
+
+/** Copies the new output of one task of a job, through all its attempts, to this process's streams. */
+final class TaskOutput {
+    /** A longer line is split, so that a progress bar without line breaks still shows. */
+    private static final int LINE_BYTES_MAX = 4_096;
+
+    private final List<Log> logs;
+    private final byte[] prefix;
+    private Optional<Sandbox> current = Optional.empty();
+
+    /** Without a prefix, bytes pass unchanged and at once. With one, whole lines do. */
+    TaskOutput(Surroundings local, String prefix) {
+        this.prefix = prefix.getBytes(StandardCharsets.UTF_8);
+        logs = List.of(new Log("stdout", local.out()), new Log("stderr", local.err()));
+    }
+
+    /** Returns false if the sandbox cannot be read now. */
+    boolean copy(Sandbox sandbox) {
+        current.filter(earlier -> !earlier.taskId().equals(sandbox.taskId())).ifPresent(earlier -> {
+            var unused = read(earlier); // Its last lines tell why it failed.
+            finish();
+            logs.forEach(log -> log.offset = 0);
+        });
+        current = Optional.of(sandbox);
+        return read(sandbox);
+    }
+
+    /** Prints unfinished lines. */
+    void finish() {
+        logs.stream().filter(log -> log.line.size() > 0).forEach(Log::printLine);
+    }
+
+    private boolean read(Sandbox sandbox) {
+        try {
+            logs.forEach(log -> log.copy(sandbox));
+            return true;
+        } catch (FailedException unavailable) {
+            return false;
+        }
+    }
+
+    private final class Log {
+        private final ByteArrayOutputStream line = new ByteArrayOutputStream();
+        private final String file;
+        private final PrintStream out;
+        private long offset;
+
+        Log(String file, PrintStream out) {
+            this.file = file;
+            this.out = out;
+        }
+
+        void copy(Sandbox sandbox) {
+            for (long end = Long.MAX_VALUE; offset < end; ) {
+                var part = sandbox.file(file).read(offset, RemoteFile.PART_BYTES);
+                write(TrimNotice.of(part.offset() - offset, offset > 0));
+                write(part.data().toBytes());
+                out.flush();
+                offset = part.offset() + part.data().length();
+                end = part.data().length() == 0 ? offset : Math.min(end, part.size());
+            }
+        }
+
+        private void write(byte[] bytes) {
+            if (prefix.length == 0) {
+                out.writeBytes(bytes);
+                return;
+            }
+            for (byte one : bytes) {
+                if (one != '\n') {
+                    line.write(one);
+                }
+                if (one == '\n' || line.size() == LINE_BYTES_MAX) {
+                    printLine();
+                }
+            }
+        }
+
+        private void printLine() {
+            line.write('\n');
+            out.writeBytes(prefix);
+            out.writeBytes(line.toByteArray());
+            line.reset();
+        }
+    }
+}

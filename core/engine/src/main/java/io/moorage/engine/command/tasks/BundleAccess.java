@@ -1,0 +1,28 @@
+package io.moorage.engine.command.tasks;
+
+import io.moorage.api.TaskState;
+import io.moorage.api.TaskInfo;
+import java.util.stream.Stream;
+import io.moorage.api.Role;
+import io.moorage.api.ExecutorInfo;
+import io.moorage.engine.state.ClusterState;
+import io.moorage.api.AgentId;
+
+/** Decides whether the master serves a bundle. An agent can read only those of a role for which it is starting a task with one. */
+public final class BundleAccess {
+    private BundleAccess() {}
+
+    public static boolean allows(ClusterState state, AgentId requester, Role role) {
+        return state.agent(requester).stream()
+                .flatMap(agent -> agent.tasks().values().stream())
+                .filter(task -> task.latest() == TaskState.TASK_STAGING || task.latest() == TaskState.TASK_STARTING)
+                .anyMatch(task -> task.role().equals(role) && bundles(task.info()).findAny().isPresent());
+    }
+
+    /** Returns the IDs of the bundles of a task and of its executor. */
+    public static Stream<String> bundles(TaskInfo task) {
+        return Stream.concat(Stream.of(task.command()), task.executor().map(ExecutorInfo::command).stream())
+                .flatMap(command -> command.uris().stream())
+                .flatMap(uri -> uri.bundle().stream());
+    }
+}

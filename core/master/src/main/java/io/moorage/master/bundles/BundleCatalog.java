@@ -1,0 +1,220 @@
+package io.moorage.master.bundles;
+
+import java.util.TreeMap;
+import java.nio.charset.StandardCharsets;
+import java.util.Set;
+import io.moorage.api.Role;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Predicate;
+import java.util.Optional;
+import java.util.Objects;
+import io.moorage.api.store.ObjectStore;
+import java.util.Map;
+import java.util.Locale;
+import java.util.List;
+import java.time.InstantSource;
+import java.io.IOException;
+import io.moorage.master.server.HttpException;
+import java.util.HashMap;
+import java.time.Duration;
+import java.util.Comparator;
+import io.moorage.api.bundle.BundleManifest;
+import io.moorage.protocol.api.BundleApi;
+import java.util.ArrayList;
+
+/**
+ * The bundles of all roles during one leadership. The store is the only record of them; times of use are kept in memory, and start
+ * again with each leader. Thread-safe, and every method may block.
+ */
+final class BundleCatalog {
+    /** How long an unused bundle stays, so that the next run sends only its changes. */
+    static final Duration KEPT = Duration.ofDays(1);
+
+    /** How long it stays even if its tenant needs the room, so that its definition can be submitted. */
+    static final Duration KEPT_AT_LEAST = Duration.ofMinutes(5);
+
+    private static final int PAYLOAD_TOO_LARGE = 413;
+
+    private final ReentrantLock lock = new ReentrantLock();
+    private final Map<Role, RoleBundles> roles = new HashMap<>();
+    private final BundleConfig config;
+    private final ObjectStore store;
+    private final InUse inUse;
+    private final InstantSource clock;
+    private boolean loaded;
+
+    /** Finds the bundles that definitions or tasks refer to. */
+    interface InUse {
+        /** Returns the digests of their manifests. Throws an {@link HttpException} if they are not known. */
+        Set<String> digests();
+    }
+
+    /**
+     * The role that receives an upload.
+     *
+     * @param tenant the roles that share its quota
+     */
+    record Account(Role role, Predicate<Role> tenant) {}
+
+    BundleCatalog(BundleConfig config, ObjectStore store, InUse inUse, InstantSource clock) {
+        this.config = config;
+        this.store = store;
+        this.inUse = inUse;
+        this.clock = clock;
+    }
+
+    /** Stores the bundle if all its parts are there, and returns those that are missing. */
+    List<BundleManifest.Part> create(Account account, BundleManifest manifest) throws IOException {
+        if (manifest.bytes() > config.bundleBytesMax()) {
+            throw new HttpException(
+                    PAYLOAD_TOO_LARGE,
+                    "The bundle has %s, and the limit is %s.".formatted(size(manifest.bytes()), size(config.bundleBytesMax())));
+        }
+        return locked(() -> {
+            var own = of(account.role());
+            var missing = own.missing(manifest, clock.instant());
+            boolean known = own.bundles().containsKey(BundleManifest.digestOf(manifest.id()));
+            makeRoom(
+                    account,
+                    missing.stream().mapToLong(part -> RoleBundles.charged(part.size())).sum()
+                            + (known ? 0 : RoleBundles.charged(manifest.encode().length)));
+            if (missing.isEmpty()) {
+                prepared(own).putManifest(manifest, clock.instant());
+            }
+            return missing;
+        });
+    }
+
+    /** Stores a part. Uploads that run at the same time can together exceed the quota by their sizes. */
+    void putPart(Account account, String sha256, byte[] content) throws IOException {
+        var part = BundleManifest.Part.of(content);
+        if (!part.sha256().equals(sha256)) {
+            throw new IllegalArgumentException("The part's SHA-256 is '%s', not the one in the path.".formatted(part.sha256()));
+        }
+        var own = locked(() -> {
+            var found = of(account.role());
+            if (found.missing(new BundleManifest(account.role(), List.of(part)), clock.instant()).isEmpty()) {
+                return Optional.<RoleBundles>empty();
+            }
+            makeRoom(account, RoleBundles.charged(part.size()));
+            return Optional.of(prepared(found));
+        });
+        if (own.isPresent()) {
+            own.get().writePart(part, content);
+            locked(() -> {
+                of(account.role()).addPart(part, clock.instant());
+                return part;
+            });
+        }
+    }
+
+    BundleApi.BundleList list(Predicate<Role> visible) throws IOException {
+        return locked(() -> {
+            var shown = roles.values().stream()
+                    .filter(one -> one.usedBytes() > 0 && visible.test(one.role()))
+                    .sorted(Comparator.comparing(RoleBundles::role, Role.BY_TREE))
+                    .toList();
+            var used = shown.isEmpty() ? Set.<String>of() : inUse.digests();
+            var bundles = new ArrayList<BundleApi.Bundle>();
+            shown.forEach(one -> new TreeMap<>(one.bundles())
+                    .forEach((digest, bytes) -> bundles.add(new BundleApi.Bundle(
+                            BundleManifest.idOf(digest), one.role().value(), bytes, used.contains(digest)))));
+            return new BundleApi.BundleList(
+                    bundles,
+                    shown.stream().map(one -> new BundleApi.BundleRole(one.role().value(), one.usedBytes())).toList(),
+                    config.quotaBytes());
+        });
+    }
+
+    void remove(String id, Predicate<Role> allowed) throws IOException {
+        var digest = BundleManifest.isId(id) ? BundleManifest.digestOf(id) : "";
+        locked(() -> {
+            var owner = roles.values().stream()
+                    .filter(one -> one.bundles().containsKey(digest) && allowed.test(one.role()))
+                    .findFirst()
+                    .orElseThrow(() -> new HttpException(404, "Bundle '%.80s' does not exist.".formatted(id)));
+            if (inUse.digests().contains(digest)) {
+                throw new HttpException(409, "A definition, an earlier version of one or a task refers to the bundle.");
+            }
+            owner.remove(digest);
+            return id;
+        });
+    }
+
+    /** Deletes what has not been used for {@link #KEPT}. */
+    void sweep() throws IOException {
+        locked(() -> {
+            refresh();
+            sweep(any -> true, KEPT);
+            return roles;
+        });
+    }
+
+    private void sweep(Predicate<Role> chosen, Duration kept) throws IOException {
+        var now = clock.instant();
+        var swept = roles.values().stream().filter(one -> one.usedBytes() > 0 && chosen.test(one.role())).toList();
+        var used = swept.isEmpty() ? Set.<String>of() : inUse.digests();
+        for (var one : swept) {
+            one.sweep(used, now.minus(kept), now);
+        }
+    }
+
+    private void makeRoom(Account account, long bytes) throws IOException {
+        if (bytes == 0 || used(account) + bytes <= config.quotaBytes()) {
+            return;
+        }
+        sweep(account.tenant(), KEPT_AT_LEAST);
+        if (used(account) + bytes > config.quotaBytes()) {
+            throw new HttpException(
+                    PAYLOAD_TOO_LARGE,
+                    "The bundles of role '%s' use %s of their quota of %s, and this one needs %s more."
+                            .formatted(account.role().value(), size(used(account)), size(config.quotaBytes()), size(bytes)));
+        }
+    }
+
+    private long used(Account account) {
+        return roles.values().stream()
+                .filter(one -> account.tenant().test(one.role()))
+                .mapToLong(RoleBundles::usedBytes)
+                .sum();
+    }
+
+    /** A role enters the index only with its first object, because a tenant can name any number of child roles. */
+    private RoleBundles of(Role role) {
+        return roles.containsKey(role) ? Objects.requireNonNull(roles.get(role)) : new RoleBundles(role, store);
+    }
+
+    private RoleBundles prepared(RoleBundles own) throws IOException {
+        own.prepare();
+        roles.put(own.role(), own);
+        return own;
+    }
+
+    private void refresh() throws IOException {
+        for (var marker : store.list(BundleKeys.MARKERS)) {
+            var role = new Role(new String(store.read(marker.key(), 0, (int) marker.size()), StandardCharsets.UTF_8));
+            roles.computeIfAbsent(role, this::of).refresh(clock.instant());
+        }
+        loaded = true;
+    }
+
+    private interface Work<T> {
+        T run() throws IOException;
+    }
+
+    private <T> T locked(Work<T> work) throws IOException {
+        lock.lock();
+        try {
+            if (!loaded) {
+                refresh();
+            }
+            return work.run();
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    private static String size(long bytes) {
+        return String.format(Locale.ROOT, "%.1f MiB", bytes / (double) (1 << 20));
+    }
+}

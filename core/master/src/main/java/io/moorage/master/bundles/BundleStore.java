@@ -1,0 +1,110 @@
+package io.moorage.master.bundles;
+
+import java.util.UUID;
+import io.moorage.master.stores.StoreZips;
+import java.util.concurrent.locks.ReentrantLock;
+import java.nio.file.Path;
+import java.util.Optional;
+import io.moorage.api.store.ObjectStore;
+import io.moorage.api.store.ObjectKeys;
+import java.util.List;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.io.ByteArrayInputStream;
+
+/** Chooses and opens the store of bundles: a shared one, or else the directory of a single master. Thread-safe. */
+public final class BundleStore implements AutoCloseable {
+    private static final List<String> MOVE_ORDER = List.of("roles", "manifests", "parts");
+
+    private final ReentrantLock lock = new ReentrantLock();
+    private final Optional<ObjectStore> shared;
+    private final Path ownDirectory;
+    private final Opener opener;
+    private Optional<StoreZips> opened = Optional.empty();
+    private volatile boolean moved;
+
+    /** Loads the store of a location. */
+    public interface Opener {
+        StoreZips open(String location) throws IOException;
+    }
+
+    /** Opens a configured location at once, so that an invalid one stops the master's start. */
+    public BundleStore(BundleConfig config, Optional<ObjectStore> archive, Path ownDirectory, Opener opener)
+            throws IOException {
+        this.ownDirectory = ownDirectory.toAbsolutePath().normalize();
+        this.opener = opener;
+        if (config.location().isPresent()) {
+            opened = Optional.of(opener.open(config.location().get()));
+        }
+        shared = opened.map(StoreZips::store).or(() -> archive);
+        moved = shared.isEmpty() || !Files.isDirectory(this.ownDirectory.resolve("bundles"));
+    }
+
+    boolean isShared() {
+        return shared.isPresent();
+    }
+
+    /** Returns the store. The first call may take long, because it moves this master's own bundles into a shared store. */
+    ObjectStore get() throws IOException {
+        if (shared.isPresent() && moved) {
+            return shared.get();
+        }
+        lock.lock();
+        try {
+            if (shared.isPresent()) {
+                moveOwnBundles(shared.get());
+                return shared.get();
+            }
+            if (opened.isEmpty()) {
+                opened = Optional.of(opener.open(ownDirectory.toString()));
+            }
+            return opened.get().store();
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    private void moveOwnBundles(ObjectStore target) throws IOException {
+        if (!moved && !isOwnDirectory(target)) {
+            for (var directory : MOVE_ORDER) {
+                for (var file : files(ownDirectory.resolve("bundles").resolve(directory))) {
+                    try (var in = Files.newInputStream(file)) {
+                        target.put(ownDirectory.relativize(file).toString(), in, Files.size(file));
+                    }
+                    Files.delete(file);
+                }
+            }
+        }
+        moved = true;
+    }
+
+    /** The shared location can be this directory under another name, and a move would then delete every bundle. */
+    private boolean isOwnDirectory(ObjectStore target) throws IOException {
+        var key = "bundles/probe-" + UUID.randomUUID();
+        target.put(key, new ByteArrayInputStream(new byte[1]), 1);
+        boolean same = Files.exists(ownDirectory.resolve(key));
+        target.delete(key);
+        return same;
+    }
+
+    private List<Path> files(Path directory) throws IOException {
+        if (!Files.isDirectory(directory)) {
+            return List.of();
+        }
+        try (var all = Files.walk(directory)) {
+            return all.filter(file -> Files.isRegularFile(file)
+                            && ObjectKeys.isValid(ownDirectory.relativize(file).toString()))
+                    .toList();
+        }
+    }
+
+    /** Returns whether this master's own directory has ever held a bundle. */
+    boolean hasOwnBundles() {
+        return Files.isDirectory(ownDirectory.resolve(BundleKeys.MARKERS));
+    }
+
+    @Override
+    public void close() {
+        opened.ifPresent(StoreZips::close);
+    }
+}

@@ -1,0 +1,193 @@
+package io.moorage.master.bundles;
+
+import java.util.stream.Stream;
+import java.nio.charset.StandardCharsets;
+import java.util.Set;
+import io.moorage.api.Role;
+import java.util.Optional;
+import java.util.Objects;
+import io.moorage.api.store.ObjectStore;
+import java.util.Map;
+import java.util.List;
+import java.util.LinkedHashSet;
+import java.time.Instant;
+import java.io.IOException;
+import java.util.HashSet;
+import java.util.HashMap;
+import java.util.stream.Collectors;
+import java.util.Collections;
+import java.io.ByteArrayInputStream;
+import io.moorage.api.bundle.BundleManifest;
+
+/** The index of one role's manifests and parts, through which they are written and deleted. Not thread-safe. */
+final class RoleBundles {
+    /** The least that an object counts against the quota, which so also limits the size of this index. */
+    static final long OBJECT_BYTES_MIN = 64 * 1024;
+
+    private record Stored(long bytes, Instant lastUse) {}
+
+    private final Role role;
+    private final BundleKeys keys;
+    private final ObjectStore store;
+    private final Map<String, Stored> manifests = new HashMap<>();
+    private final Map<String, Stored> parts = new HashMap<>();
+    private final Map<String, Long> bundleBytes = new HashMap<>();
+    private long usedBytes;
+
+    RoleBundles(Role role, ObjectStore store) {
+        this.role = role;
+        this.store = store;
+        keys = BundleKeys.of(role);
+    }
+
+    static long charged(long bytes) {
+        return Math.max(bytes, OBJECT_BYTES_MIN);
+    }
+
+    Role role() {
+        return role;
+    }
+
+    long usedBytes() {
+        return usedBytes;
+    }
+
+    /** Returns the size of each bundle by its manifest's digest. */
+    Map<String, Long> bundles() {
+        return Collections.unmodifiableMap(bundleBytes);
+    }
+
+    /** Reads the index from the store. An object that is new to the index counts as just used. */
+    void refresh(Instant now) throws IOException {
+        // Parts first: a part that is being moved here must not be seen without its manifest.
+        refresh(parts, store.list(keys.parts()), now);
+        refresh(manifests, store.list(keys.manifests()), now);
+        bundleBytes.keySet().retainAll(manifests.keySet());
+        for (var digest : manifests.keySet()) {
+            if (!bundleBytes.containsKey(digest)) {
+                bundleBytes.put(digest, read(digest).map(BundleManifest::bytes).orElse(0L));
+            }
+        }
+        usedBytes = Stream.concat(parts.values().stream(), manifests.values().stream())
+                .mapToLong(stored -> charged(stored.bytes()))
+                .sum();
+    }
+
+    private static void refresh(Map<String, Stored> index, List<ObjectStore.Entry> listed, Instant now) {
+        var known = Map.copyOf(index);
+        index.clear();
+        for (var entry : listed) {
+            var digest = BundleKeys.lastName(entry.key());
+            index.put(digest, new Stored(entry.size(), known.containsKey(digest) ? known.get(digest).lastUse() : now));
+        }
+    }
+
+    /** Returns the distinct parts that are not stored, and keeps the others from being deleted meanwhile. */
+    List<BundleManifest.Part> missing(BundleManifest manifest, Instant now) {
+        var missing = new LinkedHashSet<BundleManifest.Part>();
+        for (var part : manifest.parts()) {
+            var stored = parts.get(part.sha256());
+            if (stored == null || stored.bytes() != part.size()) {
+                missing.add(part);
+            } else {
+                parts.put(part.sha256(), new Stored(part.size(), now));
+            }
+        }
+        return List.copyOf(missing);
+    }
+
+    /** Records the role's name before its first object. */
+    void prepare() throws IOException {
+        if (usedBytes == 0) {
+            write(keys.marker(), role.value().getBytes(StandardCharsets.UTF_8));
+        }
+    }
+
+    /** Writes a part without changing the index. Thread-safe. */
+    void writePart(BundleManifest.Part part, byte[] content) throws IOException {
+        write(keys.part(part.sha256()), content);
+    }
+
+    void addPart(BundleManifest.Part part, Instant now) {
+        add(parts, part.sha256(), new Stored(part.size(), now));
+    }
+
+    /** Stores a manifest, or renews it. */
+    void putManifest(BundleManifest manifest, Instant now) throws IOException {
+        var encoded = manifest.encode();
+        var digest = BundleManifest.digest(encoded);
+        if (!manifests.containsKey(digest)) {
+            write(keys.manifest(digest), encoded);
+        }
+        add(manifests, digest, new Stored(encoded.length, now));
+        bundleBytes.put(digest, manifest.bytes());
+    }
+
+    private void add(Map<String, Stored> index, String digest, Stored stored) {
+        var replaced = index.put(digest, stored);
+        usedBytes += charged(stored.bytes()) - (replaced == null ? 0 : charged(replaced.bytes()));
+    }
+
+    /** Deletes the bundles that are not in use and were last used before the cutoff, and then such parts. */
+    void sweep(Set<String> inUse, Instant cutoff, Instant now) throws IOException {
+        for (var entry : List.copyOf(manifests.entrySet())) {
+            if (inUse.contains(entry.getKey())) {
+                manifests.put(entry.getKey(), new Stored(entry.getValue().bytes(), now));
+            } else if (entry.getValue().lastUse().isBefore(cutoff)) {
+                deleteManifest(entry.getKey());
+            }
+        }
+        deleteParts(parts.keySet().stream()
+                .filter(digest -> Objects.requireNonNull(parts.get(digest)).lastUse().isBefore(cutoff)));
+    }
+
+    /** Deletes a bundle and the parts that no other one has. */
+    void remove(String digest) throws IOException {
+        var own = read(digest).map(BundleManifest::parts).orElse(List.of());
+        deleteManifest(digest);
+        deleteParts(own.stream().map(BundleManifest.Part::sha256));
+    }
+
+    private void deleteManifest(String digest) throws IOException {
+        delete(manifests, digest, keys.manifest(digest));
+        bundleBytes.remove(digest);
+    }
+
+    /** Deletes those of the candidates that no bundle has. */
+    private void deleteParts(Stream<String> candidates) throws IOException {
+        var unused = candidates.collect(Collectors.toCollection(HashSet::new));
+        for (var digest : manifests.keySet()) {
+            if (unused.isEmpty()) {
+                return;
+            }
+            read(digest).orElseThrow(() -> new IOException("bundle '%s' cannot be read".formatted(BundleManifest.idOf(digest))))
+                    .parts()
+                    .forEach(part -> unused.remove(part.sha256()));
+        }
+        for (var digest : unused) {
+            delete(parts, digest, keys.part(digest));
+        }
+    }
+
+    /** The index forgets first, because a part that it wrongly lists would never be uploaded again. */
+    private void delete(Map<String, Stored> index, String digest, String key) throws IOException {
+        var removed = index.remove(digest);
+        usedBytes -= removed == null ? 0 : charged(removed.bytes());
+        store.delete(key);
+    }
+
+    /** Returns a manifest; empty if it is damaged or of a newer format. */
+    private Optional<BundleManifest> read(String digest) throws IOException {
+        var stored = manifests.get(digest);
+        try {
+            return Optional.of(
+                    BundleManifest.decode(store.read(keys.manifest(digest), 0, stored == null ? 0 : (int) stored.bytes())));
+        } catch (IllegalArgumentException damaged) {
+            return Optional.empty();
+        }
+    }
+
+    private void write(String key, byte[] content) throws IOException {
+        store.put(key, new ByteArrayInputStream(content), content.length);
+    }
+}

@@ -1,0 +1,79 @@
+package io.moorage.protocol.api;
+
+import java.util.List;
+import io.moorage.protocol.Empty;
+import io.moorage.protocol.Confidential;
+import io.moorage.api.bundle.BundleManifest;
+import static io.moorage.protocol.Consistency.LEADER;
+import static io.moorage.protocol.Permission.READ;
+import static io.moorage.protocol.Permission.WRITE;
+
+import io.moorage.protocol.Content;
+import io.moorage.protocol.Operation;
+import io.moorage.protocol.Parameter;
+import io.moorage.protocol.json.Field;
+
+/** Bundles: the local directories that definitions name in {@code workdir}. */
+public final class BundleApi {
+    private static final int MANIFEST_BYTES_MAX = 110 * BundleManifest.PARTS_MAX;
+    private static final Parameter ROLE =
+            Parameter.text("role", "By default the token's only role, or else `*`.");
+
+    public static final Operation<Empty, BundleList> LIST_BUNDLES = Operation.get(
+                    "/bundles", READ, "List the bundles of the caller's roles")
+            .needs(LEADER)
+            .returns(BundleList.class);
+
+    public static final Operation<Empty, BundleLimits> GET_BUNDLE_LIMITS = Operation.get(
+                    "/bundle-limits", READ, "Get the limits of bundles")
+            .needs(LEADER)
+            .or(409, "The masters have no shared store.")
+            .returns(BundleLimits.class);
+
+    public static final Operation<BundleParts, BundleUpload> CREATE_BUNDLE = Operation.post(
+                    "/bundles", WRITE, "Create a bundle from its parts")
+            .needs(LEADER)
+            .with(ROLE)
+            .accepts(BundleParts.class, MANIFEST_BYTES_MAX)
+            .or(413, "The bundle exceeds its limit or the quota.")
+            .returns(200, "Upload the missing parts and repeat the request until none is missing.", BundleUpload.class);
+
+    public static final Operation<Void, Empty> PUT_BUNDLE_PART = Operation.put(
+                    "/bundle-parts/{sha256}", WRITE, "Upload a part of a bundle")
+            .needs(LEADER)
+            .with(ROLE)
+            .accepts(Content.media("application/octet-stream"))
+            .or(413, "The part exceeds 4 MiB or the quota.")
+            .returns(Empty.class);
+
+    public static final Operation<Empty, Empty> REMOVE_BUNDLE = Operation.delete(
+                    "/bundles/{id}", WRITE, "Remove a bundle")
+            .needs(LEADER)
+            .or(409, "A definition or task refers to it.")
+            .returns(Empty.class);
+
+    public record BundleList(List<Bundle> bundles, List<BundleRole> roles, long quotaBytes) {}
+
+    public record Bundle(
+            String id,
+            String role,
+            long bytes,
+            @Field("Whether a stored definition, an earlier version of one or a task refers to it.") boolean inUse) {}
+
+    public record BundleRole(
+            String role,
+            @Field("What counts against the quota. A part that bundles share counts once.") long bytes) {}
+
+    public record BundleLimits(long bundleBytes, long quotaBytes, String defaultRole) {}
+
+    public record BundleParts(List<BundlePart> parts) implements Confidential {}
+
+    public record BundlePart(String sha256, int size) {}
+
+    public record BundleUpload(
+            @Field("The value for `workdir`.") String id,
+            String role,
+            @Field("The digests of the parts to upload. If there is none, the bundle is stored.") List<String> missing) {}
+
+    private BundleApi() {}
+}

@@ -1,0 +1,48 @@
+package io.moorage.batch.engine;
+
+import io.moorage.workload.Turn;
+import java.util.Optional;
+import java.util.Map;
+import java.time.Instant;
+import java.util.HashMap;
+import io.moorage.workload.launch.Alarms;
+
+/** Cancels the jobs whose clients have stopped renewing them. Deadlines are not stored, so they start again after a failover. */
+public final class Leases {
+    private final Alarms<String> deadlines = new Alarms<>();
+    private final Map<String, Job> leased = new HashMap<>();
+    private final BatchState state;
+
+    Leases(BatchState state) {
+        this.state = state;
+    }
+
+    /** Starts the lease of a job that is new or was just loaded. */
+    void track(Turn turn, Job job) {
+        if (job.definition().options().leaseSeconds().isPresent() && !job.equals(leased.get(job.id()))) {
+            renew(turn, job);
+        }
+    }
+
+    /** Restarts the lease of a job that has one. */
+    public void renew(Turn turn, Job job) {
+        leased.put(job.id(), job);
+        deadlines.set(job.id(), job.definition().options().leaseSeconds().map(turn.now()::plusSeconds));
+    }
+
+    void expire(Turn turn) {
+        for (var id = deadlines.due(turn.now()); id.isPresent(); id = deadlines.due(turn.now())) {
+            deadlines.set(id.get(), Optional.empty());
+            // A later job may have the same ID.
+            var expired = leased.remove(id.get());
+            state.job(id.get()).filter(job -> job.equals(expired) && !job.removing()).ifPresent(job -> {
+                state.remove(job);
+                job.live().forEach(turn::kill);
+            });
+        }
+    }
+
+    Optional<Instant> nextDeadline() {
+        return deadlines.first();
+    }
+}
