@@ -15,6 +15,13 @@ public final class ServiceHostName {
     /** The end of every such name. */
     public static final String SUFFIX = ".moorage";
 
+    /**
+     * The variable that gives a container further names for services, as in {@code db=/shop/db,cache=/shop/redis}.
+     *
+     * @since 0.4
+     */
+    public static final String ALIASES_VARIABLE = "MOORAGE_SERVICE_ALIASES";
+
     private static final int LENGTH_MAX = 253;
     private static final Pattern PATH = Pattern.compile("(/[a-z0-9][a-z0-9.-]{0,62})+");
 

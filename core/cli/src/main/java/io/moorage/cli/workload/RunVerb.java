@@ -8,6 +8,7 @@ import io.moorage.cli.client.Surroundings;
 import io.moorage.cli.client.UserFile;
 import io.moorage.cli.command.AskingVerb;
 import io.moorage.cli.text.Words;
+import io.moorage.cli.workload.compose.ComposeRun;
 import io.moorage.cli.workload.definition.Definition;
 import io.moorage.cli.workload.definition.DefinitionFile;
 import io.moorage.cli.workload.definition.VariableOptions;
@@ -38,6 +39,7 @@ import picocli.CommandLine.Parameters;
             "Without it, a definition with 'schedule' or 'parents' is a cron job, with 'tasks', 'array', 'matrix' "
                     + "or 'steps' a batch job, otherwise a service.",
             "With 'kind', the fields 'command', 'image', 'env' and 'workdir' mean the same in all three.",
+            "A Compose file runs as a group of services; --dry-run prints their definitions.",
             "An existing service is updated; fields omitted from the file keep their values unless --replace is set.",
             "In an existing workflow, steps that have failed or not started are corrected, and earlier results are kept.",
             "A batch definition with 'parameters' is only stored; run it with 'moor batch dispatch'."
@@ -71,7 +73,11 @@ public final class RunVerb extends AskingVerb {
     @Override
     protected ExitCode run() throws InterruptedException {
         var values = variables.values();
-        var definitions = UserFile.read(file, text -> DefinitionFile.parse(file, text, values, this::warn));
+        var compose = new ComposeRun(this, file, values.orElse(Map.of()));
+        var definitions = UserFile.read(file, text -> DefinitionFile.parse(file, text, values, this::warn, compose));
+        if (compose.translated()) {
+            return runCompose(compose, definitions);
+        }
         if (options.force()
                 && definitions.stream().allMatch(definition -> definition.kind() == Definition.Kind.BATCH)) {
             throw FailedException.usage(
@@ -96,6 +102,22 @@ public final class RunVerb extends AskingVerb {
                             sameMaster()));
         }
         return submissions.stream().anyMatch(Submission::neverFits) ? ExitCode.REFUSED : ExitCode.OK;
+    }
+
+    /** A Compose file describes its services completely, so it replaces them. */
+    private ExitCode runCompose(ComposeRun compose, List<Definition> definitions) throws InterruptedException {
+        replace = true;
+        if (dryRun) {
+            compose.preview(definitions);
+            return ExitCode.OK;
+        }
+        var results = Json.object().arrayNode();
+        for (var stage : compose.prepare(definitions, options.detach())) {
+            results.addAll(apply(submissions(stage)));
+        }
+        compose.printAddresses();
+        answer(results);
+        return ExitCode.OK;
     }
 
     /** Validates every definition before submitting any, and submits all before waiting for any. */

@@ -13,6 +13,7 @@ import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.LinkedHashSet;
 import java.util.Map;
+import java.util.Set;
 import java.util.regex.Pattern;
 
 /**
@@ -24,13 +25,12 @@ final class HostsFile {
     static final int REMOVED_LINES_MAX = 1000;
 
     private static final String MARKER = "\n# Moorage services\n";
-    private static final String REST =
-            "27\\.(?:1[2-9]|2\\d)\\d\\.\\d+\\.\\d+\t\\S+" + Pattern.quote(ServiceHostName.SUFFIX) + "\n";
+    private static final String REST = "27\\.(?:1[2-9]|2\\d)\\d\\.\\d+\\.\\d+\t(\\S+)";
 
     /** The line of a service, as Docker writes it too. */
-    private static final Pattern LINE = Pattern.compile("(?md)^[1#]" + REST);
+    private static final Pattern LINE = Pattern.compile("(?md)^[1#]" + REST + "\n");
 
-    private static final Pattern REMOVED = Pattern.compile("(?md)^#" + REST);
+    private static final Pattern REMOVED = Pattern.compile("(?md)^#" + REST + Pattern.quote(ServiceHostName.SUFFIX) + "\n");
 
     private HostsFile() {}
 
@@ -47,20 +47,23 @@ final class HostsFile {
         }
     }
 
-    /** Makes the file list exactly these services, given as addresses by name. */
-    static void update(Path file, Map<String, String> addresses) throws IOException {
+    /** Makes the file list exactly these services, given as addresses by name. Of other names, it edits only the aliases. */
+    static void update(Path file, Map<String, String> addresses, Set<String> aliases) throws IOException {
         try (var channel = open(file)) {
             var before = read(channel);
-            write(channel, before, updated(before, addresses));
+            write(channel, before, updated(before, addresses, aliases));
         }
     }
 
-    static String updated(String text, Map<String, String> addresses) {
+    static String updated(String text, Map<String, String> addresses, Set<String> aliases) {
         var missing = new LinkedHashSet<String>();
         addresses.forEach((name, address) -> missing.add(address + "\t" + name + "\n"));
         var next = new StringBuilder(text);
         int removed = 0;
         for (var line = LINE.matcher(text); line.find(); ) {
+            if (!line.group(1).endsWith(ServiceHostName.SUFFIX) && !aliases.contains(line.group(1))) {
+                continue;
+            }
             boolean wanted = missing.remove("1" + line.group().substring(1));
             next.setCharAt(line.start(), wanted ? '1' : '#');
             removed += wanted ? 0 : 1;

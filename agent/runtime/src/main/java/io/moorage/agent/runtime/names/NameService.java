@@ -198,17 +198,19 @@ public final class NameService implements TaskNames.Source {
         private final ContainerId id;
         private final Role role;
         private final Optional<String> app;
+        private final Aliases aliases;
 
         Starting(ContainerConfig container, Role role) {
             this.container = container;
             this.id = container.containerId();
             this.role = role;
             this.app = Optional.ofNullable(container.environment().get(APP_ID));
+            this.aliases = new Aliases(container.environment().getOrDefault(ServiceHostName.ALIASES_VARIABLE, ""));
         }
 
         @Override
         public SortedMap<String, String> addresses() throws IOException {
-            return state.addresses(id, role);
+            return aliases.addTo(state.addresses(id, role));
         }
 
         /** An instance of the first service may arrive before that service's addresses. */
@@ -229,11 +231,13 @@ public final class NameService implements TaskNames.Source {
 
         @Override
         public Path copyHostsFile(Path original) throws IOException {
+            state.change(id, role, task -> task.withAliases(aliases));
             return state.copyHostsFile(id, role, original);
         }
 
         @Override
         public void maintainHostsFile(Path file) throws IOException {
+            state.change(id, role, task -> task.withAliases(aliases));
             state.maintain(id, role, file);
         }
 

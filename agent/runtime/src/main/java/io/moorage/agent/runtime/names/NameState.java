@@ -16,6 +16,7 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
@@ -130,7 +131,7 @@ final class NameState {
 
     synchronized Path maintain(ContainerId id, Role role, Path file) throws IOException {
         change(id, role, task -> task.withHostsFile(file));
-        writeNames(file, role);
+        writeNames(file, Objects.requireNonNull(tasks.get(id)));
         return file;
     }
 
@@ -160,8 +161,8 @@ final class NameState {
 
     /** Brings all hosts files up to date, and deletes those that no task uses. */
     synchronized void refreshHostsFiles() throws IOException {
-        var used = new HashMap<Path, Role>();
-        tasks.values().forEach(task -> task.hostsFile().ifPresent(file -> used.put(file, task.role())));
+        var used = new HashMap<Path, NamedTask>();
+        tasks.values().forEach(task -> task.hostsFile().ifPresent(file -> used.put(file, task)));
         written.keySet().retainAll(used.keySet());
         copied.keySet().retainAll(used.keySet());
         for (var file : list(hostsFiles)) {
@@ -170,12 +171,12 @@ final class NameState {
             }
         }
         var version = originalVersion();
-        used.forEach((file, role) -> {
+        used.forEach((file, task) -> {
             try {
-                if (file.equals(sharedHostsFile(role))) {
+                if (file.equals(sharedHostsFile(task.role()))) {
                     follow(file, version);
                 }
-                writeNames(file, role);
+                writeNames(file, task);
             } catch (NoSuchFileException containerRemoved) {
                 LOG.debug("Hosts file '{}' is gone.", file);
             } catch (IOException e) {
@@ -196,11 +197,11 @@ final class NameState {
         }
     }
 
-    private void writeNames(Path file, Role role) throws IOException {
+    private void writeNames(Path file, NamedTask task) throws IOException {
         if (book.services().isPresent()) {
-            var names = withdrawn ? Map.<String, String>of() : views(role).of(role);
+            var names = withdrawn ? Map.<String, String>of() : task.aliases().addTo(views(task.role()).of(task.role()));
             if (!names.equals(written.get(file))) {
-                HostsFile.update(file, names);
+                HostsFile.update(file, names, task.aliases().targets().keySet());
                 written.put(file, names);
             }
         }

@@ -19,23 +19,27 @@ import java.util.Properties;
  *
  * @param pid 0 until it has started
  */
-record NamedTask(Role role, long pid, Optional<Caller> caller, Optional<Path> hostsFile) {
+record NamedTask(Role role, long pid, Optional<Caller> caller, Optional<Path> hostsFile, Aliases aliases) {
     private static final String VERSION = "1";
 
     NamedTask(Role role) {
-        this(role, 0, Optional.empty(), Optional.empty());
+        this(role, 0, Optional.empty(), Optional.empty(), Aliases.NONE);
     }
 
     NamedTask withPid(long started) {
-        return new NamedTask(role, started, caller, hostsFile);
+        return new NamedTask(role, started, caller, hostsFile, aliases);
     }
 
     NamedTask withCaller(Caller other) {
-        return new NamedTask(role, pid, Optional.of(other), hostsFile);
+        return new NamedTask(role, pid, Optional.of(other), hostsFile, aliases);
     }
 
     NamedTask withHostsFile(Path file) {
-        return new NamedTask(role, pid, caller, Optional.of(file));
+        return new NamedTask(role, pid, caller, Optional.of(file), aliases);
+    }
+
+    NamedTask withAliases(Aliases given) {
+        return new NamedTask(role, pid, caller, hostsFile, given);
     }
 
     Optional<Grant> grant() {
@@ -47,6 +51,7 @@ record NamedTask(Role role, long pid, Optional<Caller> caller, Optional<Path> ho
         properties.setProperty("version", VERSION);
         properties.setProperty("role", role.value());
         properties.setProperty("pid", Long.toString(pid));
+        properties.setProperty("aliases", aliases.text());
         hostsFile.ifPresent(path -> properties.setProperty("hosts", path.toString()));
         caller.ifPresent(who -> {
             switch (who) {
@@ -76,7 +81,8 @@ record NamedTask(Role role, long pid, Optional<Caller> caller, Optional<Path> ho
                     Long.parseLong(properties.getProperty("pid", "")),
                     user.or(() -> Optional.ofNullable(properties.getProperty("network"))
                             .map(path -> new Network(Long.parseLong(properties.getProperty("inode", "")), path))),
-                    Optional.ofNullable(properties.getProperty("hosts")).map(Path::of));
+                    Optional.ofNullable(properties.getProperty("hosts")).map(Path::of),
+                    new Aliases(properties.getProperty("aliases", "")));
         } catch (IllegalArgumentException e) {
             throw new IOException("it is damaged", e);
         }

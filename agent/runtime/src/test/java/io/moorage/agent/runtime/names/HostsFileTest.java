@@ -8,6 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Set;
 import java.util.Random;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
@@ -27,7 +28,7 @@ class HostsFileTest {
             var services = new TreeMap<String, String>();
             random.ints(5, 0, 9).forEach(n -> services.put("s" + n + ".moorage", "127.200.0." + n));
 
-            var next = HostsFile.updated(text, services);
+            var next = HostsFile.updated(text, services, Set.of());
 
             assertThat(next).startsWith(OTHERS + "\n");
             assertThat(next.replace('#', '1')).startsWith(text.replace('#', '1'));
@@ -47,7 +48,7 @@ class HostsFileTest {
             many.put("s" + n + ".moorage", "127.200.0.1");
         }
 
-        assertThat(HostsFile.updated(HostsFile.updated(OTHERS, many), Map.of())).isEqualTo(OTHERS + "\n");
+        assertThat(HostsFile.updated(HostsFile.updated(OTHERS, many, Set.of()), Map.of(), Set.of())).isEqualTo(OTHERS + "\n");
     }
 
     @Test
@@ -55,7 +56,7 @@ class HostsFileTest {
         var original = Files.writeString(directory.resolve("original"), OTHERS);
         var file = directory.resolve("hosts");
         HostsFile.copy(original, file);
-        HostsFile.update(file, Map.of("db.moorage", "127.200.0.1"));
+        HostsFile.update(file, Map.of("db.moorage", "127.200.0.1"), Set.of());
         var inode = Files.getAttribute(file, "unix:ino");
 
         HostsFile.copy(Files.writeString(original, "10.0.0.2 new\n"), file);
@@ -68,6 +69,6 @@ class HostsFileTest {
     void shouldRejectAFileThatATaskHasInflated() throws IOException {
         var file = Files.write(directory.resolve("hosts"), new byte[HostsFile.BYTES_MAX + 1]);
 
-        assertThatThrownBy(() -> HostsFile.update(file, Map.of())).hasMessageContaining("larger than");
+        assertThatThrownBy(() -> HostsFile.update(file, Map.of(), Set.of())).hasMessageContaining("larger than");
     }
 }

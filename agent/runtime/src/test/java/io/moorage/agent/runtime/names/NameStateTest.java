@@ -67,6 +67,21 @@ class NameStateTest {
     }
 
     @Test
+    void shouldListAliasesOfVisibleServicesForOneTaskAlsoAfterARestart() throws IOException {
+        var shared = hosts;
+        var other = new ContainerId("other");
+        state.change(other, RED, task -> task.withAliases(new Aliases("db=/red/db,hidden=/blue/db,a b=/red/db,late=/red/new")));
+        hosts = state.copyHostsFile(other, RED, directory.resolve("original"));
+        assertThat(names()).containsExactly("localhost", "api.blue.moorage", "db", "db.red.moorage");
+
+        book.replace(List.of(service("/red/new", RED)));
+        state(book).refreshHostsFiles();
+
+        assertThat(names()).containsExactly("localhost", "late", "new.red.moorage");
+        assertThat(shared).content().doesNotContain("late");
+    }
+
+    @Test
     void shouldDeleteTaskFilesThatAPowerLossEmptied() throws IOException {
         Path file;
         try (var files = Files.walk(directory)) {

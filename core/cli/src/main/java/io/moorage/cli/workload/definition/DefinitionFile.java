@@ -19,6 +19,13 @@ public final class DefinitionFile {
     private static final List<String> GROUP_KEYS =
             List.of("id", "apps", "groups", "jobs", "*", "pods", "dependencies", "enforceRole", "version");
 
+    /** Converts a file of another format. */
+    @FunctionalInterface
+    public interface Translator {
+        /** Returns the definitions, with their lines added to {@code source}, or empty if the file has another format. */
+        Optional<JsonNode> translate(List<JsonNode> documents, SourceMap source);
+    }
+
     private final String file;
     private final Consumer<String> warnings;
     private final SourceMap source = new SourceMap();
@@ -44,10 +51,16 @@ public final class DefinitionFile {
     /** The same, with the values of variables. If they are absent, references to variables are plain text. */
     public static List<Definition> parse(
             String file, String text, Optional<Map<String, String>> variables, Consumer<String> warnings) {
-        return new DefinitionFile(file, warnings).read(text, variables);
+        return parse(file, text, variables, warnings, (documents, source) -> Optional.empty());
     }
 
-    private List<Definition> read(String text, Optional<Map<String, String>> values) {
+    /** The same for a file that may need translation. The translator then handles the variables. */
+    public static List<Definition> parse(
+            String file, String text, Optional<Map<String, String>> variables, Consumer<String> warnings, Translator translator) {
+        return new DefinitionFile(file, warnings).read(text, variables, translator);
+    }
+
+    private List<Definition> read(String text, Optional<Map<String, String>> values, Translator translator) {
         boolean json = UserJson.looksLikeJson(text) && !file.matches("(?i).*\\.ya?ml");
         var documents = json ? UserJson.parseAll(text, source) : YamlReader.parseAll(text, source);
         for (var duplicate : source.duplicates()) {
@@ -55,6 +68,11 @@ public final class DefinitionFile {
                     duplicate.line(),
                     "Duplicate key '%s' overrides the value on line %d."
                             .formatted(duplicate.key(), duplicate.earlierLine()));
+        }
+        var translated = translator.translate(documents, source);
+        if (translated.isPresent()) {
+            collect(translated.get(), "", 1);
+            return List.copyOf(definitions);
         }
         if (values.isEmpty()
                 && documents.stream()

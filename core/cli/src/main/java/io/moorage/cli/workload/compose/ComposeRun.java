@@ -1,0 +1,192 @@
+package io.moorage.cli.workload.compose;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.moorage.api.FetchUri;
+import io.moorage.api.tenancy.RoleUser;
+import io.moorage.cli.client.Answer;
+import io.moorage.cli.client.FailedException;
+import io.moorage.cli.client.Json;
+import io.moorage.cli.client.MasterClient;
+import io.moorage.cli.command.AskingVerb;
+import io.moorage.cli.workdir.LocalBundle;
+import io.moorage.cli.workload.definition.Definition;
+import io.moorage.cli.workload.definition.DefinitionFile;
+import io.moorage.cli.workload.definition.Rejections;
+import io.moorage.codec.text.SourceMap;
+import java.net.HttpURLConnection;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/** The part of {@code moor run} for a Compose file: it uploads directories, checks the launch policy and orders the submissions. */
+public final class ComposeRun implements DefinitionFile.Translator {
+    private final AskingVerb verb;
+    private final String file;
+    private final Map<String, String> environment;
+    private final Set<String> warned = new HashSet<>();
+    private Optional<Project> project = Optional.empty();
+
+    /** The {@code variables} override the environment. */
+    public ComposeRun(AskingVerb verb, String file, Map<String, String> variables) {
+        this.verb = verb;
+        this.file = file;
+        environment = new HashMap<>(verb.surroundings().environment());
+        environment.putAll(variables);
+    }
+
+    @Override
+    public Optional<JsonNode> translate(List<JsonNode> documents, SourceMap source) {
+        if (!Project.isCompose(documents)) {
+            return Optional.empty();
+        }
+        var directory = Path.of(file).toAbsolutePath().resolveSibling(".").normalize();
+        Stream.of("yml", "yaml")
+                .map(extension -> file.replaceFirst("\\.ya?ml$", ".override." + extension))
+                .filter(override -> !override.equals(file) && Files.exists(Path.of(override)))
+                .forEach(override -> warn("'%s' is not read. To apply it, run the output of 'docker compose config'.".formatted(override)));
+        var local = new LocalFiles(directory, verb.surroundings().home());
+        project = Optional.of(new Project(documents.getFirst(), source, new Project.Inputs(file, local, environment, verb.now(), this::warn)));
+        return Optional.of(json());
+    }
+
+    /** Returns whether the file was a Compose file. Only then can the methods below be called. */
+    public boolean translated() {
+        return project.isPresent();
+    }
+
+    /** Prints nothing but the definitions on standard output, and then has the master validate them. */
+    public void preview(List<Definition> definitions) {
+        attachBundles(false);
+        verb.say(Json.pretty(json()));
+        if (!project().uploads().isEmpty()) {
+            warn("A dry run uploads nothing, so the printed bundles exist only after the Compose file itself has run.");
+        }
+        if (stages(definitions).size() > 1) {
+            warn("The printed definitions start together. Only the Compose file itself waits for its batch jobs.");
+        }
+        validate(definitions);
+        verb.answer(json());
+    }
+
+    /** Returns the definitions in groups, each of which must be ready before the next is submitted. */
+    public List<List<Definition>> prepare(List<Definition> definitions, boolean detach) {
+        var stages = stages(definitions);
+        if (detach && stages.size() > 1) {
+            throw FailedException.usage(
+                    "Cannot use '--detach' with '%s'.".formatted(file),
+                    "This command has to wait for the services with 'service_completed_successfully'.",
+                    "Retry without --detach.");
+        }
+        attachBundles(true);
+        validate(definitions);
+        return stages;
+    }
+
+    /** Prints where the published ports are. */
+    public void printAddresses() {
+        for (var service : project().services()) {
+            Ports.mappings(service).stream()
+                    .filter(port -> port.path("servicePort").asInt() > 0)
+                    .forEach(port -> verb.say("Port %d of %s is port %d of 'moor proxy'."
+                            .formatted(port.path("containerPort").asInt(), service.id(), port.path("servicePort").asInt())));
+        }
+    }
+
+    private List<List<Definition>> stages(List<Definition> definitions) {
+        var stages = new TreeMap<Integer, List<Definition>>();
+        var services = project().services();
+        for (int i = 0; i < services.size(); i++) {
+            stages.computeIfAbsent(project().stage(services.get(i)), stage -> new ArrayList<>()).add(definitions.get(i));
+        }
+        return List.copyOf(stages.values());
+    }
+
+    private void attachBundles(boolean upload) {
+        for (var mount : project().uploads()) {
+            var service = mount.service();
+            var bundle = new LocalBundle(verb, verb.master(), mount.directory(), List.of());
+            var unmounted = service.json().deepCopy();
+            unmounted.withArray("/container/volumes").removeIf(volume -> volume.has("hostPath"));
+            var accepted = dryRun(unmounted, service.job());
+            if (accepted.ok() && dryRun(service.json(), service.job()).status() == HttpURLConnection.HTTP_FORBIDDEN) {
+                startInSandbox(mount);
+            }
+            var role = stored(accepted).path("role").asText(service.json().path("role").asText(bundle.defaultRole()));
+            var id = upload && accepted.ok() ? bundle.upload(role) : bundle.id(role);
+            service.json().withArrayProperty("fetch").addObject().put("uri", FetchUri.ofBundle(id).value()).put("destPath", mount.destPath());
+        }
+    }
+
+    /** The launch policy counts a directory of the sandbox as a host path. A working directory can do without the mount. */
+    private void startInSandbox(Mounts.Upload mount) {
+        var service = mount.service();
+        var target = mount.target().replaceFirst("/*$", "");
+        var workdir = service.all("/container/docker/parameters").stream()
+                .filter(parameter -> parameter.path("key").asText().equals("workdir") && (parameter.path("value").asText() + "/").startsWith(target + "/"))
+                .map(ObjectNode.class::cast)
+                .findFirst()
+                .orElseThrow(() -> FailedException.refused(
+                        "Cannot mount '%s' from '%s', line %d.".formatted(mount.directory(), file, mount.from().line()),
+                        "The directory is too large for a definition or has binary files, and the launch policy forbids mounting an uploaded one ('host_paths').",
+                        "Set 'working_dir: %s' and use relative paths, mount fewer text files, or put the directory in the image.".formatted(target)));
+        var moved = "/mnt/mesos/sandbox/" + mount.destPath();
+        workdir.put("value", moved + workdir.path("value").asText().substring(target.length()));
+        service.json().withArray("/container/volumes").removeIf(volume -> volume.path("hostPath").asText().equals(mount.destPath()));
+        mount.from().warn("is at %s instead of %s, because the launch policy forbids the mount; the container starts there, so use relative paths".formatted(moved, target));
+    }
+
+    private void validate(List<Definition> definitions) {
+        for (var definition : definitions) {
+            var answer = dryRun(definition.json(), definition.kind() == Definition.Kind.BATCH);
+            var what = "Cannot run '%s' from '%s'.".formatted(definition.id(), file);
+            if (answer.status() == HttpURLConnection.HTTP_FORBIDDEN) {
+                answer.orFail(what, definition.json().has("user") && answer.reason().contains("'users'")
+                        ? "Remove 'user' to run as the role's own user, or ask an operator to add it to 'users' in the launch policy."
+                        : "Remove the setting from the service, or ask an operator to allow it (docs/operate/tenancy.md).");
+            }
+            Rejections.check(answer, definition, what, "Fix the file and retry. --dry-run prints the definitions.");
+            if (!definition.json().has("user") && RoleUser.id(stored(answer).path("user").asText()).isPresent()) {
+                warn("The launch policy runs the containers as the role's user, not as their images' users. If an image must start as root, "
+                        + "use an unprivileged variant, or set 'user: root' and ask an operator to add root to 'users' in the policy.");
+            }
+        }
+        var ids = definitions.stream().map(Definition::id).toList();
+        verb.master().get("/v2/apps?id=" + MasterClient.query(project().group() + "/")).json().path("apps").valueStream()
+                .map(app -> app.path("id").asText())
+                .filter(id -> id.startsWith(project().group() + "/") && !ids.contains(id))
+                .forEach(id -> warn("'%s' is not among the file's services and keeps running. Remove it with 'moor rm %s'.".formatted(id, id)));
+    }
+
+    /** It is forced, because the submission reports a conflict with a deployment. */
+    private Answer dryRun(JsonNode definition, boolean job) {
+        return verb.master().post(job ? "/moorage/v1/batch?dryRun=true" : "/v2/dry-run?partialUpdate=false&force=true", Optional.of(definition));
+    }
+
+    /** Returns the definition as the master would store it, with its role and user. */
+    private static JsonNode stored(Answer dryRun) {
+        return dryRun.json().path(dryRun.json().has("after") ? "after" : "definition");
+    }
+
+    private JsonNode json() {
+        return Json.object().arrayNode().addAll(project().services().stream().map(Service::json).toList());
+    }
+
+    private Project project() {
+        return project.orElseThrow();
+    }
+
+    private void warn(String message) {
+        if (warned.add(message)) {
+            verb.warn(message);
+        }
+    }
+}
