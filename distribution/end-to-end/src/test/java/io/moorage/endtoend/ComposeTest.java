@@ -39,8 +39,12 @@ class ComposeTest {
             fi
             exec "$@" -h '*' -k ''
             END
+            # With the vfs driver, only root can enter the directories that an archive omits.
+            mkdir image
             tar -chf - --hard-dereference entrypoint.sh $programs $(ldd $programs | grep -o '[[:space:]]/[^ ]*' | sort -u) $perl \\
                 /etc/protocols ${bin%/*}/lib/{plpgsql,dict_snowball}.so /usr/share/postgresql/$(basename ${bin%/*}) /usr/share/zoneinfo/{Etc,UTC} |
+              tar -xf - -C image
+            tar -cf - -C image . |
               docker import -c "ENV PATH=$bin:/usr/bin:/bin PGDATA=/var/lib/postgresql/data" -c 'USER 999' \\
                 -c 'ENTRYPOINT ["sh", "-e", "/entrypoint.sh"]' -c 'CMD ["postgres"]' - postgres:17
             """;

@@ -1,0 +1,189 @@
+package io.moorage.cli.workload.compose;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.moorage.cli.client.Json;
+import io.moorage.cli.workload.definition.Definition;
+import io.moorage.cli.workload.definition.DefinitionFile;
+import io.moorage.codec.text.InvalidTextException;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class ProjectTest {
+    private final List<String> warnings = new ArrayList<>();
+
+    @TempDir
+    private Path directory;
+
+    private Project project;
+
+    @Test
+    void shouldPreferEnvironmentToItsFilesAndTheShellToDotEnv() throws IOException {
+        write(".env", "TAG=1.10\nSHELL_VALUE=file\nCOMPOSE_PROJECT_NAME=My_Shop");
+        write("a.env", "A=first\nB=first\nUNSET=first\nC=${TAG}");
+
+        var web = translate("""
+                services:
+                  web:
+                    image: app:${TAG}
+                    env_file: [a.env, {path: absent.env, required: false}]
+                    environment: {B: 010, UNSET: , SHELL_VALUE: , D: $$x}
+                """).getFirst();
+
+        assertThat(web.path("id").asText()).isEqualTo("/my-shop/web");
+        assertThat(web.at("/container/docker/image").asText()).isEqualTo("app:1.10");
+        assertThat(web.get("env")).isEqualTo(json("{'A':'first','B':'010','C':'1.10','D':'$x','SHELL_VALUE':'shell'}"));
+        assertThat(warnings).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            command: a "b c"d \\; ""                      | /args                       | ["a","b cd",";",""]
+            entrypoint: [e, f], command: g                | /args                       | ["f","g"]
+            entrypoint: [""], command: g                  | /container/docker/parameters | [{"key":"entrypoint","value":"g"}]
+            ulimits: {nofile: {soft: 1, hard: 2}}         | /container/docker/parameters | [{"key":"ulimit","value":"nofile=1:2"}]
+            extra_hosts: ["a=[::1]"]                      | /container/docker/parameters | [{"key":"add-host","value":"a:::1"}]
+            healthcheck: {test: [CMD, a, b c]}            | /healthChecks/0/command     | {"value":"a 'b c'"}
+            healthcheck: {test: a, interval: 1m0.5s}      | /healthChecks/0/intervalSeconds | 61
+            deploy: {resources: {limits: {memory: 1.5G}}} | /resourceLimits/mem         | 1536
+            scale: 3                                      | /instances                  | 3
+            ports: ["80-81:90-91"]                        | /container/portMappings/1/servicePort | 81
+            ports: [{target: 90, published: "80"}]        | /container/portMappings/0/servicePort | 80
+            ports: ["127.0.0.1:80:90"]                    | /labels                     | {"HAPROXY_0_ENABLED":"false"}
+            x-moorage: {mem: 64}                          | /mem                        | 64
+            """)
+    void shouldTranslate(String settings, String pointer, String expected) {
+        assertThat(Json.compact(web(settings).at(pointer))).isEqualTo(expected);
+    }
+
+    @Test
+    void shouldGiveShortNamesToServicesWithUnlistedPorts() {
+        var apps = translate("""
+                name: p
+                services:
+                  web: {image: w, environment: {A: "http://api/x", B: "x:y@my_cache:7000", API_HOST: api, API_PORT: 81, C: "myapi:1"}}
+                  api: {image: a}
+                  my_cache: {image: "registry:5000/redis:7", networks: {default: {aliases: [kv]}}}
+                """);
+
+        assertThat(apps.get(1).findValuesAsText("containerPort")).containsExactly("80", "81");
+        assertThat(apps.get(2).findValuesAsText("containerPort")).containsExactly("6379", "7000");
+        assertThat(apps.get(0).at("/env/MOORAGE_SERVICE_ALIASES").asText()).isEqualTo("api=/p/api,kv=/p/my-cache,my_cache=/p/my-cache");
+        assertThat(warnings).singleElement().asString().contains("line 3", "'services.web' has no known port");
+    }
+
+    @Test
+    void shouldSubmitAJobBetweenTheServicesAroundIt() {
+        var apps = translate("""
+                name: p
+                services:
+                  web: {image: w, depends_on: {db: {condition: service_started}, migrate: {condition: service_completed_successfully}}}
+                  migrate: {image: m, entrypoint: [run, a b], depends_on: [db]}
+                  db: {image: postgres}
+                  debug: {image: d, profiles: [debug]}
+                """);
+
+        assertThat(project.services()).map(project::stage).containsExactly(2, 1, 0);
+        assertThat(apps.get(0).get("dependencies")).isEqualTo(json("['/p/db']"));
+        assertThat(apps.get(1).path("command").asText()).isEqualTo("exec run 'a b'");
+        assertThat(warnings).anyMatch(warning -> warning.contains("COMPOSE_PROFILES=debug"));
+    }
+
+    @Test
+    void shouldCopyTextExactlyAndUploadOtherDirectories() throws IOException {
+        write("conf/sub/a", "{{x}}\r\n");
+        write("assets/logo", "\0");
+
+        var web = translate("""
+                services:
+                  web:
+                    image: w
+                    volumes: [./conf:/conf/:ro, ./assets:/assets:ro, data:/data]
+                    configs: [{source: motd, target: /etc/motd}]
+                    secrets: [key]
+                volumes: {data: {x-moorage: {size: 2g}}, unused: {driver: nfs}}
+                configs: {motd: {content: hello}}
+                secrets: {key: {external: true, name: tls/key}}
+                """).getFirst();
+
+        assertThat(web.get("files")).isEqualTo(json("{'/etc/motd':{'template':false,'text':'hello'},'/conf/sub/a':{'template':false,'text':'{{x}}\\r\\n'}}"));
+        assertThat(web.at("/container/volumes").findValuesAsText("containerPath")).containsExactly("/run/secrets/key", "/data", "/assets");
+        assertThat(web.findValuesAsText("size")).containsExactly("2048");
+        assertThat(web.at("/secrets/key/source").asText()).isEqualTo("tls/key");
+        assertThat(project.uploads()).map(Mounts.Upload::directory).containsExactly(directory.resolve("assets"));
+        assertThat(warnings).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            image: , build: .                  | needs an 'image', because Moorage builds nothing
+            enviroment: {}                     | correct it to 'environment'
+            healthcheck: {test: a, retry: 1}   | 'services.web.healthcheck.retry' is not a key
+            command: a && b                    | write sh -c
+            ports: ["80:70000"]                | a port from 1 to 65535
+            mem_limit: lots                    | a size such as
+            volumes: [data:/data]              | add it to the top-level 'volumes'
+            volumes: [./absent:/a:ro]          | does not exist
+            depends_on: [web]                  | cycle web -> web
+            depends_on: [db]                   | which is not a service
+            extends: other                     | docker compose config
+            volumes_from: [db]                 | in one pod
+            user: "${NAME:?who}"               | needs the variable 'NAME' (who)
+            """)
+    void shouldRejectWithTheLineAndTheWayOut(String settings, String message) {
+        assertThatThrownBy(() -> web(settings)).isInstanceOf(InvalidTextException.class).hasMessageContainingAll("Line 3:", message);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"build: .", "logging: {driver: none}", "deploy: {placement: {}}", "restart: no", "volumes: [/data]", "volumes: [./new:/data]", "ports: [53/udp]"})
+    void shouldWarnOfWhatDiffers(String settings) {
+        web(settings);
+
+        assertThat(warnings).singleElement().asString().startsWith("compose.yaml, line 3: 'services.web.");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"{id: a, services: {}}", "{name: a, schedule: R1//P1D, services: {}}", "{apps: [{id: a}], services: {}}"})
+    void shouldLeaveOtherFilesAlone(String text) {
+        assertThat(translate(text)).hasSize(1);
+        assertThat(project).isNull();
+    }
+
+    private JsonNode web(String settings) {
+        return translate("services:\n  web:\n    {<<: {image: w}, %s}".formatted(settings)).getFirst();
+    }
+
+    private List<JsonNode> translate(String text) {
+        var inputs = new Project.Inputs("compose.yaml", new LocalFiles(directory, directory), Map.of("SHELL_VALUE", "shell"), Instant.EPOCH, warnings::add);
+        DefinitionFile.Translator translator = (documents, source) -> {
+            if (!Project.isCompose(documents)) {
+                return Optional.empty();
+            }
+            project = new Project(documents.getFirst(), source, inputs);
+            return Optional.of(Json.object().arrayNode().addAll(project.services().stream().map(Service::json).toList()));
+        };
+        return DefinitionFile.parse("compose.yaml", text, Optional.empty(), warnings::add, translator).stream().<JsonNode>map(Definition::json).toList();
+    }
+
+    private void write(String path, String text) throws IOException {
+        Files.createDirectories(directory.resolve(path).getParent());
+        Files.writeString(directory.resolve(path), text);
+    }
+
+    private static JsonNode json(String text) {
+        return Json.read(text.replace('\'', '"'));
+    }
+}
