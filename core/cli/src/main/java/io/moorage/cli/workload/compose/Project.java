@@ -106,7 +106,7 @@ final class Project {
                 .or(() -> given)
                 .orElse(Optional.ofNullable(inputs.local().directory().getFileName()).map(Object::toString).orElse(""));
         if (Service.label(chosen).isEmpty()) {
-            throw root.get("name").invalid("must have a letter or digit; the default is the name of the file's directory");
+            throw root.get("name").invalid("must have an ASCII letter or digit; the default is the name of the file's directory");
         }
         variables.put(NAME_VARIABLE, chosen);
         return Service.label(chosen);

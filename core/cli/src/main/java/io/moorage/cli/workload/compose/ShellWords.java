@@ -8,7 +8,9 @@ import java.util.stream.Collectors;
 /** Converts between a command line and its words. Like Compose, it handles quotes and backslashes and expands nothing. */
 final class ShellWords {
     private static final Pattern PIECE =
-            Pattern.compile("(?s)\\s++|'([^']*+)'|\"((?:[^\"\\\\]++|\\\\.)*+)\"|\\\\(.)|[^\\s'\"\\\\;&|<>]++");
+            Pattern.compile("(?s)\\s++|'([^']*+)'|\"((?:[^\"\\\\]++|\\\\.)*+)\"|\\\\.|[^\\s'\"\\\\;&|<>]++");
+
+    private static final Pattern ESCAPE = Pattern.compile("(?s)\\\\(.)");
 
     private ShellWords() {}
 
@@ -26,14 +28,22 @@ final class ShellWords {
                 throw command.invalid("has an unclosed quote or a shell operator, but no shell runs it; write sh -c '...'");
             }
             var part = piece.group(2) != null
-                    ? piece.group(2).replaceAll("(?s)\\\\(.)", "$1")
-                    : piece.group(1) != null ? piece.group(1) : piece.group(3) != null ? piece.group(3) : piece.group();
+                    ? unescape(piece.group(2))
+                    : piece.group(1) != null ? piece.group(1) : unescape(piece.group());
             if (!piece.group().isBlank()) {
                 words.add(inWord ? words.removeLast() + part : part);
             }
             inWord = !piece.group().isBlank();
         }
         return words;
+    }
+
+    private static String unescape(String text) {
+        return ESCAPE.matcher(text).replaceAll(escape -> switch (escape.group(1)) {
+            case "n" -> "\n";
+            case "t" -> "\t";
+            default -> "$1";
+        });
     }
 
     static String join(List<String> words) {
