@@ -31,6 +31,7 @@ class ComposeTest {
             perl=$(ls -d /usr/lib/*/perl-base)
             programs="$bin/initdb $bin/postgres $bin/psql $bin/pg_isready /bin/sh /usr/bin/perl"
             cat > entrypoint.sh <<'END'
+            export LC_ALL=C # The image has no locales.
             if ! test -f $PGDATA/PG_VERSION; then
               echo "$POSTGRES_PASSWORD" > $MESOS_SANDBOX/password
               initdb --no-sync -U postgres --pwfile $MESOS_SANDBOX/password
