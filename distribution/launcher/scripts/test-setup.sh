@@ -22,6 +22,7 @@ isolation  | isolation_tools_there | bubblewrap containernetworking-plugins ipro
 postgres   | postgres_there   | postgresql         | -             | PostgreSQL (for the test of stateful services)
 nginx      | nginx_there      | nginx-light        | -             | nginx (for the example stack)
 moto       | moto_tools_there | python3-venv iproute2 | -          | Python with venv (to install moto, which imitates EC2)
+pytorch    | find_pytorch     | -                  | -             | micromamba (to install PyTorch and Jupyter)
 prometheus | find_prometheus  | -                  | -             | prometheus with promtool (for the monitoring examples)
 TABLE
   [ "${suite:-faults}" != faults ] || cat <<'TABLE'
@@ -78,6 +79,16 @@ find_seaweedfs() {
   [ "$setup" != no ] && [ -z "${MOOR_NO_SETUP:-}" ] && command -v micromamba >/dev/null || return 1
   say "moor: installing SeaweedFS into .build/seaweedfs (log: .build/setup.log)."
   micromamba create -y -p "$directory" -c conda-forge seaweedfs=4.18 >>"$root/.build/setup.log" 2>&1 </dev/null
+}
+
+# PyPI's build of PyTorch needs gigabytes of CUDA libraries.
+find_pytorch() {
+  local directory=$root/.build/pytorch
+  if [ -x "$directory/bin/torchrun" ] && [ -x "$directory/bin/jupyter" ]; then return; fi
+  [ "$setup" != no ] && [ -z "${MOOR_NO_SETUP:-}" ] && command -v micromamba >/dev/null || return 1
+  say "moor: installing PyTorch and Jupyter into .build/pytorch (log: .build/setup.log)."
+  micromamba create -y -p "$directory" -c conda-forge pytorch-cpu python=3.12 'libblas=*=*openblas' notebook \
+    >>"$root/.build/setup.log" 2>&1 </dev/null
 }
 
 is_x86_64() { [ "$(uname -m)" = x86_64 ]; }

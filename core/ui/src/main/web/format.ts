@@ -56,3 +56,5 @@ export const shortenIds = (message = ''): string =>
 
 /** Rewrites the timestamps in a message in the browser's time zone. */
 export const localizeTimes = (text: string): string => text.replace(/\d{4}-\d\d-\d\dT[\d:.]+Z/g, formatTime);
+
+export const shortBundleId = (id: string): string => id.slice(0, 'sha256:'.length + 12);

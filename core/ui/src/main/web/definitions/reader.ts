@@ -25,6 +25,10 @@ function interpret(tree: Mapping, expected: Format, warn: Warn): Record<string, 
   if (kind != null && kind !== format) {
     throw new InvalidText(tree.entries.get('kind')!.value, `This editor is for the kind '${format}'. Choose another kind, or use 'moor run FILE'.`);
   }
+  if (format === 'cron' && 'id' in definition && !('name' in definition)) {
+    definition.name = definition.id;
+    delete definition.id;
+  }
   const revocable = tree.entries.get('revocable');
   if (revocable && (format === 'service' || format === 'pod')) {
     warn(revocable.key, "'revocable' is ignored: services always run on regular resources.");

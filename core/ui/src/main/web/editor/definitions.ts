@@ -37,10 +37,11 @@ export interface DefinitionKind {
   template: Definition;
 }
 
+/** With its kind, a definition can have the fields that all kinds share. */
 const postWithRevision =
-  (path: string): DefinitionKind['write'] =>
+  (path: string, kind: Format): DefinitionKind['write'] =>
   (definition, { base, ...query }) =>
-    call<Stored>('POST', withQuery(path, { revision: base?.revision, ...query }), definition);
+    call<Stored>('POST', withQuery(path, { revision: base?.revision, ...query }), { ...definition, kind });
 
 /** Batch definitions and pools have no revisions, so the definition is compared just before it is replaced. */
 async function requireUnchanged(path: string, noun: string, base?: Stored): Promise<void> {
@@ -66,7 +67,7 @@ const service: DefinitionKind = {
   list: ['Services', '#/services'],
   idField: 'id',
   readPath: (id) => servicePath('definition', id),
-  write: postWithRevision('/v2/definition'),
+  write: postWithRevision('/v2/definition', 'service'),
   template: { id: '/hello', cmd: CLOCK, ...SMALL, instances: 1 },
 };
 
@@ -88,7 +89,7 @@ const cron: DefinitionKind = {
   list: ['Cron jobs', '#/jobs'],
   idField: 'name',
   readPath: (name) => jobPath('definition', name),
-  write: postWithRevision('/v1/scheduler/definition'),
+  write: postWithRevision('/v1/scheduler/definition', 'cron'),
   template: { name: 'nightly', schedule: '0 3 * * *', scheduleTimeZone: 'UTC', command: 'date', ...SMALL, disk: 32, retries: 2 },
 };
 

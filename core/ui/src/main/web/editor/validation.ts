@@ -26,6 +26,15 @@ export interface Validation {
 
 const CHECKING: Validation = { state: 'checking', problems: [] };
 
+/** Whether the master stores the field in an older spelling. If both spellings are there, it ignores the newer one. */
+function isConverted(path: string, kind: DefinitionKind, definition: Definition): boolean {
+  const container = definition.container as { image?: unknown; docker?: { image?: unknown } } | undefined;
+  if (/^(\/containers\/\d+)?\/workdir$/.test(path)) return true;
+  if ('containers' in definition) return false;
+  if (path === '/image') return !container?.image && !container?.docker?.image;
+  return kind.format === 'cron' ? path === '/env' : path === '/command' && !('cmd' in definition) && !('args' in definition);
+}
+
 async function validate(kind: DefinitionKind, { text, base }: Draft): Promise<Validation> {
   const { definition, tree, problems } = readText(text, kind.format);
   if (!definition || !tree) return { state: 'invalid', problems };
@@ -36,7 +45,7 @@ async function validate(kind: DefinitionKind, { text, base }: Draft): Promise<Va
   try {
     const preview = await writeDefinition(kind, definition, { base, dryRun: true, force: true });
     // Only the batch framework rejects unknown fields.
-    const ignored = kind.format === 'batch' ? [] : missingFields(definition, preview.definition);
+    const ignored = kind.format === 'batch' ? [] : missingFields(definition, preview.definition).filter((path) => !isConverted(path, kind, definition));
     const warnings = ignored.map((path) => fieldProblem(source, path, NOT_STORED, 'warning'));
     return { state: 'valid', accepted: { definition, preview }, problems: [...problems, ...warnings] };
   } catch (error) {

@@ -1,7 +1,7 @@
 /** Read-only views of definitions. */
 import { Card, type Fact, Facts, Loaded, MayChange, lazy } from '../components';
 import { useData } from '../data/use-data';
-import { formatResource } from '../format';
+import { formatResource, shortBundleId } from '../format';
 import { href } from '../shell/router';
 import { KINDS, type Stored } from './definitions';
 
@@ -33,6 +33,19 @@ export function pairs(values: Record<string, unknown> = {}) {
   return lines.length > 0 && lines;
 }
 
+/** A `workdir` is stored as a file to fetch: by the workload itself, or by its containers or steps. */
+function bundleFact(definition: unknown): Fact {
+  const uses = JSON.stringify(definition).matchAll(/"(?:workdir":"|uri":"bundle:)(sha256:[0-9a-f]{64})"/g);
+  const lines = [...new Set([...uses].map(([, id]) => id))].map((id) => (
+    <p>
+      <a href={href(['volumes'])} title={id}>
+        {code(shortBundleId(id!))}
+      </a>
+    </p>
+  ));
+  return ['Bundle', lines.length > 0 && lines];
+}
+
 /** Reads the definition once. Give it a key that changes with the definition. */
 export function DefinitionView<D>({ kind, id, facts }: { kind: keyof typeof KINDS; id: string; facts: (definition: D) => Fact[] }) {
   const result = useData<Stored<D>>(KINDS[kind].readPath(id), { intervalMillis: Infinity });
@@ -48,7 +61,7 @@ export function DefinitionView<D>({ kind, id, facts }: { kind: keyof typeof KIND
       {({ definition }) => (
         <div class="columns definition" data-testid="definition">
           <Card title="Summary" actions={clone}>
-            <Facts items={facts(definition)} />
+            <Facts items={[...facts(definition), bundleFact(definition)]} />
           </Card>
           <CodeView label="Current definition" value={definition} />
         </div>

@@ -4,6 +4,7 @@ import { apiPath, call, listPath } from '../data/http';
 import { useRights } from '../data/rights';
 import { formatResource } from '../format';
 import type { VolumePage, VolumeRow } from '../schema';
+import { Bundles } from './bundles';
 
 /** The volumes of one instance differ only in the number at the end of their IDs, and are changed together. */
 async function change(action: string, volume: VolumeRow, fields: object = {}) {
@@ -57,7 +58,9 @@ export function VolumesPage() {
   return (
     <>
       <PageHeader title="Volumes" description="Persistent volumes. Those of a removed service are kept until they expire." />
-      <ServerTable title="Volumes" path={listPath('volumes')} defaultSort="id" columns={COLUMNS} rowKey={(row) => `${row.agentId} ${row.role} ${row.id}`} empty="No volumes." />
+      <ServerTable title="Volumes" path={listPath('volumes')} defaultSort="id" columns={COLUMNS} rowKey={(row) => `${row.agentId} ${row.role} ${row.id}`} empty="No volumes."
+      />
+      <Bundles />
     </>
   );
 }

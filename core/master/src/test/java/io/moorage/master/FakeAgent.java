@@ -240,6 +240,7 @@ final class FakeAgent implements AutoCloseable {
             case ToAgent.CheckWithdrawals check -> say(check.response(withdrawal -> false));
             case ToAgent.SignalTask signal -> {}
             case ToAgent.OpenExec exec -> {}
+            case ToAgent.OpenPort port -> {}
             case ToAgent.BrowseFiles browse ->
                 say(new ToMaster.FileListing(
                         browse.requestId(),

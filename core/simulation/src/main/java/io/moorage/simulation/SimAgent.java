@@ -91,7 +91,7 @@ public final class SimAgent implements SimLink.End {
         this.name = info.hostname();
         this.info = info;
         this.host = new SimHost(world, name, behaviour);
-        files = new SimTaskFiles(world, host, this::launch);
+        files = new SimTaskFiles(world, host, id -> image().roleOf(id), this::launch);
         secretUpdates = new SimSecretUpdates(world, host, this::handle);
         secrets = new SimSecrets(world, files::launch, secretUpdates);
         completion = new CompletionInvariant(world, this);

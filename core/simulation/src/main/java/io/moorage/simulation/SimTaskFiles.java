@@ -1,5 +1,9 @@
 package io.moorage.simulation;
 
+import io.moorage.engine.command.tasks.BundleAccess;
+import io.moorage.api.bundle.BundleManifest;
+import io.moorage.api.Role;
+import java.util.function.Function;
 import io.moorage.api.Blob;
 import io.moorage.api.ContainerId;
 import io.moorage.api.TaskFiles;
@@ -18,7 +22,7 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
- * Holds back an agent's containers until their inputs have arrived, and serves the outputs of its own tasks. A simulated
+ * Holds back an agent's containers until their bundles and inputs have arrived, and serves the outputs of its own tasks. A simulated
  * archive contains the ID of the task that wrote it.
  */
 final class SimTaskFiles {
@@ -34,16 +38,46 @@ final class SimTaskFiles {
     private final SimHost host;
     private final Consumer<ContainerConfig> start;
     private final Map<Long, Transfer> waiting = new HashMap<>();
+    private final Map<Long, ContainerConfig> waitingForBundle = new HashMap<>();
+    private final Function<ContainerId, Optional<Role>> roles;
     private Optional<SimLink> link = Optional.empty();
     private long requestIds;
 
-    SimTaskFiles(SimWorld world, SimHost host, Consumer<ContainerConfig> start) {
+    SimTaskFiles(SimWorld world, SimHost host, Function<ContainerId, Optional<Role>> roles, Consumer<ContainerConfig> start) {
+        this.roles = roles;
         this.world = world;
         this.host = host;
         this.start = start;
     }
 
     void launch(ContainerConfig config) {
+        if (bundleOf(config).isPresent()) {
+            waitingForBundle.put(++requestIds, config);
+            requestBundle(requestIds);
+        } else {
+            proceed(new Transfer(config, 0, ""));
+        }
+    }
+
+    /** Returns the digest of the task's first bundle. */
+    private static Optional<String> bundleOf(ContainerConfig config) {
+        return BundleAccess.bundles(config.task()).findFirst().map(BundleManifest::digestOf);
+    }
+
+    private void requestBundle(long id) {
+        var config = waitingForBundle.get(id);
+        if (config != null) {
+            link.ifPresent(open -> roles.apply(config.containerId())
+                    .ifPresent(role -> open.sendToMaster(new ToMaster.ReadBundle(id, role, true, bundleOf(config).orElseThrow(), 0))));
+            world.after(RETRY_INTERVAL, () -> requestBundle(id));
+        }
+    }
+
+    private void receiveBundle(ContainerConfig config, InputData response) {
+        if (!bundleOf(config).orElseThrow().equals(response.data().toUtf8())) {
+            throw world.broken("Task '%s' received the bundle '%s'.".formatted(config.task().taskId().value(), response.data().toUtf8()));
+        }
+        world.reach("bundle served");
         proceed(new Transfer(config, 0, ""));
     }
 
@@ -88,6 +122,7 @@ final class SimTaskFiles {
             from.sendToMaster(serve(read));
         } else if (message instanceof InputData response && response.availability() != Availability.RETRY) {
             Optional.ofNullable(waiting.remove(response.requestId())).ifPresent(transfer -> append(transfer, response));
+            Optional.ofNullable(waitingForBundle.remove(response.requestId())).ifPresent(config -> receiveBundle(config, response));
         }
     }
 
@@ -123,7 +158,7 @@ final class SimTaskFiles {
 
     /** Returns whether the container was still waiting; it then never starts. */
     boolean cancel(ContainerId id) {
-        return waiting.values()
+        return waitingForBundle.values().removeIf(config -> config.containerId().equals(id)) || waiting.values()
                 .removeIf(transfer -> transfer.config().containerId().equals(id));
     }
 
@@ -134,5 +169,6 @@ final class SimTaskFiles {
     void stop() {
         disconnected();
         waiting.clear();
+        waitingForBundle.clear();
     }
 }

@@ -41,7 +41,8 @@ import picocli.CommandLine.Spec;
             HistoryBenchmark.class,
             TenancyCommand.class,
             TlsCommand.class,
-            WireCommand.class
+            WireCommand.class,
+            WorkdirBenchmark.class
         },
         description = "Benchmark a dedicated cluster on this host. The last output line is a JSON object.")
 public final class BenchVerb implements Callable<Integer> {

@@ -35,7 +35,11 @@ class DefinitionFieldsTest {
                                 .map("/ipAddress/discovery/ports/"::concat),
                         Stream.of("/container/appc"))
                 .toArray(String[]::new));
+        // SharedFields converts the first three before the reader sees them.
         fields.assertUnread(
+                "/command",
+                "/image",
+                "/workdir",
                 "/storeUrls",
                 "/version",
                 "/ports",
@@ -53,7 +57,8 @@ class DefinitionFieldsTest {
         var fields = compare("pod", json -> PodReader.read(json, Optional.empty()));
 
         fields.assertUnlisted();
-        fields.assertUnread("/containers/image/labels");
+        // SharedFields converts "workdir" before the reader sees it.
+        fields.assertUnread("/workdir", "/containers/workdir", "/containers/image/labels");
     }
 
     @Test

@@ -21,14 +21,15 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** A workflow with a matrix and a gang on the production engines, with faults and lost outputs. */
 @Tag("simulation")
 class WorkflowWorldsTest {
+    private static final String BUNDLE = "sha256:" + "a".repeat(64);
     private static final String WORKFLOW = """
-            {"id":"w","cpus":0.5,"mem":32,"command":"exit 0 40","retry":{"attempts":50},
+            {"id":"w","workdir":"%s","cpus":0.5,"mem":32,"command":"exit 0 40","retry":{"attempts":50},
              "unreachableTimeoutSeconds":20,"retryUnreachable":true,"steps":[
               {"name":"build","outputs":["bin"]},
               {"name":"test","after":["build"],"matrix":{"A":[1,2],"B":[1,2,3]},"outputs":["log"]},
               {"name":"ring","after":["build"],"array":3,"gang":true,"priority":1,"outputs":["sum"]},
               {"name":"pack","after":["test","ring"]},
-              {"name":"alert","afterFailure":["pack"]}]}""";
+              {"name":"alert","afterFailure":["pack"]}]}""".formatted(BUNDLE);
     private static final Map<String, Integer> INPUTS = Map.of("w--build", 0, "w--test", 1, "w--ring", 1, "w--pack", 9);
 
     static LongStream seeds() {
@@ -69,7 +70,30 @@ class WorkflowWorldsTest {
         }
 
         assertThat(get(cluster, "w")).contains("\"succeeded\":11,\"failed\":0,\"skipped\":1");
+        assertThat(cluster.world().reached().get("bundle served")).isGreaterThanOrEqualTo(11);
         cluster.converge(Duration.ofMinutes(10));
+    }
+
+    @Test
+    void shouldStartATaskOnceTheNextLeaderHasServedItsBundle() {
+        var cluster = cluster(1).boot();
+        submit(cluster, "{\"id\":\"j\",\"command\":\"run\",\"workdir\":\"%s\"}".formatted(BUNDLE));
+        for (int millis = 0; millis < 10_000 && cluster.agents().stream().noneMatch(WorkflowWorldsTest::holdsTask); millis++) {
+            cluster.run(Duration.ofMillis(1));
+        }
+        assertThat(cluster.agents()).anyMatch(WorkflowWorldsTest::holdsTask);
+
+        cluster.master().losePower();
+        cluster.run(Duration.ofSeconds(20));
+        assertThat(busy(cluster)).isEmpty();
+        cluster.heal();
+
+        cluster.runUntil("the task runs", Duration.ofMinutes(2), () -> busy(cluster).size() == 1);
+        assertThat(cluster.world().reached()).containsEntry("bundle served", 1L);
+    }
+
+    private static boolean holdsTask(SimAgent agent) {
+        return !agent.image().containers().isEmpty();
     }
 
     @ParameterizedTest

@@ -2,6 +2,9 @@ package io.moorage.cron;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.moorage.api.ContainerInfo;
+import io.moorage.api.FetchUri;
+import java.util.List;
 import io.moorage.testkit.SchedulerHost;
 import org.junit.jupiter.api.Test;
 
@@ -10,6 +13,28 @@ class CronKindTest {
     private static final String ONE = KIND + "/nightly";
     private static final String DEFINITION =
             "{'kind':'cron','name':'nightly','command':'work','schedule':'R/2026-01-01T00:00:01Z/P1D','cpus':1}";
+
+    @Test
+    void shouldReadTheSharedFieldsExceptInChronosRoutes() {
+        var host = new SchedulerHost(new CronSchedulerFactory(), 1);
+        host.addAgent("a", 4);
+        var bundle = "sha256:" + "a".repeat(64);
+        var shared = DEFINITION.replace("}", ",'image':'img','env':{'A':'b'},'uris':['http://h/a'],'workdir':'%s'}".formatted(bundle));
+
+        assertThat(host.request("POST", KIND, shared.replace(bundle, ".")).status()).isEqualTo(422);
+        assertThat(host.request("POST", KIND, shared.replace("'name'", "'id'")).status()).isEqualTo(201);
+        assertThat(host.request("POST", "/v1/scheduler/definition", shared.replace("nightly", "edited")).status()).isEqualTo(204);
+        assertThat(host.request("POST", "/v1/scheduler/iso8601", shared.replace("nightly", "old")).status()).isEqualTo(204);
+        host.settle(4);
+
+        assertThat(host.live()).hasSize(3).allSatisfy(task -> {
+            var command = task.info().command();
+            boolean read = !command.environment().get("CHRONOS_JOB_NAME").equals("old");
+            assertThat(task.info().container().map(ContainerInfo::image).orElse("")).isEqualTo(read ? "img" : "");
+            assertThat(command.environment().containsKey("A")).isEqualTo(read);
+            assertThat(command.uris()).map(FetchUri::value).isEqualTo(read ? List.of("bundle:" + bundle, "http://h/a") : List.of("http://h/a"));
+        });
+    }
 
     @Test
     void shouldRunAndRemoveThroughTheWorkloadApi() {

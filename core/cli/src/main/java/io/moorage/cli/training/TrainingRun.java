@@ -1,5 +1,6 @@
 package io.moorage.cli.training;
 
+import java.util.Map;
 import io.moorage.cli.Moor;
 import io.moorage.cli.client.Credential;
 import io.moorage.cli.client.CurrentMaster;
@@ -22,7 +23,8 @@ public final class TrainingRun {
             "logs web",
             "scale web 1",
             "agents",
-            "batch run -- true");
+            "batch run -- true",
+            "batch run --workdir DIR -- true");
 
     private TrainingRun() {}
 
@@ -43,6 +45,9 @@ public final class TrainingRun {
     /** Returns the commands that failed. */
     static List<String> run(Surroundings surroundings, List<String> urls) throws IOException {
         var file = Files.writeString(surroundings.home().resolve("web.yaml"), "id: web\ncmd: sleep 60\ncpus: 0.2\n");
+        var directory = Files.createDirectories(surroundings.home().resolve("workdir"));
+        Files.writeString(directory.resolve(".gitignore"), "*.log\n");
+        var paths = Map.of("FILE", file.toString(), "DIR", directory.toString());
         var failed = Stream.<String>builder();
         for (var url : urls) {
             var address = MasterAddress.parse(url, "the training run");
@@ -50,7 +55,7 @@ public final class TrainingRun {
             Credential.save(new MasterClient(address, "the training run"), "training", surroundings);
             for (var command :
                     Stream.concat(COMMANDS.stream(), Stream.of("ps -m " + url)).toList()) {
-                var words = Stream.of(command.split(" ")).map(word -> word.equals("FILE") ? file.toString() : word);
+                var words = Stream.of(command.split(" ")).map(word -> paths.getOrDefault(word, word));
                 if (Moor.run(surroundings, words.toArray(String[]::new)) != 0) {
                     failed.add(command);
                 }

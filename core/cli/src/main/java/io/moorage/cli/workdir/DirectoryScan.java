@@ -24,14 +24,15 @@ import java.io.File;
 /** Lists what a directory's bundle contains, in a fixed order. It follows no link. */
 final class DirectoryScan {
     private static final String GIT = ".git";
-    private static final List<String> IGNORE_FILES = List.of(".gitignore", ".moorignore");
+    
 
     /** The time stamps of some file systems are this coarse, so a newer file could change again without a trace. */
     private static final Duration TIME_RESOLUTION = Duration.ofSeconds(2);
 
     private final List<LocalEntry> entries = new ArrayList<>();
     private final List<IgnoreRule> rules = new ArrayList<>();
-    private final Instant settledBefore = Instant.now().minus(TIME_RESOLUTION);
+    private final List<IgnoreRule> builtIn = new ArrayList<>();
+    private final Instant settledBefore;
     private final Path root;
     private final Consumer<String> warnings;
     private final boolean unix;
@@ -41,15 +42,16 @@ final class DirectoryScan {
 
     private int links;
 
-    private DirectoryScan(Path root, Consumer<String> warnings) {
+    private DirectoryScan(Path root, Instant now, Consumer<String> warnings) {
+        settledBefore = now.minus(TIME_RESOLUTION);
         this.root = root;
         this.warnings = warnings;
         unix = root.getFileSystem().supportedFileAttributeViews().contains("unix");
     }
 
-    /** Lists a directory, without the {@code omitted} paths unless an ignore file includes them again. */
-    static List<LocalEntry> of(Path directory, List<String> omitted, Consumer<String> warnings) throws IOException {
-        var scan = new DirectoryScan(directory.toRealPath(), warnings);
+    /** Lists a directory, without the {@code omitted} paths unless a {@code .moorignore} includes them again. */
+    static List<LocalEntry> of(Path directory, List<String> omitted, Instant now, Consumer<String> warnings) throws IOException {
+        var scan = new DirectoryScan(directory.toRealPath(), now, warnings);
         scan.readOuterRules(omitted);
         scan.visit(scan.root, "");
         return scan.entries;
@@ -71,22 +73,21 @@ final class DirectoryScan {
             directory = directory.resolve(name);
             prefix += name + "/";
         }
-        rules.addAll(IgnoreRule.parse(prefix, GIT + "\n/" + OutputCopy.DIRECTORY_PREFIX + "*/"));
-        omitted.forEach(path -> rules.addAll(IgnoreRule.parse(prefix, "/" + path.replaceAll("[^\\w/]", "\\\\$0"))));
+        builtIn.addAll(IgnoreRule.parse(prefix, GIT + "\n/" + OutputCopy.DIRECTORY_PREFIX + "*/"));
+        omitted.forEach(path -> builtIn.addAll(IgnoreRule.parse(prefix, "/" + path.replaceAll("[^\\w/]", "\\\\$0"))));
     }
 
+    /** The built-in rules follow each {@code .gitignore}, whose exceptions must not upload the repository. */
     private void readIgnoreFiles(Path directory, String base) throws IOException {
-        for (var name : IGNORE_FILES) {
-            read(directory.resolve(name), base);
+        if (read(directory.resolve(".gitignore"), base) || base.equals(prefix)) {
+            rules.addAll(builtIn);
         }
+        read(directory.resolve(".moorignore"), base);
     }
 
-    private void read(Path file, String base) throws IOException {
-        if (Files.isRegularFile(file)) {
-            try (var in = Files.newInputStream(file)) {
-                rules.addAll(IgnoreRule.parse(base, decode(in.readAllBytes())));
-            }
-        }
+    /** Returns whether the file has added rules. */
+    private boolean read(Path file, String base) throws IOException {
+        return Files.isRegularFile(file) && rules.addAll(IgnoreRule.parse(base, decode(Files.readAllBytes(file))));
     }
 
     /** PowerShell writes UTF-16, and ignoring such a file would upload what it is meant to exclude. */

@@ -1,5 +1,6 @@
 package io.moorage.cli.workdir;
 
+import java.time.Instant;
 import io.moorage.cli.text.Words;
 import io.moorage.cli.command.Verb;
 import java.io.UncheckedIOException;
@@ -58,7 +59,7 @@ public final class LocalBundle {
         limits = readLimits();
         cache = new DigestCache(verb.surroundings().moorHome(), directory);
         try {
-            var entries = DirectoryScan.of(directory, omitted, verb::warn);
+            var entries = DirectoryScan.of(directory, omitted, Instant.now(), verb::warn);
             checkSize(entries);
             segments = Segment.split(entries);
         } catch (IOException | UncheckedIOException | IllegalArgumentException e) {

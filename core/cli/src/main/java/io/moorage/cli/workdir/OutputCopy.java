@@ -1,5 +1,7 @@
 package io.moorage.cli.workdir;
 
+import java.util.Optional;
+import java.io.EOFException;
 import java.util.UUID;
 import java.nio.file.StandardCopyOption;
 import java.nio.charset.StandardCharsets;
@@ -81,7 +83,13 @@ public record OutputCopy(Path directory, List<String> outputs, boolean overwrite
 
     private List<String> extract(InputStream archive, Path staging) throws IOException {
         var paths = new LinkedHashSet<String>();
-        var tar = new TarArchiveInputStream(new BufferedInputStream(archive), StandardCharsets.UTF_8.name());
+        var tar = new TarArchiveInputStream(new BufferedInputStream(archive), StandardCharsets.UTF_8.name()) {
+            /** The library takes a missing header for the end, which would drop the remaining outputs silently. */
+            @Override
+            protected byte[] readRecord() throws IOException {
+                return Optional.ofNullable(super.readRecord()).orElseThrow(() -> new EOFException("the archive is truncated"));
+            }
+        };
         for (var entry = tar.getNextEntry(); entry != null; entry = tar.getNextEntry()) {
             var path = entry.getName().replaceAll("^(\\./)+|/+$", "");
             if (paths.size() == ENTRIES_MAX) {

@@ -1,5 +1,6 @@
 package io.moorage.cli.workload;
 
+import io.moorage.cli.workload.batch.StoredDefinitions;
 import io.moorage.cli.agents.AgentDescription;
 import io.moorage.cli.agents.Agents;
 import io.moorage.cli.client.ExitCode;
@@ -52,6 +53,7 @@ public final class DescribeVerb extends AskingVerb {
             NodePool.orOther(workload.get()).describe(this);
             printFailure(workload.get());
         } else if (agents.matching(id).isEmpty()) {
+            new StoredDefinitions(master).rejectIfStored(id.replaceFirst("^batch:", ""));
             var unknown = resolver.unknown(id);
             throw FailedException.refused(
                     unknown.what(), unknown.why(), unknown.remedy() + " List agents with 'moor agents'.");

@@ -14,7 +14,7 @@ import java.nio.file.InvalidPathException;
 import java.util.HashMap;
 import io.moorage.cli.client.FailedException;
 import io.moorage.cli.workload.definition.Definition;
-import io.moorage.workload.spec.CommonFields;
+import io.moorage.workload.spec.SharedFields;
 import io.moorage.api.bundle.BundleManifest;
 import io.moorage.cli.client.Answer;
 
@@ -42,7 +42,7 @@ final class Workdirs {
 
     /** Changes the definition in place. A directory is relative to the definition's file. */
     void resolve(Definition definition) {
-        var holders = definition.readsCommonFields() ? holders(definition.json()) : List.<ObjectNode>of();
+        var holders = definition.readsSharedFields() ? holders(definition.json()) : List.<ObjectNode>of();
         // A plugin that accepts the path has a field of this name for another purpose.
         if (holders.isEmpty() || (definition.kind() == Definition.Kind.OTHER && dryRun(definition, definition.json()).ok())) {
             return;
@@ -50,20 +50,20 @@ final class Workdirs {
         var local = holders.stream().map(holder -> read(definition, holder)).toList();
         var role = role(definition, local.getFirst());
         for (int i = 0; i < holders.size(); i++) {
-            holders.get(i).put(CommonFields.WORKDIR, upload ? local.get(i).upload(role) : local.get(i).id(role));
+            holders.get(i).put(SharedFields.WORKDIR, upload ? local.get(i).upload(role) : local.get(i).id(role));
         }
     }
 
     private static List<ObjectNode> holders(ObjectNode json) {
         return Stream.concat(Stream.of(json), PARTS.stream().flatMap(field -> json.path(field).valueStream()))
-                .filter(node -> node.path(CommonFields.WORKDIR).isTextual()
-                        && !BundleManifest.isId(node.get(CommonFields.WORKDIR).asText()))
+                .filter(node -> node.path(SharedFields.WORKDIR).isTextual()
+                        && !BundleManifest.isId(node.get(SharedFields.WORKDIR).asText()))
                 .map(ObjectNode.class::cast)
                 .toList();
     }
 
     private LocalBundle read(Definition definition, ObjectNode holder) {
-        var given = holder.get(CommonFields.WORKDIR).asText();
+        var given = holder.get(SharedFields.WORKDIR).asText();
         try {
             if (given.isBlank()) {
                 throw new InvalidPathException(given, "It is empty");
@@ -72,7 +72,7 @@ final class Workdirs {
             return bundles.computeIfAbsent(directory, path -> new LocalBundle(verb, master, path, List.of()));
         } catch (InvalidPathException e) {
             throw FailedException.refused(
-                    "Invalid 'workdir' in '%s', line %d.".formatted(definition.file(), definition.source().line(holder, CommonFields.WORKDIR)),
+                    "Invalid 'workdir' in '%s', line %d.".formatted(definition.file(), definition.source().line(holder, SharedFields.WORKDIR)),
                     e.getReason() + ".",
                     "Name a local directory, such as \".\".");
         }
@@ -84,7 +84,7 @@ final class Workdirs {
      */
     private String role(Definition definition, LocalBundle bundle) {
         var probe = definition.json().deepCopy();
-        holders(probe).forEach(holder -> holder.put(CommonFields.WORKDIR, PLACEHOLDER));
+        holders(probe).forEach(holder -> holder.put(SharedFields.WORKDIR, PLACEHOLDER));
         var known = definition.isStored()
                 ? master.get(MasterClient.path("/moorage/v1/batch/_stored", definition.id())).json()
                 : dryRun(definition, probe).json();

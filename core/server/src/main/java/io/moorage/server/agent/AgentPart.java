@@ -1,5 +1,6 @@
 package io.moorage.server.agent;
 
+import io.moorage.agent.runtime.GangContainerizer;
 import io.moorage.agent.runtime.forwarder.TaskSockets;
 import io.moorage.agent.daemon.Agent;
 import io.moorage.agent.daemon.AgentSettings;
@@ -86,7 +87,7 @@ public final class AgentPart {
         }
         var docker = DockerPart.runtime(flags, data, ip, plugins.prepared(), secrets, names.source());
         host = new HostRuntimes(cgroups, docker, extensions, plugins, names);
-        runtimes = runtimes(processes);
+        runtimes = runtimes(processes, ip);
     }
 
     /** Closes the runtimes of an agent that was not started. */
@@ -186,7 +187,7 @@ public final class AgentPart {
                 : certificate.present();
     }
 
-    private List<Containerizer> runtimes(Optional<ProcessContainerizer> processes) {
+    private List<Containerizer> runtimes(Optional<ProcessContainerizer> processes, String ip) {
         var runtimes = new ArrayList<Containerizer>();
         processes.ifPresent(runtimes::add);
         host.docker().ifPresent(runtimes::add);
@@ -195,6 +196,7 @@ public final class AgentPart {
         if (flags.capCpus()) {
             runtimes.replaceAll(CappedContainerizer::new);
         }
+        runtimes.replaceAll(runtime -> new GangContainerizer(runtime, ip));
         runtimes.replaceAll(secrets::attach);
         runtimes.replaceAll(runtime -> new FetchingContainerizer(runtime, fetcher, users));
         return runtimes;

@@ -207,7 +207,7 @@ public abstract class SpecReader {
     protected List<FetchUri> fetch(Cursor workload) {
         var all = new ArrayList<>(fetchEntries(workload, "destPath"));
         if (readsWorkdir()) {
-            CommonFields.workdir(workload).ifPresent(bundle -> {
+            SharedFields.workdir(workload).ifPresent(bundle -> {
                 all.removeIf(uri -> uri.bundle().isPresent() && uri.outputFile().isEmpty());
                 all.addFirst(bundle);
             });

@@ -33,9 +33,9 @@ public final class Leases {
     void expire(Turn turn) {
         for (var id = deadlines.due(turn.now()); id.isPresent(); id = deadlines.due(turn.now())) {
             deadlines.set(id.get(), Optional.empty());
-            // A later job may have the same ID.
+            // A later job may have the same ID. A finished job holds no resources, and its client may want its outputs.
             var expired = leased.remove(id.get());
-            state.job(id.get()).filter(job -> job.equals(expired) && !job.removing()).ifPresent(job -> {
+            state.job(id.get()).filter(job -> job.equals(expired) && !job.removing() && !job.over()).ifPresent(job -> {
                 state.remove(job);
                 job.live().forEach(turn::kill);
             });

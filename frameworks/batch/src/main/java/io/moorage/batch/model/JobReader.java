@@ -1,7 +1,7 @@
 package io.moorage.batch.model;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.moorage.workload.spec.CommonFields;
+import io.moorage.workload.spec.SharedFields;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.moorage.batch.model.JobDefinition.Work;
 import io.moorage.framework.model.Refusal;
@@ -36,7 +36,7 @@ public final class JobReader {
             return Result.refused(Kind.MALFORMED, "The job definition must be a JSON object.");
         }
         var problems = new Problems(Dialect.NATIVE);
-        var fields = new Cursor(withImage((ObjectNode) node, problems), problems);
+        var fields = new Cursor(withImage((ObjectNode) node, step.isPresent(), problems), problems);
         var id = readId(fields);
         var work = readWork(fields, step.isPresent());
         int concurrency = fields.integer("concurrency", 1, JobLimits.LIVE_MAX).orElse(JobLimits.CONCURRENCY_DEFAULT);
@@ -74,14 +74,17 @@ public final class JobReader {
                         step));
     }
 
-    /** Moves {@code image} into the container. {@link SpecReader} reads {@code workdir} itself. */
-    private static JsonNode withImage(ObjectNode job, Problems problems) {
-        if (!job.has(CommonFields.IMAGE)) {
+    /** Moves {@code image} into the container, which a step may have inherited. {@link SpecReader} reads {@code workdir} itself. */
+    private static JsonNode withImage(ObjectNode job, boolean step, Problems problems) {
+        if (!job.has(SharedFields.IMAGE)) {
             return job;
         }
-        var unused = new Cursor(job, problems).text(CommonFields.IMAGE, Cursor.VALUE_LENGTH_MAX);
-        var converted = CommonFields.toBatch(job.deepCopy().without(CommonFields.WORKDIR));
-        return job.has(CommonFields.WORKDIR) ? converted.set(CommonFields.WORKDIR, job.get(CommonFields.WORKDIR)) : converted;
+        var unused = new Cursor(job, problems).text(SharedFields.IMAGE, Cursor.VALUE_LENGTH_MAX);
+        if (job.hasNonNull(SharedFields.IMAGE) && job.at("/container/docker").has(SharedFields.IMAGE) && !step) {
+            new Cursor(job, problems).invalidAt(SharedFields.IMAGE, "Cannot be combined with 'container.docker.image'.");
+        }
+        var converted = SharedFields.toBatch(job.deepCopy().without(SharedFields.WORKDIR));
+        return job.has(SharedFields.WORKDIR) ? converted.set(SharedFields.WORKDIR, job.get(SharedFields.WORKDIR)) : converted;
     }
 
     static <T> Result<T> result(Problems problems, String message, Supplier<T> value) {

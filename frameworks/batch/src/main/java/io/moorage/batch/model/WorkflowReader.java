@@ -1,6 +1,6 @@
 package io.moorage.batch.model;
 
-import io.moorage.workload.spec.CommonFields;
+import io.moorage.workload.spec.SharedFields;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.moorage.framework.model.Result;
@@ -107,8 +107,8 @@ public final class WorkflowReader {
                 }
             });
         }
-        if (step.at("/container/docker").has(CommonFields.IMAGE) && !step.has(CommonFields.IMAGE)) {
-            json.remove(CommonFields.IMAGE);
+        if (step.at("/container/docker").has(SharedFields.IMAGE) && !step.has(SharedFields.IMAGE)) {
+            json.remove(SharedFields.IMAGE);
         }
         return json;
     }

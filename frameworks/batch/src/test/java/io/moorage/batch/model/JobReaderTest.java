@@ -80,7 +80,6 @@ class JobReaderTest {
             'array':0                      | /array Invalid value 0: must be
             'array':2.5                    | /array Invalid value 2.5: must be
             'array':1e999                  | /array Invalid value
-            'array':null                   | /array The value is null, but must be
             'id':'a/b'                     | /id Invalid job ID 'a/b'
             'id':'läuft'                   | /id Invalid job ID 'läuft'
             'id':''                        | /id Invalid job ID ''
@@ -137,7 +136,7 @@ class JobReaderTest {
     @Test
     void shouldRefuseWhatIsNoJob() {
         assertThat(refusal("[]")).contains("The job definition must be a JSON object");
-        assertThat(refusal("{}")).contains("/id", "/command Must not be empty.", "/array The value is absent");
+        assertThat(refusal("{}")).contains("/id", "/command Must not be empty.").doesNotContain("/array");
         assertThat(refusal("{'id':'a','tasks':[]}")).contains("/tasks Must be a list of 1 to 10000 non-empty commands");
         assertThat(refusal("{'id':'a','tasks':['x','']}")).contains("/tasks Must be a list");
         assertThat(refusal("{'id':'a','tasks':[" + "'x',".repeat(10_000) + "'x']}"))

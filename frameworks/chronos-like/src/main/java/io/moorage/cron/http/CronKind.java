@@ -1,6 +1,6 @@
 package io.moorage.cron.http;
 
-import io.moorage.workload.spec.CommonFields;
+import io.moorage.workload.spec.SharedFields;
 import io.moorage.api.TaskState;
 import io.moorage.cron.engine.CronEngine;
 import io.moorage.cron.engine.HistoryEntry;
@@ -91,14 +91,11 @@ public final class CronKind extends ForwardingKind {
 
     @Override
     public Runnable prepare(Change change, Cursor definition) {
-        var unused = CommonFields.workdir(definition);
-        if (definition.has("env") && !definition.get("env").isObject()) {
-            definition.invalidAt("env", "Must be an object with the value of each variable.");
-        }
+        SharedFields.validate(definition);
         if (!definition.problems().all().isEmpty()) {
             return () -> {};
         }
-        var job = CommonFields.toChronos(fields(definition));
+        var job = SharedFields.toChronos(fields(definition));
         forward(change, "POST", ROOT + "dry-run", Map.of(), JsonText.object().set("job", job));
         return () -> forward(
                 change, "POST", ROOT + (job.path("parents").isEmpty() ? "iso8601" : "dependency"), Map.of(), job);

@@ -5,6 +5,7 @@ import static io.moorage.framework.http.Routes.require;
 import static io.moorage.framework.http.Routes.requireMethod;
 import static io.moorage.framework.http.Routes.unknownEndpoint;
 
+import io.moorage.workload.spec.SharedFields;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.moorage.api.scheduler.Response;
@@ -31,8 +32,19 @@ record DefinitionRoutes(CronEngine engine) {
     Response handle(Turn turn, Call call) {
         requireMethod(call, call.rest().isEmpty() ? "POST" : "GET");
         return call.rest().isEmpty()
-                ? store(turn, call, admit(turn, require(Api.body(call))))
+                ? store(turn, call, admit(turn, inChronosSyntax(require(Api.body(call)))))
                 : Answer.json(200, describe(new JobAccess(engine.state(), turn.caller()).job(call)));
+    }
+
+    /** Only a definition that names its kind has the {@link SharedFields}, because imported ones must keep their meaning. */
+    private static ObjectNode inChronosSyntax(ObjectNode job) {
+        if (!job.path("kind").asText().equals("cron")) {
+            return job;
+        }
+        SharedFields.problem(job).ifPresent(problem -> {
+            throw reject(Kind.INVALID, problem);
+        });
+        return SharedFields.toChronos(job);
     }
 
     private Response store(Turn turn, Call call, JobDefinition given) {

@@ -1,5 +1,6 @@
 package io.moorage.service.http;
 
+import static io.moorage.framework.http.Routes.reject;
 import static io.moorage.framework.http.Routes.require;
 import static io.moorage.framework.http.Routes.requireMethod;
 import static io.moorage.service.http.MarathonCall.appId;
@@ -7,6 +8,9 @@ import static io.moorage.service.http.MarathonCall.appOrPod;
 import static io.moorage.service.http.MarathonCall.body;
 import static io.moorage.service.http.MarathonCall.force;
 
+import io.moorage.framework.model.Refusal.Kind;
+import com.fasterxml.jackson.databind.JsonNode;
+import io.moorage.workload.spec.SharedFields;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.moorage.api.scheduler.Response;
 import io.moorage.service.engine.ServiceEngine;
@@ -40,10 +44,21 @@ record DefinitionRoutes(ServiceEngine engine) {
     }
 
     private Response store(Turn turn, Call call) {
-        var body = body(call);
+        var body = inMarathonSyntax(body(call));
         var given = engine.view(turn).omittedCount().fill(require(AppReader.readAppOrPod(body)), body);
         var stored = engine.view(turn).app(given.id()).map(app -> AppWriter.write(app.definition()));
         return Revision.conflict(call, given.id().value(), stored).orElseGet(() -> apply(turn, call, given));
+    }
+
+    /** Only a definition that names its kind has the {@link SharedFields}, because imported ones must keep their meaning. */
+    private static JsonNode inMarathonSyntax(JsonNode body) {
+        if (!(body instanceof ObjectNode given) || !given.path("kind").asText().matches("service|pod")) {
+            return body;
+        }
+        SharedFields.problem(given).ifPresent(problem -> {
+            throw reject(Kind.INVALID, problem);
+        });
+        return given.has("containers") ? SharedFields.toMarathonPod(given) : SharedFields.toMarathon(given, JsonText.object());
     }
 
     private Response apply(Turn turn, Call call, AppDefinition given) {

@@ -2,8 +2,7 @@ package io.moorage.service.http;
 
 import io.moorage.api.Role;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.moorage.workload.spec.CommonFields;
-import io.moorage.api.bundle.BundleManifest;
+import io.moorage.workload.spec.SharedFields;
 import io.moorage.service.model.AppDefinition;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.moorage.service.engine.ServiceEngine;
@@ -27,13 +26,8 @@ public final class PodKind extends ServiceKind {
 
     @Override
     public Runnable prepare(Change change, Cursor definition) {
-        var pod = CommonFields.toMarathonPod(fields(definition));
-        var unused = CommonFields.workdir(definition);
-        for (var container : definition.node().path("containers")) {
-            if (container.hasNonNull(CommonFields.WORKDIR) && !BundleManifest.isId(container.get(CommonFields.WORKDIR).asText())) {
-                definition.invalidAt("containers", "A 'workdir' must be the ID of an uploaded bundle.");
-            }
-        }
+        var pod = SharedFields.toMarathonPod(fields(definition));
+        SharedFields.validate(definition);
         if (definition.problems().all().isEmpty()) {
             preview(change, pod);
         }
@@ -42,7 +36,7 @@ public final class PodKind extends ServiceKind {
 
     @Override
     public Role roleOf(Change change, Cursor definition) {
-        return preview(change, CommonFields.toMarathonPod(fields(definition))).roles().role();
+        return preview(change, SharedFields.toMarathonPod(fields(definition))).roles().role();
     }
 
     private AppDefinition preview(Change change, ObjectNode pod) {

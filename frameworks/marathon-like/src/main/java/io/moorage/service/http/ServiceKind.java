@@ -2,7 +2,7 @@ package io.moorage.service.http;
 
 import io.moorage.api.Role;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.moorage.workload.spec.CommonFields;
+import io.moorage.workload.spec.SharedFields;
 import io.moorage.service.engine.ServiceEngine;
 import io.moorage.service.engine.stored.App;
 import io.moorage.service.engine.stored.AppHistory;
@@ -111,12 +111,12 @@ public sealed class ServiceKind extends ForwardingKind permits PodKind {
     }
 
     private ObjectNode app(Change change, Cursor definition) {
-        var unused = CommonFields.workdir(definition);
+        SharedFields.validate(definition);
         var stored = app(change.id())
                 .filter(app -> isPartial(change))
                 .map(app -> AppWriter.write(app.definition()))
                 .orElseGet(JsonText::object);
-        return CommonFields.toMarathon(fields(definition).put("id", change.id()), stored);
+        return SharedFields.toMarathon(fields(definition).put("id", change.id()), stored);
     }
 
     private static boolean isPartial(Change change) {

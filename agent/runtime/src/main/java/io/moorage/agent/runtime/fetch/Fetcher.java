@@ -1,5 +1,6 @@
 package io.moorage.agent.runtime.fetch;
 
+import io.moorage.api.TaskFiles;
 import java.io.EOFException;
 import io.moorage.agent.runtime.HostUser;
 import io.moorage.api.ContainerId;
@@ -45,13 +46,14 @@ public final class Fetcher {
 
     /** Extracts a container's bundles. They come first, so that no other file is replaced and no other link is followed. */
     void fetchBundles(ContainerConfig container, Optional<HostUser> user) throws IOException, InterruptedException {
+        var archive = new BundleArchive(TaskInputs.of(container).stream().map(TaskFiles.Input::directory).toList());
         for (var uri : container.task().command().uris()) {
             try {
                 if (uri.bundle().isPresent()) {
                     var role = roles.join()
                             .apply(container.containerId())
                             .orElseThrow(() -> new IOException("the master named no role for the task"));
-                    bundles.extract(uri, role, Path.of(container.sandbox()), user);
+                    bundles.extract(uri, archive, role, Path.of(container.sandbox()), user);
                 }
             } catch (IOException | IllegalArgumentException e) {
                 throw failure(uri, e instanceof EOFException ? new IOException("it is truncated", e) : e);

@@ -16,7 +16,6 @@ import io.moorage.api.FetchUri;
 import java.util.concurrent.CompletableFuture;
 import java.io.ByteArrayInputStream;
 import io.moorage.api.bundle.BundleManifest;
-import io.moorage.api.bundle.BundleEntry;
 import java.io.BufferedOutputStream;
 import java.io.BufferedInputStream;
 import java.util.ArrayList;
@@ -45,12 +44,10 @@ public final class TaskBundles {
     }
 
     /** Extracts the bundle that the URI names, as the user. */
-    void extract(FetchUri uri, Role role, Path sandbox, Optional<HostUser> user)
+    void extract(FetchUri uri, BundleArchive archive, Role role, Path sandbox, Optional<HostUser> user)
             throws IOException, InterruptedException {
         var directory = uri.outputFile();
-        if (directory.filter(path -> !BundleEntry.isInside(path) || BundleEntry.isReserved(path)).isPresent()) {
-            throw new IOException("its destination must be a directory inside the sandbox");
-        }
+        directory.ifPresent(archive::checkDestination);
         BundleManifest manifest;
         try (var in = open(role, BundleManifest.digestOf(uri.bundle().orElseThrow()), Optional.empty())) {
             manifest = BundleManifest.decode(in.readAllBytes());
@@ -58,7 +55,7 @@ public final class TaskBundles {
         try (var content = new Parts(role, manifest.parts().iterator());
                 var tar = new TarProcess(sandbox, user, List.of("/bin/sh", "-c", EXTRACT, "./" + directory.orElse("")))) {
             try (var out = new BufferedOutputStream(tar.process().getOutputStream(), BUFFER_BYTES)) {
-                new BundleArchive(directory.isEmpty()).convert(new BufferedInputStream(content, BUFFER_BYTES), out);
+                archive.convert(new BufferedInputStream(content, BUFFER_BYTES), directory, out);
             } catch (IOException e) {
                 if (content.failed || e instanceof EOFException) {
                     throw e;

@@ -11,7 +11,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /** The routes of the batch definitions that are stored and run by name. */
-record StoredDefinitions(MasterClient master) {
+public record StoredDefinitions(MasterClient master) {
     private static final String ROOT = BatchJobs.ROOT + "/_stored";
     private static final String REMEDY = "List the definitions and their parameters with 'moor batch stored'.";
 
@@ -19,6 +19,16 @@ record StoredDefinitions(MasterClient master) {
         var answer = master.get(ROOT)
                 .orFail("Cannot list the stored definitions.", "Run 'moor doctor' to diagnose the problem.");
         return Json.elements(answer.json().path("stored"));
+    }
+
+    /** Fails with the commands that apply if the ID names a stored definition, which is not a workload. */
+    public void rejectIfStored(String id) {
+        if (id.matches("[\\w-]+") && master.get(path(id)).ok()) {
+            throw FailedException.refused(
+                    "Cannot describe '%s'.".formatted(id),
+                    "It is a stored batch definition, which has no tasks of its own.",
+                    "Show it with 'moor batch stored %1$s', or run it with 'moor batch dispatch %1$s'.".formatted(id));
+        }
     }
 
     JsonNode definition(String id) {

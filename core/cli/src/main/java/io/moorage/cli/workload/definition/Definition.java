@@ -1,6 +1,6 @@
 package io.moorage.cli.workload.definition;
 
-import io.moorage.workload.spec.CommonFields;
+import io.moorage.workload.spec.SharedFields;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.moorage.cli.client.Json;
@@ -55,8 +55,8 @@ public record Definition(Kind kind, ObjectNode json, String file, SourceMap sour
         return json.path("kind").isTextual();
     }
 
-    /** Returns whether the definition goes to the native API. Marathon's and Chronos' routes ignore {@link CommonFields}. */
-    public boolean readsCommonFields() {
+    /** Returns whether the definition goes to the native API. Marathon's and Chronos' routes ignore {@link SharedFields}. */
+    public boolean readsSharedFields() {
         return namesKind() || kind == Kind.BATCH;
     }
 
@@ -64,10 +64,10 @@ public record Definition(Kind kind, ObjectNode json, String file, SourceMap sour
     public ObjectNode inStoredSpelling(JsonNode stored) {
         ObjectNode given = json.deepCopy().without("kind");
         return switch (kind) {
-            case SERVICE -> CommonFields.toMarathon(given, stored);
-            case POD -> CommonFields.toMarathonPod(given);
-            case CRON -> CommonFields.toChronos(given);
-            case BATCH -> CommonFields.toBatch(given);
+            case SERVICE -> SharedFields.toMarathon(given, stored);
+            case POD -> SharedFields.toMarathonPod(given);
+            case CRON -> SharedFields.toChronos(given);
+            case BATCH -> SharedFields.toBatch(given);
             case OTHER -> given;
         };
     }

@@ -56,7 +56,7 @@ final class IgnoredSettings {
                         "'%s' is ignored, because it is not %s.".formatted(field, shape.name()));
             }
         });
-        reportCommonFields(definition, warnings);
+        reportSharedFields(definition, warnings);
         if (definition.kind() != Definition.Kind.CRON) {
             return;
         }
@@ -84,8 +84,15 @@ final class IgnoredSettings {
         }
     }
 
-    private static void reportCommonFields(Definition definition, BiConsumer<Integer, String> warnings) {
+    private static void reportSharedFields(Definition definition, BiConsumer<Integer, String> warnings) {
         var json = definition.json();
+        if (definition.kind() == Definition.Kind.POD && !definition.namesKind()) {
+            json.path("containers").valueStream()
+                    .filter(container -> container.hasNonNull("workdir"))
+                    .forEach(container -> warnings.accept(
+                            definition.source().line(container, "workdir"),
+                            "'workdir' is ignored, because the definition has no 'kind'. Add 'kind: pod'."));
+        }
         OLDER_SPELLINGS.getOrDefault(definition.kind(), Map.of()).entrySet().stream()
                 .filter(field -> json.hasNonNull(field.getKey()))
                 .sorted(Map.Entry.comparingByKey())

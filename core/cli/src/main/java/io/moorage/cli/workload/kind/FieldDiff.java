@@ -25,8 +25,15 @@ public final class FieldDiff {
 
         /** Returns the change as a line, or as the changed lines of a longer text. */
         public String line() {
+            var only = before.isPresent() == after.isPresent() ? Optional.<JsonNode>empty() : before.or(() -> after);
+            if (only.filter(value -> value.isObject() && hasLines(value)).isPresent()) {
+                return only.get().propertyStream()
+                        .map(field -> new Entry(path + "." + field.getKey(), before.map(any -> field.getValue()), after.map(any -> field.getValue())))
+                        .map(Entry::line)
+                        .collect(Collectors.joining("\n"));
+            }
             var texts = Stream.of(before, after).map(side -> side.orElse(TextNode.valueOf(""))).toList();
-            if (texts.stream().allMatch(JsonNode::isTextual) && texts.stream().anyMatch(text -> text.asText().strip().contains("\n"))) {
+            if (texts.stream().allMatch(JsonNode::isTextual) && texts.stream().anyMatch(Entry::hasLines)) {
                 return LineDiff.of(texts.getFirst().asText(), texts.getLast().asText()).stream()
                         .collect(Collectors.joining("\n      ", "  %s %s:\n      ".formatted(sign(), path), ""));
             }
@@ -37,6 +44,10 @@ public final class FieldDiff {
                             Stream.concat(before.stream(), after.stream())
                                     .map(Json::compact)
                                     .collect(Collectors.joining(" -> ")));
+        }
+
+        private static boolean hasLines(JsonNode value) {
+            return value.asText().strip().contains("\n") || value.valueStream().anyMatch(Entry::hasLines);
         }
 
         public JsonNode json() {

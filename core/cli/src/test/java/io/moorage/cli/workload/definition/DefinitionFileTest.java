@@ -90,7 +90,7 @@ class DefinitionFileTest {
                 .containsExactly(
                         "f, line 2: Duplicate key 'id' overrides the value on line 1.",
                         "f, line 3: Unknown key 'memory'. Did you mean 'mem'?",
-                        "f, line 4: Unknown key 'comand'. Did you mean 'cmd'?",
+                        "f, line 4: Unknown key 'comand'. Did you mean 'command'?",
                         "f, line 6: Unknown key 'healthChecks.port_index'. Did you mean 'portIndex'?");
     }
 
@@ -157,6 +157,28 @@ class DefinitionFileTest {
                 assertThat(rejected).as("seed %d: %s", seed, text).isInstanceOf(InvalidTextException.class);
             }
         }
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '@', quoteCharacter = '"', textBlock = """
+            {id: a, command: x}                          @ 'command' is ignored, because the definition has no 'kind'. Add 'kind: service', or 'kind: batch'
+            {id: a, cmd: x, workdir: .}                  @ 'workdir' is ignored, because the definition has no 'kind'
+            {id: a, containers: [], workdir: .}          @ Add 'kind: pod'.
+            {id: a, containers: [{name: b, workdir: .}]} @ Add 'kind: pod'.
+            {name: a, schedule: s, env: {A: b}}          @ 'env' is ignored, because the definition has no 'kind'. Add 'kind: cron'.
+            {kind: service, id: a, command: x, args: [y]} @ 'command' is ignored, because 'args' is set.
+            """)
+    void shouldWarnAboutASharedFieldThatIsIgnored(String text, String warning) {
+        parse("---\n" + text);
+
+        assertThat(warnings).singleElement().asString().contains(warning);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"kind: service", "kind: cron\nschedule: s", "kind: batch", "array: 2"})
+    void shouldAcceptTheSharedFieldsInEveryKind(String kind) {
+        assertThat(parse(kind + "\nid: a\ncommand: x\nimage: i\nenv: {A: b}\nworkdir: .")).map(Definition::id).singleElement().asString().endsWith("a");
+        assertThat(warnings).isEmpty();
     }
 
     private List<Definition> parse(String text) {

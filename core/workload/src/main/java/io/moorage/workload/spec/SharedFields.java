@@ -1,5 +1,7 @@
 package io.moorage.workload.spec;
 
+import io.moorage.workload.json.Dialect;
+import io.moorage.workload.json.Problems;
 import java.util.Optional;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.JsonNode;
@@ -17,11 +19,11 @@ import org.jspecify.annotations.Nullable;
  * @since 0.4
  */
 @Experimental(since = "0.4")
-public final class CommonFields {
+public final class SharedFields {
     public static final String WORKDIR = "workdir";
     public static final String IMAGE = "image";
 
-    private CommonFields() {}
+    private SharedFields() {}
 
     /** Reads {@code workdir}, which is the ID of a bundle. */
     public static Optional<FetchUri> workdir(Cursor definition) {
@@ -31,6 +33,31 @@ public final class CommonFields {
                     WORKDIR, "Must be the ID of an uploaded bundle. 'moor run' uploads a local directory and sends its ID.");
         }
         return given.filter(BundleManifest::isId).map(FetchUri::ofBundle);
+    }
+
+    /**
+     * Reports the invalid values that a conversion would hide: a {@code workdir} of the definition or of one of its
+     * containers, and {@code env}.
+     */
+    public static void validate(Cursor definition) {
+        var unused = workdir(definition);
+        for (var container : definition.node().path("containers")) {
+            if (container.hasNonNull(WORKDIR) && !BundleManifest.isId(container.get(WORKDIR).asText())) {
+                definition.invalidAt("containers", "A 'workdir' must be the ID of an uploaded bundle.");
+            }
+        }
+        if (definition.has("env") && !definition.get("env").isObject()) {
+            definition.invalidAt("env", "Must be an object with the value of each variable.");
+        }
+    }
+
+    /** Returns the first problem that {@link #validate} finds, as a message. */
+    public static Optional<String> problem(ObjectNode definition) {
+        var problems = new Problems(Dialect.NATIVE);
+        validate(new Cursor(definition, problems));
+        return problems.all().stream()
+                .findFirst()
+                .map(problem -> "Field '%s': %s".formatted(problem.path().replaceFirst("^/", ""), problem.message()));
     }
 
     /**

@@ -1,0 +1,200 @@
+package io.moorage.master.bundles;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.moorage.api.Role;
+import io.moorage.api.bundle.BundleManifest;
+import io.moorage.api.bundle.BundleManifest.Part;
+import io.moorage.api.store.ObjectStore;
+import io.moorage.protocol.api.BundleApi;
+import io.moorage.master.server.HttpException;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.IntStream;
+import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class BundleCatalogTest {
+    private static final int MIB = 1 << 20;
+    private static final Role TEAM = new Role("team");
+    private static final BundleConfig CONFIG = new BundleConfig(Optional.empty(), 2 * MIB, 7 * MIB / 2);
+
+    private final Map<String, byte[]> objects = new HashMap<>();
+    private final Set<String> inUse = new HashSet<>();
+    private Instant now = Instant.EPOCH;
+    private BundleCatalog catalog = newLeader();
+
+    @Test
+    void shouldAskOnlyForThePartsThatTheRoleLacks() throws IOException {
+        var first = upload(TEAM, 1, 2);
+        catalog = newLeader();
+
+        assertThat(catalog.create(account(TEAM), first)).isEmpty();
+        assertThat(catalog.create(account(TEAM), manifest(TEAM, 2, 3))).containsExactly(Part.of(content(3)));
+        assertThat(catalog.create(account(new Role("other")), manifest(new Role("other"), 1, 2))).hasSize(2);
+        assertThat(listed()).containsExactly(first.id());
+    }
+
+    @Test
+    void shouldRejectALargeBundleAndAFalseDigest() {
+        assertRejected(413, "has 3.0 MiB, and the limit is 2.0 MiB", () -> upload(TEAM, 1, 2, 3));
+        assertThatThrownBy(() -> catalog.putPart(account(TEAM), "0".repeat(64), content(1))).hasMessageContaining("SHA-256");
+        assertThat(objects).isEmpty();
+    }
+
+    @Test
+    void shouldShareAQuotaWithChildRolesAndMakeRoomFromUnusedBundles() throws IOException {
+        var used = upload(TEAM, 1, 2);
+        inUse.add(BundleManifest.digestOf(used.id()));
+        upload(new Role("team/a"), 3);
+        var other = upload(new Role("other"), 4, 5);
+        var child = new Role("team/b");
+
+        assertRejected(413, "quota of 3.5 MiB", () -> upload(child, 6));
+        assertRejected(413, "quota", () -> catalog.putPart(account(child), BundleManifest.digest(content(6)), content(6)));
+
+        now = now.plus(BundleCatalog.KEPT_AT_LEAST).plusSeconds(1);
+        assertThat(List.of(used.id(), other.id(), upload(child, 6).id())).containsExactlyInAnyOrderElementsOf(listed());
+    }
+
+    @Test
+    void shouldSweepADayAfterTheLastUseAndKeepSharedParts() throws IOException {
+        var used = upload(TEAM, 1, 2);
+        upload(TEAM, 2, 3);
+        inUse.add(BundleManifest.digestOf(used.id()));
+
+        sweepAfter(BundleCatalog.KEPT.plusSeconds(1));
+        assertThat(listed()).containsExactly(used.id());
+        assertThat(storedParts()).containsExactlyInAnyOrder(1, 2);
+
+        inUse.clear();
+        sweepAfter(BundleCatalog.KEPT);
+        assertThat(listed()).containsExactly(used.id());
+        sweepAfter(Duration.ofSeconds(1));
+        assertThat(objects.keySet()).containsExactly(BundleKeys.of(TEAM).marker());
+    }
+
+    @Test
+    void shouldRemoveOnlyAnUnusedBundleOfTheCaller() throws IOException {
+        var used = upload(TEAM, 1, 2).id();
+        var unused = upload(TEAM, 2, 3).id();
+        inUse.add(BundleManifest.digestOf(used));
+
+        assertRejected(409, "refers to", () -> catalog.remove(used, TEAM::equals));
+        assertRejected(404, "does not exist", () -> catalog.remove(unused, role -> false));
+        catalog.remove(unused, TEAM::equals);
+
+        assertThat(storedParts()).containsExactlyInAnyOrder(1, 2);
+    }
+
+    @Test
+    void shouldMoveTheBundlesOfASingleMasterIntoASharedStore(@TempDir Path own) throws IOException {
+        var bundle = upload(TEAM, 1);
+        for (var object : objects.entrySet()) {
+            Files.createDirectories(own.resolve(object.getKey()).getParent());
+            Files.write(own.resolve(object.getKey()), object.getValue());
+        }
+        objects.clear();
+
+        try (var store = new BundleStore(CONFIG, Optional.of(new FakeStore()), own, location -> {
+            throw new IOException("A shared store needs no other.");
+        })) {
+            catalog = new BundleCatalog(CONFIG, store.get(), () -> inUse, () -> now);
+        }
+
+        assertThat(listed()).containsExactly(bundle.id());
+        assertThat(storedParts()).containsExactly(1);
+        assertThat(own.resolve(BundleKeys.of(TEAM).parts())).isEmptyDirectory();
+    }
+
+    private BundleCatalog newLeader() {
+        return new BundleCatalog(CONFIG, new FakeStore(), () -> inUse, () -> now);
+    }
+
+    private void sweepAfter(Duration duration) throws IOException {
+        now = now.plus(duration);
+        catalog.sweep();
+    }
+
+    private BundleManifest upload(Role role, int... parts) throws IOException {
+        var manifest = manifest(role, parts);
+        catalog.create(account(role), manifest);
+        for (int part : parts) {
+            catalog.putPart(account(role), BundleManifest.digest(content(part)), content(part));
+        }
+        assertThat(catalog.create(account(role), manifest)).isEmpty();
+        return manifest;
+    }
+
+    private List<String> listed() throws IOException {
+        return catalog.list(role -> true).bundles().stream().map(BundleApi.Bundle::id).toList();
+    }
+
+    private List<Integer> storedParts() {
+        return objects.values().stream().filter(content -> content.length == MIB).map(content -> (int) content[0]).toList();
+    }
+
+    private static BundleCatalog.Account account(Role role) {
+        return new BundleCatalog.Account(role, other -> other.within(role.within(TEAM) ? TEAM : role));
+    }
+
+    private static BundleManifest manifest(Role role, int... parts) {
+        return new BundleManifest(role, IntStream.of(parts).mapToObj(part -> Part.of(content(part))).toList());
+    }
+
+    private static byte[] content(int number) {
+        return Arrays.copyOf(new byte[] {(byte) number}, MIB);
+    }
+
+    private static void assertRejected(int status, String message, ThrowingCallable request) {
+        assertThatThrownBy(request).isInstanceOf(HttpException.class).hasFieldOrPropertyWithValue("status", status).hasMessageContaining(message);
+    }
+
+    private final class FakeStore implements ObjectStore {
+        @Override
+        public String scheme() {
+            return "memory";
+        }
+
+        @Override
+        public void open(String location) {}
+
+        @Override
+        public void put(String key, InputStream content, long length) throws IOException {
+            objects.put(key, content.readAllBytes());
+        }
+
+        @Override
+        public byte[] read(String key, long offset, int length) throws IOException {
+            var content = Optional.ofNullable(objects.get(key)).orElseThrow(() -> new NoSuchFileException(key));
+            return Arrays.copyOfRange(content, (int) offset, (int) Math.min(content.length, offset + length));
+        }
+
+        @Override
+        public List<Entry> list(String directory) {
+            return objects.entrySet().stream()
+                    .filter(object -> object.getKey().startsWith(directory + "/"))
+                    .map(object -> new Entry(object.getKey(), object.getValue().length))
+                    .toList();
+        }
+
+        @Override
+        public void delete(String key) {
+            objects.remove(key);
+        }
+    }
+}

@@ -1,0 +1,161 @@
+package io.moorage.endtoend;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.contentOf;
+
+import io.moorage.testing.JsonClient;
+import io.moorage.testing.LocalCluster;
+import io.moorage.testing.MoorProcess;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Local directories, standard input and ports on one {@code moor up}. */
+@Tag("system")
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+class WorkdirTest {
+    private static LocalCluster cluster;
+    private static InProcessMoor moor;
+
+    @TempDir
+    private Path project;
+
+    @BeforeAll
+    static void start() throws IOException {
+        cluster = new LocalCluster().start("--runtime", "process", "--resources", "cpus:8;mem:4096");
+        moor = new InProcessMoor(cluster.home(), Map.of("MOOR_MASTER", cluster.address(), "MOOR_WATCH", "0s"));
+        // Its lease expires while the other tests run.
+        var client = spawn("abandoned", "batch run --cpus 0.1 -i -- cat /etc/passwd -");
+        cluster.await("the session has started", () -> client.output().contains("root:"));
+        assertThat(moor.output("ps")).contains("run-");
+        client.killHard();
+    }
+
+    @AfterAll
+    static void stop() throws IOException {
+        cluster.close();
+    }
+
+    @Test
+    void shouldSendAndFetchAnUnchangedDirectoryOnceAndOnlyForItsRole() throws IOException {
+        write("main.sh", "ls; echo result > out");
+        write(".gitignore", "secret");
+        write("secret", "");
+        var command = "batch run --workdir %s --output out --overwrite -- sh main.sh".formatted(project);
+        long before = uploads();
+
+        assertThat(moor.output(command)).contains("main.sh").doesNotContain("secret");
+        assertThat(project.resolve("out")).hasContent("result");
+        moor.output(command);
+        assertThat(uploads()).isEqualTo(before + 1);
+
+        // Without the stored parts, only the agent's cache has the directory.
+        write(".moorignore", "job.yaml\nout");
+        run("kind: batch\nid: first\ncommand: sh main.sh\nworkdir: .");
+        try (var stored = Files.walk(cluster.data().resolve("master/store/bundles/parts"))) {
+            assertThat(stored.filter(path -> Files.isRegularFile(path) && contentOf(path.toFile(), StandardCharsets.ISO_8859_1).contains(".moorignore")))
+                    .singleElement()
+                    .satisfies(Files::delete);
+        }
+        assertThat(run("kind: batch\nid: many\narray: 20\ncpus: 0.1\ncommand: sh main.sh\nworkdir: .")).contains("20 tasks succeeded");
+
+        var bundle = bundleOf("/moorage/v1/batch/many");
+        var foreign = moor.run("run " + write("job.yaml", "kind: batch\nid: foreign\nrole: other\ncommand: ls\nworkdir: " + bundle));
+        assertThat(foreign.text()).contains("role 'other' has no such bundle");
+        assertThat(foreign.exitCode()).isOne();
+    }
+
+    @Test
+    void shouldServeAServiceThroughAForwardedPortAndKeepTheBundleOfItsOldVersion() throws IOException {
+        var service = "kind: service\nid: site\ncpus: 0.1\nmem: 256\nworkdir: .\ncommand: exec $JAVA_HOME/bin/jwebserver -p $PORT0";
+        write("page.json", "{\"version\":1}");
+        run(service);
+        var old = bundleOf("/v2/apps/site");
+        write("page.json", "{\"version\":2}");
+        run(service);
+
+        var forward = spawn("forward", "port-forward site 0:PORT0");
+        try {
+            var address = cluster.awaitPresent("it listens", () -> find("127.0.0.1:\\d+", forward.output()));
+            cluster.await("the page arrives", () -> new JsonClient("http://" + address).get("/page.json").path("version").asInt() == 2);
+        } finally {
+            forward.stop();
+        }
+        assertThat(moor.run("port-forward site 0:1").text()).contains("Port '1' was not allocated");
+        assertThat(moor.run("bundles --remove " + old).text()).contains("an earlier version");
+        moor.output("rm site");
+        cluster.await("the bundle is unused", () -> moor.run("bundles --remove " + old).exitCode() == 0);
+    }
+
+    @Test
+    void shouldRunPodsCronJobsAndStoredDefinitionsInTheirDirectories() throws IOException {
+        write("main.sh", "echo from-the-directory");
+
+        run("kind: pod\nid: pod\nworkdir: .\ncontainers: [{name: c, resources: {cpus: 0.1, mem: 32}, exec: {command: {shell: sh main.sh; sleep 600}}}]");
+        run("kind: cron\nid: cron\nworkdir: .\ncommand: sh main.sh\nschedule: R1//P1D");
+        run("kind: batch\nid: stored\nworkdir: .\ncommand: sh main.sh\nparameters: []");
+        moor.output("batch dispatch stored --id once");
+
+        for (var id : List.of("pod", "cron", "once")) {
+            cluster.await(id + " prints", () -> moor.run("logs " + id).text().contains("from-the-directory"));
+        }
+        assertThat(moor.output("batch dispatch stored --id once")).contains("Already dispatched once");
+        assertThat(moor.run("describe stored").text()).contains("moor batch stored stored");
+    }
+
+    @Test
+    void shouldPassStandardInputAndTheExitCode() throws IOException {
+        var command = MoorProcess.command(
+                List.of("sh", "-c", "echo 'echo $((6 * 7)); exit 3' | \"$@\"", "pipe"), moor.words("batch run -i -- sh"));
+
+        var client = new MoorProcess(cluster.home(), project, "input", command);
+
+        assertThat(client.exitCode()).as(client::output).isEqualTo(3);
+        assertThat(client.output()).isEqualTo("42\n");
+    }
+
+    @Test
+    @Order(Integer.MAX_VALUE)
+    void shouldFreeTheJobOfAKilledClient() {
+        cluster.await("the job is gone", () -> !moor.output("ps").contains("run-") && !moor.output("ps --tasks").contains("run-"));
+    }
+
+    private static MoorProcess spawn(String name, String command) throws IOException {
+        return new MoorProcess(cluster.home(), name, moor.words(command).toArray(String[]::new));
+    }
+
+    private String run(String definition) throws IOException {
+        return moor.output("run " + write("job.yaml", definition));
+    }
+
+    private Path write(String name, String text) throws IOException {
+        return Files.writeString(project.resolve(name), text);
+    }
+
+    private static String bundleOf(String path) {
+        return find("sha256:[0-9a-f]{64}", cluster.api().require(path).toString()).orElseThrow();
+    }
+
+    private static Optional<String> find(String pattern, String text) {
+        return Pattern.compile(pattern).matcher(text).results().map(MatchResult::group).findFirst();
+    }
+
+    private static long uploads() throws IOException {
+        var log = cluster.data().resolve("master/audit.log");
+        return Files.readAllLines(log).stream().filter(line -> line.contains("/bundle-parts/") && line.contains("\"status\":200")).count();
+    }
+}
