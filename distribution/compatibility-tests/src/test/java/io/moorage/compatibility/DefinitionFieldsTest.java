@@ -66,8 +66,12 @@ class DefinitionFieldsTest {
         var fields = compare("cron", json -> JobReader.readScheduled(json, Instant.EPOCH));
 
         // The shared reader looks for Marathon's spellings too.
-        fields.assertUnlisted("/env", "/networks");
+        fields.assertUnlisted("/networks");
+        // SharedFields converts the first three before the reader sees them.
         fields.assertUnread(
+                "/id",
+                "/image",
+                "/workdir",
                 "/executorFlags",
                 "/taskInfoData",
                 "/lastSuccess",

@@ -78,7 +78,7 @@ final class Http {
         return answered;
     }
 
-    private static Request request(String method, String pathAndQuery, String body) {
+    static Request request(String method, String pathAndQuery, String body) {
         var parts = pathAndQuery.split("[?=&]", -1);
         var query = new TreeMap<String, List<String>>();
         for (int i = 1; i + 1 < parts.length; i += 2) {

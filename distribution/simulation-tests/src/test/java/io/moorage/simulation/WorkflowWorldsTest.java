@@ -77,11 +77,11 @@ class WorkflowWorldsTest {
     @Test
     void shouldStartATaskOnceTheNextLeaderHasServedItsBundle() {
         var cluster = cluster(1).boot();
-        submit(cluster, "{\"id\":\"j\",\"command\":\"run\",\"workdir\":\"%s\"}".formatted(BUNDLE));
-        for (int millis = 0; millis < 10_000 && cluster.agents().stream().noneMatch(WorkflowWorldsTest::holdsTask); millis++) {
-            cluster.run(Duration.ofMillis(1));
-        }
-        assertThat(cluster.agents()).anyMatch(WorkflowWorldsTest::holdsTask);
+        cluster.run(Duration.ofSeconds(3));
+        var job = "{\"id\":\"j\",\"command\":\"run\",\"workdir\":\"%s\"}".formatted(BUNDLE);
+        cluster.request(BatchWatch.BATCH, Http.request("POST", "/moorage/v1/batch", job), response -> {});
+        cluster.runUntil("an agent has the task", Duration.ofSeconds(10), () -> cluster.agents().stream().anyMatch(WorkflowWorldsTest::holdsTask));
+        assertThat(cluster.world().reached()).doesNotContainKey("bundle served");
 
         cluster.master().losePower();
         cluster.run(Duration.ofSeconds(20));
