@@ -71,7 +71,7 @@ class WorkdirTest {
                     .singleElement()
                     .satisfies(Files::delete);
         }
-        assertThat(run("kind: batch\nid: many\narray: 20\ncpus: 0.1\ncommand: sh main.sh\nworkdir: .")).contains("20 tasks succeeded");
+        assertThat(run("kind: batch\nid: many\narray: 20\ncpus: 0.1\ncommand: sh main.sh\nworkdir: .")).contains("succeeded (tasks 20/20)");
 
         var bundle = bundleOf("/moorage/v1/batch/many");
         var foreign = moor.run("run " + write("job.yaml", "kind: batch\nid: foreign\nrole: other\ncommand: ls\nworkdir: " + bundle));
@@ -97,8 +97,8 @@ class WorkdirTest {
         }
         assertThat(moor.run("port-forward site 0:1").text()).contains("Port '1' was not allocated");
         assertThat(moor.run("bundles --remove " + old).text()).contains("an earlier version");
-        moor.output("rm site");
-        cluster.await("the bundle is unused", () -> moor.run("bundles --remove " + old).exitCode() == 0);
+        moor.output("bundles --force --remove " + old);
+        assertThat(moor.output("bundles")).contains(bundleOf("/v2/apps/site")).doesNotContain(old);
     }
 
     @Test

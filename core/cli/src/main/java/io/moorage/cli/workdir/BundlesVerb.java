@@ -18,6 +18,9 @@ public final class BundlesVerb extends AskingVerb {
     @Option(names = "--remove", paramLabel = "ID", description = "delete a bundle that is not in use")
     private Optional<String> removed = Optional.empty();
 
+    @Option(names = "--force", description = "with --remove: also if it is in use; new tasks that need it then fail")
+    private boolean force;
+
     public BundlesVerb(Surroundings surroundings) {
         super(surroundings);
     }
@@ -26,9 +29,9 @@ public final class BundlesVerb extends AskingVerb {
     protected ExitCode run() {
         if (removed.isPresent()) {
             call(
-                    ApiRequest.of(BundleApi.REMOVE_BUNDLE, removed.get()).takingMinutes(),
+                    ApiRequest.of(BundleApi.REMOVE_BUNDLE, removed.get()).query("force", Boolean.toString(force)).takingMinutes(),
                     "Cannot remove bundle '%s'.".formatted(removed.get()),
-                    "List the bundles with 'moor bundles'. Remove the workload that uses one first.");
+                    "List the bundles with 'moor bundles'. If no workload will be started or rolled back with it, pass --force.");
             say("Removed %s.".formatted(removed.get()));
             return ExitCode.OK;
         }

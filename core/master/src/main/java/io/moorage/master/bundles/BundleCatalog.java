@@ -126,14 +126,14 @@ final class BundleCatalog {
         });
     }
 
-    void remove(String id, Predicate<Role> allowed) throws IOException {
+    void remove(String id, boolean force, Predicate<Role> allowed) throws IOException {
         var digest = BundleManifest.isId(id) ? BundleManifest.digestOf(id) : "";
         locked(() -> {
             var owner = roles.values().stream()
                     .filter(one -> one.bundles().containsKey(digest) && allowed.test(one.role()))
                     .findFirst()
                     .orElseThrow(() -> new HttpException(404, "Bundle '%.80s' does not exist.".formatted(id)));
-            if (inUse.digests().contains(digest)) {
+            if (!force && inUse.digests().contains(digest)) {
                 throw new HttpException(409, "A definition, an earlier version of one or a task refers to the bundle.");
             }
             owner.remove(digest);

@@ -53,9 +53,10 @@ public final class BundleRoutes implements Feature {
         routes.handle(BundleApi.CREATE_BUNDLE, this::create);
         routes.add(BundleApi.PUT_BUNDLE_PART, this::putPart);
         routes.handle(BundleApi.REMOVE_BUNDLE, call -> {
+            boolean force = call.context().queryParam("force").contains("true");
             count(call.context());
             respond(call.context(), catalog -> {
-                catalog.remove(call.parameter("id"), role -> mayWrite(call.caller(), role));
+                catalog.remove(call.parameter("id"), force, role -> mayWrite(call.caller(), role));
                 return new Empty();
             });
         });

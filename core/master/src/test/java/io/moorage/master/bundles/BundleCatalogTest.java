@@ -94,9 +94,9 @@ class BundleCatalogTest {
         var unused = upload(TEAM, 2, 3).id();
         inUse.add(BundleManifest.digestOf(used));
 
-        assertRejected(409, "refers to", () -> catalog.remove(used, TEAM::equals));
-        assertRejected(404, "does not exist", () -> catalog.remove(unused, role -> false));
-        catalog.remove(unused, TEAM::equals);
+        assertRejected(409, "refers to", () -> catalog.remove(used, false, TEAM::equals));
+        assertRejected(404, "does not exist", () -> catalog.remove(unused, true, role -> false));
+        catalog.remove(unused, false, TEAM::equals);
 
         assertThat(storedParts()).containsExactlyInAnyOrder(1, 2);
     }

@@ -49,6 +49,7 @@ public final class BundleApi {
     public static final Operation<Empty, Empty> REMOVE_BUNDLE = Operation.delete(
                     "/bundles/{id}", WRITE, "Remove a bundle")
             .needs(LEADER)
+            .with(Parameter.flag("force", "Also if it is in use. New tasks that need it then fail."))
             .or(409, "A definition or task refers to it.")
             .returns(Empty.class);
 
