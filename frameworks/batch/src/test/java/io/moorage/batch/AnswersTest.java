@@ -42,7 +42,7 @@ class AnswersTest {
         assertThat(BatchHost.json(response).get("tasks").asInt()).isEqualTo(5);
         assertThat(host.get("").get("jobs")).isEmpty();
         assertThat(host.world().committed()).isEmpty();
-        refused(422, "/array", send("POST", "?dryRun=true", "{'id':'a','command':'x'}"));
+        refused(422, "/array", send("POST", "?dryRun=true", "{'id':'a','command':'x','array':0}"));
     }
 
     @Test
@@ -73,7 +73,7 @@ class AnswersTest {
                 .isEqualTo("[{\"index\":0,\"state\":\"failed\",\"exitCode\":3,\"outcome\":\"exited\","
                         + "\"sentence\":\"Task 0 exited with code 3.\",\"tries\":1,\"taskId\":\"%s\",\"agentId\":\"a1\"},"
                                 .formatted(first.at("/results/0/taskId").asText())
-                        + "{\"index\":1,\"state\":\"live\",\"tries\":1,\"taskId\":\"%s\",\"agentId\":\"a1\"}]"
+                        + "{\"index\":1,\"state\":\"live\",\"tries\":1,\"started\":true,\"taskId\":\"%s\",\"agentId\":\"a1\"}]"
                                 .formatted(first.at("/results/1/taskId").asText()));
         assertThat(second.get("results").findValuesAsText("index")).containsExactly("2", "3", "4");
         assertThat(second.has("next")).isFalse();
