@@ -95,8 +95,8 @@ class LocalCodeTest {
 
     @Test
     void shouldResumeFromACheckpointAfterAMemberIsKilled() throws IOException {
-        var checkpoints = cluster.shared().resolve("run");
-        cluster.operator().output("mkdir -m 777 " + checkpoints);
+        var checkpoints = cluster.shared();
+        cluster.operator().output("chmod 777 " + checkpoints);
         var client = start("train", "%s --attempts 2 --volume %s:checkpoints -- sh -c 'echo $$ > checkpoints/pid$RANK; exec python train.py --pause 1'\n%s"
                 .formatted(TRAIN, checkpoints, CHECK_MODEL));
         awaitOutput(client, "epoch (2):");
