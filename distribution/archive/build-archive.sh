@@ -23,18 +23,19 @@ case $(uname -m) in
   aarch64) cpu=arm64 ;;
   *) cpu=$(uname -m) ;;
 esac
-version=$(sed -n 's|^  <version>\(.*\)</version>|\1|p' "$root/pom.xml" | head -n 1)
+# shellcheck source=distribution/archive/pack.sh
+. "$here/pack.sh"
 name=moorage-$version
 archive=$target/$name-linux-$cpu.tar.gz
-# Every file carries the date of the commit, else that of the sources' own archives.
-date=@${SOURCE_DATE_EPOCH:-$(git -C "$root" log -1 --format=%ct 2>/dev/null || true)}
-[ "$date" != @ ] || date=$(sed -n 's|.*<project.build.outputTimestamp>\(.*\)<.*|\1|p' "$root/pom.xml")
 
 "$here/link-runtime.sh" "$here/target/runtime"
 rm -rf "$target/content"
 mkdir -p "$target/content/$name/clients"
 cp "$root/frameworks/mesos-driver/target/moorage-mesos-driver.jar" "$root/frameworks/spark/target/moorage-spark.jar" \
   "$target/content/$name/clients"
+mkdir -p "$target/content/$name/clients/python/src/moorage"
+cp "$root/distribution/python/pyproject.toml" "$target/content/$name/clients/python"
+cp "$root"/distribution/python/src/moorage/{*.py,py.typed} "$target/content/$name/clients/python/src/moorage"
 cp -R "$root/moor" "$root/README.md" "$root/CHANGELOG.md" "$root/LICENSE" "$root/SECURITY.md" "$root/examples" "$root/docs" \
   "$root/distribution/launcher/scripts/libexec" "$built/moor.jar" "$built/lib" "$built/bench" "$built/plugins" "$built/maven" \
   "$here/target/runtime" "$target/content/$name"
@@ -47,12 +48,5 @@ for example in plugins/example-scheduler plugins/example-crew; do
 done
 # Maven's own notes in there tell the time of the build.
 find "$target/content/$name/maven" -type f ! -name '*.jar' ! -name '*.pom' -delete
-"$here/describe-release.sh" "$target/content/$name" "$version" "$(date -u -d "$date" +%Y-%m-%dT%H:%M:%SZ)"
-cp "$target/content/$name/sbom.cdx.json" "${archive%.tar.gz}.cdx.json"
-# Whoever unpacks it may read it, whatever the umask was here.
-chmod -R u=rwX,go=rX "$target/content/$name"
-tar --create --directory "$target/content" --sort=name --mtime="$date" --owner=0 --group=0 --numeric-owner --format=gnu "$name" |
-  gzip --no-name >"$archive.new"
-mv "$archive.new" "$archive"
-rm -rf "$target/content"
+pack "$name" "$archive"
 printf 'build-archive: %s has %s bytes, sha256 %s\n' "$archive" "$(wc -c <"$archive")" "$(sha256sum "$archive" | cut -d ' ' -f 1)"

@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Builds the files that a release publishes: the archive, its SBOM, the Debian package and SHA256SUMS.
+# Builds the files that a release publishes: both archives, their SBOMs, the Debian package and SHA256SUMS.
 # Usage: build-release.sh DIRECTORY [OUTPUT_DIRECTORY]      The arguments are those of build-archive.sh.
 set -euo pipefail
 
@@ -9,7 +9,8 @@ printf '%s\n' "$report"
 archive=${report##*build-archive: }
 archive=${archive% has *}
 target=$(dirname "$archive")
-files=("$archive" "${archive%.tar.gz}.cdx.json")
+client=$("$here/build-client.sh" "$@")
+files=("$archive" "${archive%.tar.gz}.cdx.json" "$client" "${client%.tar.gz}.cdx.json")
 
 if command -v dpkg-deb >/dev/null; then
   package=$("$here/../debian/build-package.sh" "$archive")

@@ -26,7 +26,9 @@ final class DescribeRelease {
             var catalog = new Catalog(read(args[3]), read(args[4]));
             var inventory = new Inventory(catalog, read(args[5]), args[1]);
             inventory.scan(release);
-            inventory.add(runtime(), "runtime");
+            if (Files.isDirectory(release.resolve("runtime"))) {
+                inventory.add(runtime(), "runtime");
+            }
             JSON.writerWithDefaultPrettyPrinter()
                     .writeValue(release.resolve("sbom.cdx.json").toFile(), sbom(inventory, args[1], args[2]));
             Files.writeString(release.resolve("THIRD-PARTY-NOTICES.txt"), Notices.of(inventory, catalog));

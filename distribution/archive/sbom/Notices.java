@@ -9,7 +9,7 @@ final class Notices {
     private final StringBuilder out = new StringBuilder("""
             Moorage includes the third-party software below. This file has three parts: the components, the license
             and notice files that they contain, and the standard texts of the licenses that they declare.
-            The licenses of the Java runtime are in runtime/legal. Paths are relative to the installation.
+            The licenses of an included Java runtime are in runtime/legal. Paths are relative to the installation.
             """);
 
     private Notices() {}

@@ -6,7 +6,7 @@ check_usage() {
 Usage: ./moor check [--no-setup]
 Run the linters, the type checkers, the format check and the architecture rules (docs/extend/development.md).
 It compiles into each module's target/check, and analyses only what has changed since its last run.
-  --no-setup  do not install shellcheck
+  --no-setup  do not install shellcheck, ruff or mypy
 TEXT
 }
 
@@ -43,6 +43,37 @@ share_analyzers() {
   MAVEN_OPTS="-javaagent:$directory.jar=$directory ${MAVEN_OPTS:-}"
 }
 
+# Installs the pinned versions of ruff and mypy into the virtual environment $1, unless they are there.
+find_python_checkers() {
+  local pins=$root/distribution/python/check-requirements.txt
+  if cmp -s "$pins" "$1/installed"; then return; fi
+  [ "$setup" != no ] || return 1
+  say "moor: installing ruff and mypy into .build/python-checks (log: .build/setup.log)."
+  if ! python_there && may_install; then
+    apt_update_once
+    apt_install "Python with venv (for ruff and mypy)" python3-venv || return 1
+  fi
+  { python3 -m venv --clear "$1" && "$1/bin/pip" install -r "$pins"; } >>"$root/.build/setup.log" 2>&1 </dev/null &&
+    cp "$pins" "$1/installed"
+}
+
+# Lints the Python client with its tests, and type-checks its source.
+check_python() {
+  local tools=$root/.build/python-checks project=$root/distribution/python failed=0
+  [ -d "$project" ] || return 0
+  if ! find_python_checkers "$tools"; then
+    reasons="$reasons  The Python client's checks need ruff and mypy, which pip installs with Python 3.10 or newer."$'\n'
+    return 0
+  fi
+  {
+    "$tools/bin/ruff" check --no-cache "$project" || failed=1
+    "$tools/bin/ruff" format --no-cache --diff "$project" || failed=1
+    "$tools/bin/mypy" --strict --config-file "$project/pyproject.toml" --cache-dir "$tools/cache" "$project/src" || failed=1
+  } >"$root/.build/check-python.log" 2>&1
+  [ "$failed" = 0 ] || print_section "the Python client's checks failed:" "$(cat "$root/.build/check-python.log")"
+  return "$failed"
+}
+
 run_checks() {
   # shellcheck source=/dev/null # ./moor names it too.
   . "$root/distribution/launcher/scripts/test.sh"
@@ -64,6 +95,7 @@ run_checks() {
   say "moor: running Maven with the JDK in $java_home (log: .build/check.log)."
   maven_incrementally -T2 '-Dtest=io.moorage.architecture.*Test' -Dsurefire.failIfNoSpecifiedTests=false \
     "-Dmoorage.test.excludedGroups=$left_out" test 2>&1 </dev/null | tee "$root/.build/check.log" || code=$?
+  check_python || code=1
   print_section "these checks did not run:" "${reasons%$'\n'}"
   if [ -n "$reasons" ] && is_ci; then code=1; fi
   warnings=$(print_new_warnings)

@@ -13,6 +13,7 @@ shellcheck | shellcheck_there | shellcheck         | -             | shellcheck 
 redis      | redis_there      | redis-server bind9-dnsutils python3 curl | - | Redis with dig (for the example group)
 hosts      | host_tools_there | docker.io iproute2 iptables nftables bind9-dnsutils python3 curl | - | dockerd with ip, dig and curl (for the multi-host cluster)
 seaweedfs  | find_seaweedfs   | -                  | -             | SeaweedFS' weed, or micromamba to install it (for the S3 store)
+python     | python_there     | python3-venv git   | -             | Python with venv (for the Python client)
 tzdata     | tzdata_there     | tzdata             | -             | the time zone database (for the tests that read it)
 root       | is_root          | -                  | -             | root (for tests that use cgroups or network namespaces)
 TABLE
@@ -46,6 +47,8 @@ TABLE
 engine_tools_there() {
   python3 -c 'import ensurepip' 2>/dev/null && hash mvn curl ip ss 2>/dev/null && compgen -G '/usr/lib/jvm/*17*/bin/javac' >/dev/null
 }
+
+python_there() { python3 -c 'import ensurepip' 2>/dev/null && hash git 2>/dev/null; }
 
 wirefilter_there() { hash wirefilter vde_plug dpipe ip ping 2>/dev/null; }
 

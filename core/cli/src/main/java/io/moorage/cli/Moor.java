@@ -5,6 +5,7 @@ import io.moorage.cli.workdir.BundlesVerb;
 import io.moorage.cli.agents.AgentOrderVerb;
 import io.moorage.cli.agents.AgentsVerb;
 import io.moorage.cli.agents.DrainVerb;
+import io.moorage.cli.client.ClientArchive;
 import io.moorage.cli.client.FailedException;
 import io.moorage.cli.client.Surroundings;
 import io.moorage.cli.client.WarmUp;
@@ -129,6 +130,10 @@ public final class Moor {
             args = Arrays.copyOfRange(args, 1, args.length);
             args[0] = BATCH_RUN;
         }
+        var named = args[args[0].equals("help") && args.length > 1 ? 1 : 0];
+        if (ClientArchive.lacks(named)) {
+            ClientArchive.reject("run 'moor %s'".formatted(named), "Run it from the release archive or the Debian package, on Linux.");
+        }
         CommandLine line = commandLine(surroundings.withArguments(args), args[0]);
         CommandLine command = line.getSubcommands().get(args[0]);
         hostSetup.join();
@@ -182,7 +187,8 @@ public final class Moor {
     }
 
     private static boolean isInstalled(String name) {
-        return VERBS.get(name) instanceof ExternalCommand external ? external.isInstalled() : VERBS.containsKey(name);
+        return !ClientArchive.lacks(name)
+                && (VERBS.get(name) instanceof ExternalCommand external ? external.isInstalled() : VERBS.containsKey(name));
     }
 
     private static int wrongUsage(CommandLine.ParameterException wrong, Surroundings surroundings, String... args) {

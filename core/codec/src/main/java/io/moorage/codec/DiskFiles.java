@@ -12,8 +12,16 @@ import java.util.concurrent.ThreadLocalRandom;
 public final class DiskFiles {
     private DiskFiles() {}
 
+    /** Returns whether a path's file system has POSIX permissions, which that of Windows has not. */
+    public static boolean isPosix(Path path) {
+        return path.getFileSystem().supportedFileAttributeViews().contains("posix");
+    }
+
     /** Makes the content of a file, or the names in a directory, survive a loss of power. */
     public static void sync(Path path) throws IOException {
+        if (!isPosix(path) && Files.isDirectory(path)) {
+            return; // Windows cannot open a directory.
+        }
         try (var channel = FileChannel.open(path)) {
             channel.force(true);
         }

@@ -133,8 +133,12 @@ class OpenApiResponsesTest {
     @Test
     void shouldMatchTheSchemasOfThePluginsChanges() throws Exception {
         api.call("POST", "/batch?dryRun=true", "{'id':'once','command':'true','array':1}");
-        api.call("POST", "/batch", "{'id':'once','command':'sleep 600','array':1,%s}".formatted(SMALL));
+        var once = "{'id':'once','command':'sleep 600','ports':1,'leaseSeconds':600,%s}".formatted(SMALL);
+        api.call("POST", "/batch", once);
+        api.call("POST", "/batch?idempotent=true", once);
+        api.call("POST", "/batch/once/lease", "");
         var taskId = awaitTask("workload=once&status=running").get("id").asText();
+        api.get("/batch/once/results");
         api.call("DELETE", "/batch/once/tasks/" + taskId, "");
         up.await("the job has failed", () -> up.api().get(ROOT + "/batch/once").has("endedAt"));
         api.call("POST", "/batch/once/retry", "{'failed':true}");
@@ -143,8 +147,9 @@ class OpenApiResponsesTest {
         api.call("PUT", "/batch/fix", "{'id':'fix','steps':[{'name':'a','command':'true','cpus':999}]}");
         api.call("DELETE", "/batch/fix", "");
         api.call("PUT", "/batch/_stored/other", STORED.replace("report", "other"));
-        api.call("POST", "/batch/_stored/other/runs?dryRun=true", "{'parameters':{'DAY':'2'}}");
+        api.call("POST", "/batch/_stored/other/runs?dryRun=true", "{'id':'day2','parameters':{'DAY':'2'}}");
         api.call("DELETE", "/batch/_stored/other", "");
+        api.call("POST", "/workloads/engine?dryRun=true", ENGINE.replace("tiny", "other"));
         api.call("POST", "/workloads/engine", ENGINE.replace("tiny", "other"));
         api.call("PATCH", "/workloads/engine/other", "{'count':0}");
         api.call("POST", "/workloads/engine/other", "{'component':'giant','count':1}");

@@ -138,6 +138,9 @@ class ArchiveTest {
     void shouldContainTheClientJars() throws Exception {
         assertThat(Path.of(moorage.moor("classpath", "mesos").output().strip())).isNotEmptyFile();
         assertThat(Path.of(moorage.moor("classpath", "spark").output().strip())).isNotEmptyFile();
+        assertThat(moorage.root().resolve("clients/python"))
+                .isDirectoryContaining("glob:**/pyproject.toml")
+                .isDirectoryRecursivelyContaining("glob:**/src/moorage/py.typed");
     }
 
     @Test

@@ -46,7 +46,7 @@ class ReleaseFilesTest {
         published = scratch.resolve("published");
         succeed(script("build-release.sh"), DISTRIBUTION + "/launcher/target", published.toString());
         release = Files.createDirectory(scratch.resolve("release"));
-        succeed("tar", "-xzf", only(published, ".tar.gz").toString(), "--strip-components=1", "-C", "release");
+        succeed("tar", "-xzf", only(published, "-linux-.*\\.tar\\.gz").toString(), "--strip-components=1", "-C", "release");
         components = new ObjectMapper()
                 .readTree(release.resolve("sbom.cdx.json").toFile())
                 .path("components")
@@ -133,7 +133,7 @@ class ReleaseFilesTest {
                     .filteredOn(line -> !line.startsWith("SHA256SUMS"))
                     .containsExactlyInAnyOrderElementsOf(check.lines().toList());
         }
-        assertThat(only(published, ".cdx.json")).hasSameBinaryContentAs(release.resolve("sbom.cdx.json"));
+        assertThat(only(published, "-linux-.*\\.cdx\\.json")).hasSameBinaryContentAs(release.resolve("sbom.cdx.json"));
     }
 
     @Test
@@ -191,9 +191,9 @@ class ReleaseFilesTest {
         return licenses;
     }
 
-    private static Path only(Path directory, String suffix) throws IOException {
+    private static Path only(Path directory, String suffixPattern) throws IOException {
         try (var files = Files.list(directory)) {
-            var matches = files.filter(file -> file.toString().endsWith(suffix)).toList();
+            var matches = files.filter(file -> file.getFileName().toString().matches(".*" + suffixPattern)).toList();
             assertThat(matches).hasSize(1);
             return matches.getFirst();
         }

@@ -47,6 +47,22 @@ class CheckCommandTest {
                 .doesNotContain("skipAnalysis");
     }
 
+    @ParameterizedTest
+    @CsvSource({"none, 0", "ruff check, 1", "ruff format, 1", "mypy --strict, 1"})
+    void shouldFailOnAFindingInThePythonClient(String failing, int exitCode) throws Exception {
+        moor.write("distribution/python/check-requirements.txt", "ruff==1\n")
+                .tool("finder", "[ \"${0##*/} $1\" != '%s' ] || { echo a finding; exit 1; }".formatted(failing))
+                .tool("python3", """
+                        [ "$2" = venv ] || exit 0
+                        mkdir -p "$4/bin"
+                        for tool in pip ruff mypy; do cp "$(command -v finder)" "$4/bin/$tool"; done""");
+
+        var run = moor.run(Map.of(), "check");
+
+        assertThat(run.exitCode()).as(run.errors()).isEqualTo(exitCode);
+        assertThat(run.errors().contains("a finding")).isEqualTo(exitCode == 1);
+    }
+
     @Test
     void shouldRejectAnArgument() throws Exception {
         var run = moor.run(Map.of(), "check", "core/cli");

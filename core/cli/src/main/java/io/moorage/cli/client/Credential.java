@@ -94,9 +94,11 @@ public final class Credential {
         var file = file(surroundings);
         try {
             Files.createDirectories(surroundings.moorHome());
-            // Never readable by others, not even for a moment.
-            var fresh = Files.createTempFile(
-                    surroundings.moorHome(), "tokens", ".new", PosixFilePermissions.asFileAttribute(OWNER_ALONE));
+            // Never readable by others, not even for a moment. On Windows, it inherits the rights of the user's profile.
+            var fresh = DiskFiles.isPosix(file)
+                    ? Files.createTempFile(
+                            surroundings.moorHome(), "tokens", ".new", PosixFilePermissions.asFileAttribute(OWNER_ALONE))
+                    : Files.createTempFile(surroundings.moorHome(), "tokens", ".new");
             DiskFiles.replaceWith(Files.write(fresh, lines), file);
             return file;
         } catch (IOException broken) {
@@ -117,7 +119,7 @@ public final class Credential {
             return List.of();
         }
         try {
-            var permissions = Files.getPosixFilePermissions(file);
+            var permissions = DiskFiles.isPosix(file) ? Files.getPosixFilePermissions(file) : OWNER_ALONE;
             if (!OWNER_ALONE.containsAll(permissions)) {
                 throw FailedException.refused(
                         "Token file '%s' is accessible to other users (%s)."

@@ -91,6 +91,7 @@ public final class MasterSearch {
 
     private static List<MasterClient> listed(String text, String from, Surroundings surroundings) {
         if (ZooKeeperAddress.matches(text)) {
+            ClientArchive.reject("use the zk:// address in " + from, "List the masters as HOST:PORT,HOST:PORT.");
             return ZooKeeperLookup.clients(text, from, surroundings);
         }
         MasterAddress.rejectZooKeeper(text, from);

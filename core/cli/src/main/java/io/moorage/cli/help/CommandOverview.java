@@ -1,8 +1,10 @@
 package io.moorage.cli.help;
 
+import io.moorage.cli.client.ClientArchive;
 import io.moorage.cli.text.TextResource;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 import picocli.CommandLine;
 
 /**
@@ -29,12 +31,20 @@ public final class CommandOverview {
         return text(checkout)
                 .lines()
                 .filter(line -> line.startsWith("  "))
-                .map(line -> line.strip().split(" {2,}", 2)[0])
+                .map(CommandOverview::command)
                 .toList();
     }
 
+    private static String command(String line) {
+        return line.strip().split(" {2,}", 2)[0];
+    }
+
     private static String text(boolean checkout) {
-        String text = TextResource.read(FILE);
+        String text = TextResource.read(FILE)
+                .lines()
+                .filter(line -> !ClientArchive.lacks(command(line)))
+                .collect(Collectors.joining("\n", "", "\n"))
+                .replaceAll("(?m)^.*:\n\n", ""); // a heading without commands
         return checkout ? text : text.replaceFirst(CHECKOUT_GROUP, "");
     }
 }

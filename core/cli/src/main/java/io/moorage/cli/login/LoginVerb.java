@@ -12,11 +12,10 @@ import io.moorage.cli.command.AskingVerb;
 import io.moorage.protocol.api.LoginApi;
 import io.moorage.protocol.api.TokenApi;
 import io.moorage.protocol.json.RecordWriter;
-import java.io.File;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
-import java.util.Optional;
+import java.util.List;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -99,19 +98,26 @@ public final class LoginVerb extends AskingVerb {
     private boolean openBrowser(String url) {
         boolean desktop = Stream.of("DISPLAY", "WAYLAND_DISPLAY")
                 .anyMatch(name -> surroundings().variable(name).isPresent());
-        boolean mac = System.getProperty("os.name").startsWith("Mac");
-        var program = surroundings()
-                .variable("BROWSER")
-                .or(() -> Optional.of(mac ? "open" : "xdg-open").filter(any -> mac || desktop));
-        if (program.isEmpty()) {
+        var system = System.getProperty("os.name");
+        var browser = surroundings().variable("BROWSER");
+        List<String> command;
+        if (browser.isPresent()) {
+            command = List.of(browser.get(), url);
+        } else if (system.startsWith("Windows")) {
+            // Unlike "cmd /c start", it does not split the URL at '&'.
+            command = List.of("rundll32", "url.dll,FileProtocolHandler", url);
+        } else if (system.startsWith("Mac") || desktop) {
+            command = List.of(system.startsWith("Mac") ? "open" : "xdg-open", url);
+        } else {
             return false;
         }
         try {
-            new ProcessBuilder(program.get(), url)
-                    .redirectInput(new File("/dev/null"))
+            new ProcessBuilder(command)
                     .redirectErrorStream(true)
                     .redirectOutput(ProcessBuilder.Redirect.DISCARD)
-                    .start();
+                    .start()
+                    .getOutputStream()
+                    .close();
             return true;
         } catch (IOException missing) {
             return false;

@@ -9,14 +9,13 @@ import io.moorage.cli.client.FailedException;
 import io.moorage.cli.client.Json;
 import io.moorage.cli.client.Surroundings;
 import io.moorage.cli.command.AskingVerb;
+import io.moorage.cli.text.TerminalText;
 import io.moorage.cli.text.Table;
 import io.moorage.cli.text.Words;
 import io.moorage.protocol.Operation;
 import io.moorage.protocol.api.SecretApi;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
@@ -181,7 +180,8 @@ public final class SecretVerb extends AskingVerb {
 
     private byte[] value() {
         try {
-            var console = typed() ? System.console() : null;
+            // Some JDKs have a console even if standard input is redirected.
+            var console = TerminalText.readsKeyboard() ? System.console() : null;
             if (console != null) {
                 var line = console.readPassword("Value: ");
                 return line == null ? new byte[0] : new String(line).getBytes(StandardCharsets.UTF_8);
@@ -192,13 +192,6 @@ public final class SecretVerb extends AskingVerb {
         } catch (IOException e) {
             throw usage("Cannot read standard input: %s.".formatted(e.getMessage()));
         }
-    }
-
-    /** Some JDKs have a console even if standard input is redirected. */
-    private static boolean typed() throws IOException {
-        var input = Path.of("/proc/self/fd/0");
-        return Files.isSymbolicLink(input)
-                && Files.readSymbolicLink(input).toString().matches("/dev/(pts/|tty).*");
     }
 
     /** Removes the newline that {@code echo} adds. Binary and multi-line values stay unchanged. */

@@ -5,6 +5,7 @@ import io.moorage.cli.client.FailedException;
 import io.moorage.cli.tasks.client.Sandbox;
 import io.moorage.cli.text.ControlCharacters;
 import io.moorage.protocol.api.TaskApi;
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
@@ -83,7 +84,10 @@ final class SandboxCopy {
     /** An entry that cannot be read does not stop the copy: a running task may have deleted it. */
     private void copyEntry(String prefix, TaskApi.FileEntry entry, Path parent) throws IOException {
         var name = entry.path().startsWith(prefix) ? entry.path().substring(prefix.length()) : "";
-        if (Set.of("", ".", "..").contains(name) || name.contains("/")) {
+        // On Windows, a backslash or a drive letter also leaves the directory, and final dots and spaces are dropped.
+        if (Set.of("", ".", "..").contains(name)
+                || name.contains("/")
+                || (File.separatorChar != '/' && name.matches("(?s).*([\\\\:].*|[. ])"))) {
             failed(entry, "The name is not inside its directory.");
             return;
         }

@@ -1,6 +1,7 @@
 package io.moorage.cli.text;
 
 import java.io.BufferedReader;
+import java.io.Console;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.InputStreamReader;
@@ -26,20 +27,39 @@ public final class TerminalText {
 
     /** Returns whether this process's standard output is a terminal. */
     public static boolean showsOutput() {
+        return isTerminal(1);
+    }
+
+    /** Returns whether this process's standard input is a terminal. */
+    public static boolean readsKeyboard() {
+        return isTerminal(0);
+    }
+
+    private static boolean isTerminal(int descriptor) {
+        if (System.getProperty("os.name").startsWith("Windows")) {
+            return hasConsole();
+        }
         try {
-            return Files.readSymbolicLink(Path.of("/proc/self/fd/1")).toString().matches("/dev/(pts/|tty|console).*");
+            return Files.readSymbolicLink(Path.of("/proc/self/fd/" + descriptor))
+                    .toString()
+                    .matches("/dev/(pts/|tty|console).*");
         } catch (IOException notLinux) {
             try {
-                return new ProcessBuilder("test", "-t", "1")
-                                .redirectOutput(ProcessBuilder.Redirect.INHERIT)
-                                .start()
-                                .onExit()
-                                .join()
-                                .exitValue()
-                        == 0;
+                var test = new ProcessBuilder("test", "-t", String.valueOf(descriptor)).inheritIO();
+                return test.start().onExit().join().exitValue() == 0;
             } catch (IOException notInstalled) {
-                return false;
+                return hasConsole();
             }
+        }
+    }
+
+    /** Returns whether both input and output are a terminal. Since Java 22, a console can exist without one. */
+    private static boolean hasConsole() {
+        var console = System.console();
+        try {
+            return console != null && (boolean) Console.class.getMethod("isTerminal").invoke(console);
+        } catch (ReflectiveOperationException java21) {
+            return true;
         }
     }
 }

@@ -119,7 +119,7 @@ final class DirectoryScan {
             throw new IOException("the name '%s' is not valid in this locale's character set".formatted(path));
         } else if (BundleEntry.isReserved(path)) {
             warnings.accept("Skipped '%s': the name is reserved in a sandbox.".formatted(path));
-        } else if (attributes.isDirectory()) {
+        } else if (attributes.isDirectory() && (!attributes.isOther() || file.toRealPath().equals(file))) { // not a junction on Windows
             entries.add(new LocalEntry(new BundleEntry(BundleEntry.Type.DIRECTORY, path, 0), file, "", Optional.of("")));
             visit(file, path + "/");
         } else if (attributes.isSymbolicLink()) {

@@ -10,12 +10,16 @@ paths:
       summary: Submit a batch job or workflow
       parameters:
         - {name: dryRun, in: query, description: Only validates the definition., schema: {type: boolean}}
+        - name: idempotent
+          in: query
+          description: Returns an existing job with this ID and an equal definition instead of 409.
+          schema: {type: boolean}
       requestBody:
         required: true
         content: {application/json: {schema: {$ref: '#/components/schemas/BatchDefinition'}}}
       responses:
         '200':
-          description: The definition is valid (dry run).
+          description: The job exists already, or the definition is valid (dry run).
           content: {application/json: {schema: {$ref: '#/components/schemas/SubmittedBatch'}}}
         '201':
           description: The job was created.
@@ -77,10 +81,14 @@ paths:
       requestBody:
         content:
           application/json:
-            schema: {type: object, properties: {parameters: {$ref: '#/components/schemas/Labels'}}}
+            schema:
+              type: object
+              properties:
+                id: {type: string, description: The run's ID. A repeated request returns the same run.}
+                parameters: {$ref: '#/components/schemas/Labels'}
       responses:
         '200':
-          description: The request is valid (dry run).
+          description: The run exists already, or the request is valid (dry run).
           content: {application/json: {schema: {$ref: '#/components/schemas/SubmittedBatch'}}}
         '201':
           description: The run was created.
@@ -174,6 +182,23 @@ paths:
         '202':
           description: The task is being killed.
           content: {application/json: {schema: {$ref: '#/components/schemas/Message'}}}
+  /batch/{batchId}/lease:
+    parameters:
+      - {name: batchId, in: path, required: true, schema: {type: string}}
+    post:
+      operationId: renewBatchLease
+      summary: Renew the lease of a job that has `leaseSeconds`
+      responses:
+        '200':
+          description: The lease starts again.
+          content:
+            application/json:
+              schema:
+                type: object
+                required: [id, leaseSeconds]
+                properties:
+                  id: {type: string}
+                  leaseSeconds: {type: integer}
   /batch/{batchId}/retry:
     parameters:
       - {name: batchId, in: path, required: true, schema: {type: string}}
@@ -272,6 +297,7 @@ components:
           required: [definition]
           properties:
             definition: {$ref: '#/components/schemas/BatchDefinition'}
+            created: {type: boolean, description: Present and false if an earlier request created the job.}
     WholeBatch:
       allOf:
         - {$ref: '#/components/schemas/SubmittedBatch'}
@@ -301,6 +327,9 @@ components:
             role: {type: string}
             after: {type: array, items: {type: string}}
             forgetAfterSeconds: {type: number}
+            leaseSeconds: {type: integer, description: The job is cancelled unless its lease is renewed this often.}
+            ports: {type: integer, description: The number of ports for each task. Needs one task or a gang.}
+            outputsFrom: {type: integer, description: The only index that saves the outputs.}
             steps:
               type: array
               items: {allOf: [{$ref: '#/components/schemas/BatchWork'}, {$ref: '#/components/schemas/StepLinks'}]}
@@ -337,7 +366,7 @@ components:
       type: object
       properties:
         command: {type: string}
-        array: {type: [integer, string], description: A count or a range such as 10-100:5.}
+        array: {type: [integer, string], description: A count or a range such as 10-100:5. One task by default.}
         tasks: {type: array, items: {type: string}}
         matrix: {type: object, additionalProperties: {type: array, items: {type: [string, number]}}}
         gang: {type: boolean}
@@ -357,6 +386,11 @@ components:
         resources: {$ref: '#/components/schemas/Amounts'}
         user: {type: string}
         executor: {type: string}
+        image: {type: string, description: Stored as `container.docker.image`.}
+        workdir: {type: string, description: 'The ID of a bundle. Stored in `fetch` as `bundle:ID`.'}
+        outputs: {type: array, items: {type: string}}
+        files: {type: array, items: {type: object, additionalProperties: true}}
+        notify: {type: object, additionalProperties: true}
         env:
           type: object
           additionalProperties:
@@ -400,6 +434,7 @@ components:
         outcome: {type: string}
         sentence: {type: string}
         tries: {type: integer}
+        started: {type: boolean, description: 'For a live task, whether it is running.'}
         revocable: {type: boolean, description: Present in a revocable workload; false after three evictions.}
         evictions: {type: integer}
         taskId: {type: string}

@@ -219,7 +219,12 @@ components:
     SubmittedWorkload:
       allOf:
         - {$ref: '#/components/schemas/WorkloadName'}
-        - {type: object, required: [created, dryRun], properties: {created: {type: boolean}, dryRun: {type: boolean}}}
+        - type: object
+          required: [created, dryRun]
+          properties:
+            created: {type: boolean}
+            dryRun: {type: boolean}
+            role: {type: string, description: 'In a dry run, the role that the workload would have. Upload its bundles there.'}
     ScaleRequest:
       type: object
       required: [count]

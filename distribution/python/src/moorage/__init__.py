@@ -1,0 +1,20 @@
+"""A client for Moorage's batch jobs. See docs/workloads/python.md."""
+
+from ._client import Client, Job
+from ._errors import ApiError, JobFailedError, MoorageError, RemoteError, UnavailableError
+from ._executor import Executor
+from ._models import JobFields, Result, Status
+
+__all__ = [
+    "ApiError",
+    "Client",
+    "Executor",
+    "Job",
+    "JobFailedError",
+    "JobFields",
+    "MoorageError",
+    "RemoteError",
+    "Result",
+    "Status",
+    "UnavailableError",
+]

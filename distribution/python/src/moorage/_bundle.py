@@ -1,0 +1,153 @@
+"""Uploads files as a bundle. The order and the parts are those of `moor`, so both share what a role has stored."""
+
+from __future__ import annotations
+
+import hashlib
+import io
+import os
+import re
+import stat
+import struct
+import warnings
+import zlib
+from collections.abc import Iterator, Sequence
+from pathlib import Path
+from typing import NamedTuple
+
+from . import _ignore
+from ._errors import MoorageError
+from ._transport import Transport, url
+
+ENTRIES_MAX = 200_000
+LINKS_MAX = 10_000
+PATH_BYTES_MAX = 1_024
+PART_BYTES_MAX = 4 << 20
+SEGMENT_BYTES = 1 << 20
+ROUNDS_MAX = 3
+
+
+class Entry(NamedTuple):
+    kind: bytes  # d, f, x or l
+    path: str
+    size: int
+    content: Path | bytes
+
+    def header(self) -> bytes:
+        name = self.path.encode()
+        return self.kind + struct.pack(">H", len(name)) + name + struct.pack(">Q", self.size)
+
+    def total(self) -> int:
+        return len(self.header()) + self.size
+
+
+def scan(directory: Path, omitted: Sequence[str] = ()) -> list[Entry]:
+    """Lists a directory without what its ignore files exclude. It follows no link."""
+    root = directory.resolve()
+    if not root.is_dir():
+        raise MoorageError(f"Cannot upload '{directory}': it is not a directory. Name a local directory, such as '.'.")
+    top = next((one for one in (root, *root.parents) if (one / ".git").exists()), root)
+    rules = _read_rules(top, "", (".git/info/exclude",))
+    prefix = ""
+    for name in root.relative_to(top).parts:
+        rules += _read_rules(top / prefix, prefix)
+        if _ignore.excludes(rules, prefix + name, True):
+            rules = []  # The user named this directory, so the rules that exclude it do not count.
+        prefix += name + "/"
+    literal = ["/" + re.sub(r"[^\w/]", r"\\\g<0>", path) for path in omitted]
+    rules += _ignore.parse(prefix, "\n".join([".git", "/moor-outputs-*/", *literal]))
+    entries = []
+    for entry in _visit(root, prefix, "", rules):
+        entries.append(entry)
+        if len(entries) > ENTRIES_MAX:
+            raise _refused(directory, f"it has more than {ENTRIES_MAX} files and directories")
+    if sum(entry.kind == b"l" for entry in entries) > LINKS_MAX:
+        raise _refused(directory, f"it has more than {LINKS_MAX} links")
+    return entries
+
+
+def _refused(path: Path, cause: str) -> MoorageError:
+    return MoorageError(f"Cannot upload {str(path)!r}: {cause}. Leave files out with .moorignore.")
+
+
+def _read_rules(directory: Path, base: str, names: Sequence[str] = (".gitignore", ".moorignore")) -> list[_ignore.Rule]:
+    rules = []
+    for text in [(directory / name).read_bytes() for name in names if (directory / name).is_file()]:
+        encoding = "utf-16" if text[:2] in (b"\xff\xfe", b"\xfe\xff") else "utf-8"  # PowerShell writes UTF-16.
+        rules += _ignore.parse(base, text.decode(encoding, "replace"))
+    return rules
+
+
+def _visit(root: Path, prefix: str, base: str, outer: list[_ignore.Rule]) -> Iterator[Entry]:
+    rules = outer + _read_rules(root / base, prefix + base)
+    for name in sorted(os.listdir(root / base), key=lambda one: one.encode("utf-16-be", "replace")):
+        path, file = base + name, root / base / name
+        info = file.lstat()
+        if _ignore.excludes(rules, prefix + path, stat.S_ISDIR(info.st_mode)):
+            continue
+        if re.search("[\ud800-\udfff]", path) or len(path.encode()) > PATH_BYTES_MAX:
+            raise _refused(file, f"its path is not UTF-8 or exceeds {PATH_BYTES_MAX} bytes")
+        if path in ("stdout", "stderr") or path.startswith(".moorage-"):
+            warnings.warn(f"Skipped '{path}': the name is reserved in a sandbox.", stacklevel=1)
+        elif stat.S_ISREG(info.st_mode):
+            yield Entry(b"x" if _is_executable(file, info) else b"f", path, info.st_size, file)
+        elif stat.S_ISDIR(info.st_mode) and not getattr(info, "st_reparse_tag", 0) & 0x20000000:  # not a junction
+            yield Entry(b"d", path, 0, b"")
+            yield from _visit(root, prefix, path + "/", rules)
+        elif file.is_symlink() and (to := Path(os.path.normpath(file.parent / file.readlink()))).is_relative_to(root):
+            target = os.path.relpath(to, file.parent).replace(os.sep, "/").encode()
+            yield Entry(b"l", path, len(target), target)
+        else:
+            warnings.warn(f"Skipped '{path}': it is a special file, or a link out of the directory.", stacklevel=1)
+
+
+def _is_executable(file: Path, info: os.stat_result) -> bool:
+    if os.name == "posix":
+        return bool(info.st_mode & stat.S_IXUSR)
+    with file.open("rb") as content:
+        return content.read(2) == b"#!"
+
+
+def parts(entries: list[Entry]) -> Iterator[bytes]:
+    """A large file gets parts of its own. A small one ends a part with a probability that grows with its size."""
+    pending = bytearray()
+    for following, entry in enumerate(entries, 1):
+        pending += entry.header()
+        size = 0
+        with io.BytesIO(entry.content) if isinstance(entry.content, bytes) else entry.content.open("rb") as content:
+            while True:
+                while len(pending) > PART_BYTES_MAX:
+                    yield bytes(pending[:PART_BYTES_MAX])
+                    del pending[:PART_BYTES_MAX]
+                if not (block := content.read(SEGMENT_BYTES)):
+                    break
+                pending += block
+                size += len(block)
+        if size != entry.size:
+            raise _refused(Path(entry.path), "it changed while it was being read")
+        ends = following == len(entries) or entries[following].total() >= SEGMENT_BYTES
+        if ends or zlib.crc32(entry.path.encode()) % SEGMENT_BYTES < entry.total():
+            yield bytes(pending)
+            pending.clear()
+
+
+def upload(transport: Transport, entries: list[Entry], role: str | None, what: str, advice: str) -> str:
+    """Sends the parts that the role lacks, and returns the bundle's ID."""
+    limit = transport.json("GET", url("bundle-limits"))["bundleBytes"]
+    if (total := sum(entry.total() for entry in entries)) > limit:
+        largest = ", ".join(f"'{one.path}' ({one.size:,})" for one in sorted(entries, key=lambda one: -one.size)[:5])
+        raise MoorageError(
+            f"Cannot upload {what}: {total:,} bytes exceed the limit of {limit:,}. The largest files are {largest}. "
+            f"{advice}, or ask an operator to raise --bundle-max."
+        )
+    listed = [{"sha256": hashlib.sha256(part).hexdigest(), "size": len(part)} for part in parts(entries)]
+    for _ in range(ROUNDS_MAX):
+        bundle = transport.json("POST", url("bundles", role=role), {"parts": listed})
+        if not (missing := set(bundle["missing"])):
+            return str(bundle["id"])
+        for expected, part in zip(listed, parts(entries)):
+            if (digest := str(expected["sha256"])) in missing:
+                if hashlib.sha256(part).hexdigest() != digest:
+                    raise MoorageError(f"Cannot upload {what}: a file changed during the upload. Retry.")
+                transport.request("PUT", url("bundle-parts", digest, role=role), part)
+                missing.remove(digest)
+    raise MoorageError(f"Cannot upload {what}: the master's store does not keep it. Ask an operator to check it.")

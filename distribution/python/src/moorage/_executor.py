@@ -1,0 +1,205 @@
+"""Runs Python functions as batch jobs."""
+
+from __future__ import annotations
+
+import concurrent.futures
+import contextlib
+import functools
+import io
+import shlex
+import threading
+import time
+import warnings
+from collections.abc import Callable, Iterable, Iterator
+from concurrent.futures import Future
+from pathlib import Path
+from typing import TYPE_CHECKING, Any, TypeVar
+
+from . import _bundle, _payload, _worker
+from ._client import POLL_SECONDS, Client, Job
+from ._errors import JobFailedError, MoorageError
+from ._models import JobFields, Result
+
+if TYPE_CHECKING:
+    from typing_extensions import ParamSpec, Unpack
+
+    P = ParamSpec("P")
+
+T = TypeVar("T")
+LEASE_SECONDS = 600
+_OWN_FIELDS = {"id", "array", "tasks", "matrix", "steps", "outputs", "outputsFrom", "forgetAfterSeconds"}
+
+
+class _Call:
+    """One job, with the futures of its unfinished tasks. The future of a chunk has its values and its exception."""
+
+    def __init__(self, job: Job, futures: list[Future[Any]], chunked: bool) -> None:
+        self.job = job
+        self.pending = dict(enumerate(futures))
+        self.chunked = chunked
+        self.collected = 0
+        self.renewed_at = time.monotonic()
+        self.unreadable_since: dict[int, float] = {}
+
+    def settle(self, index: int, value: Any, error: BaseException | None) -> None:
+        future = self.pending.pop(index)
+        if future.set_running_or_notify_cancel():
+            if error is None:
+                future.set_result(value)
+            else:
+                future.set_exception(error)
+
+
+class Executor(concurrent.futures.Executor):
+    """Runs each `submit` as a job, and each `map` as one array job. The fields apply to every job.
+
+    Jobs are deleted when their results have arrived or their futures are cancelled, which also kills running tasks. If
+    this process dies, they are deleted when their lease expires.
+    """
+
+    def __init__(self, client: Client | None = None, *, python: str = "python3", **fields: Unpack[JobFields]) -> None:
+        if reserved := sorted(_OWN_FIELDS & fields.keys()):
+            raise ValueError(f"An executor cannot have the field '{reserved[0]}'. Use Client.submit for such a job.")
+        self._client = client or Client()
+        self._command = f"exec {shlex.quote(python)} {_worker.DIRECTORY}/run.py"
+        self._fields: JobFields = {"leaseSeconds": LEASE_SECONDS, **fields}
+        self._workdir = None
+        if workdir := fields.get("workdir"):
+            self._workdir = Path(workdir).resolve()
+            self._fields["workdir"] = self._client.upload(workdir, role=fields.get("role"))
+        self._calls: list[_Call] = []
+        self._lock = threading.Lock()
+        self._watcher: threading.Thread | None = None
+        self._closed = False
+
+    def submit(self, fn: Callable[P, T], /, *args: P.args, **kwargs: P.kwargs) -> Future[T]:
+        return self._start(functools.partial(fn, *args, **kwargs), [[()]], chunked=False)[0]
+
+    def map(
+        self, fn: Callable[..., T], *iterables: Iterable[Any], timeout: float | None = None, chunksize: int = 1
+    ) -> Iterator[T]:
+        """Makes `chunksize` calls in each task. An exception or closing the iterator cancels the other tasks."""
+        if chunksize < 1:
+            raise ValueError("chunksize must be at least 1.")
+        deadline = None if timeout is None else time.monotonic() + timeout
+        inputs = list(zip(*iterables))
+        chunks = [inputs[start : start + chunksize] for start in range(0, len(inputs), chunksize)]
+        futures = self._start(fn, chunks, chunked=True)[::-1]
+
+        def values() -> Iterator[T]:
+            try:
+                while futures:
+                    chunk, error = futures[-1].result(None if deadline is None else deadline - time.monotonic())
+                    futures.pop()
+                    yield from chunk
+                    if error is not None:
+                        raise error
+            finally:
+                for future in futures:
+                    future.cancel()
+
+        return values()
+
+    def shutdown(self, wait: bool = True, *, cancel_futures: bool = False) -> None:
+        with self._lock:
+            self._closed = True
+            watcher = self._watcher
+        for call in self._calls if cancel_futures else ():
+            for future in list(call.pending.values()):
+                future.cancel()
+        if wait and watcher and watcher is not threading.current_thread():
+            watcher.join()
+
+    def __exit__(self, kind: type[BaseException] | None, *_: object) -> None:
+        """An exception in the block, such as Ctrl-C, cancels the unfinished calls."""
+        try:
+            self.shutdown(cancel_futures=kind is not None)
+        except KeyboardInterrupt:
+            self.shutdown(cancel_futures=True)
+            raise
+
+    def _start(self, fn: object, chunks: list[list[Any]], chunked: bool) -> list[Future[Any]]:
+        if self._closed:
+            raise RuntimeError("Cannot submit after shutdown.")
+        if not chunks:
+            return []
+        entries = _payload.pack([fn, *chunks], self._workdir)
+        role = self._fields.get("role")
+        bundle = _bundle.upload(self._client._transport, entries, role, "the arguments", "Let tasks read large data")
+        fields = self._fields.copy()
+        fields["array"] = len(chunks)
+        fields["outputs"] = [_worker.RESULT]
+        fields["fetch"] = [*fields.get("fetch", ()), {"uri": f"bundle:{bundle}", "destPath": _worker.DIRECTORY}]
+        job = self._client.submit(self._command, **fields)
+        futures: list[Future[Any]] = [Future() for _ in chunks]
+        with self._lock:
+            if not self._closed:
+                self._calls = [*self._calls, _Call(job, futures, chunked)]
+                if self._watcher is None:
+                    self._watcher = threading.Thread(target=self._watch, name="moorage-executor")
+                    self._watcher.start()
+                return futures
+        job.cancel()
+        raise RuntimeError("Cannot submit after shutdown.")
+
+    def _watch(self) -> None:
+        while True:
+            for call in self._calls:
+                try:
+                    self._poll(call)
+                except Exception as error:
+                    for index in list(call.pending):
+                        call.settle(index, None, error)
+                if not call.pending:
+                    self._delete(call)
+            with self._lock:
+                if not self._calls:
+                    self._watcher = None
+                    return
+            time.sleep(POLL_SECONDS)
+
+    def _poll(self, call: _Call) -> None:
+        self._renew_leases()
+        for index in [index for index, future in call.pending.items() if future.cancelled()]:
+            call.settle(index, None, None)
+        if not call.pending:
+            return
+        status = call.job.status()
+        if status.state in ("removing", "skipped"):
+            raise JobFailedError(f"Job '{call.job.id}' was cancelled, or its lease expired.")
+        if status.succeeded + status.failed > call.collected:
+            for result in call.job.results(min(call.pending)):
+                if result.done and result.index in call.pending and not call.pending[result.index].cancelled():
+                    self._collect(call, result)
+                    self._renew_leases()
+
+    def _collect(self, call: _Call, result: Result) -> None:
+        value: Any = None
+        error: BaseException | None
+        archive = io.BytesIO()
+        if result.state != "succeeded":
+            error = call.job._failure(result)
+        elif error := call.job._download(result, archive):
+            since = call.unreadable_since.setdefault(result.index, time.monotonic())
+            if time.monotonic() - since < self._client._transport.patience:
+                return
+        else:
+            values, raised = _payload.unpack(archive.getvalue())
+            value, error = ((values, raised), None) if call.chunked else (values[0] if values else None, raised)
+        call.collected += 1
+        call.settle(result.index, value, error)
+
+    def _renew_leases(self) -> None:
+        for call in self._calls:
+            if time.monotonic() - call.renewed_at > self._fields["leaseSeconds"] / 10:
+                call.renewed_at = time.monotonic()
+                with contextlib.suppress(MoorageError):  # The next poll of that job reports the cause.
+                    call.job.renew()
+
+    def _delete(self, call: _Call) -> None:
+        with self._lock:
+            self._calls = [other for other in self._calls if other is not call]
+        try:
+            call.job.cancel()
+        except MoorageError as error:
+            warnings.warn(f"Job '{call.job.id}' stays until its lease expires. {error}", stacklevel=1)

@@ -1,0 +1,111 @@
+"""Needs the cluster of the last `moor up`, with --bundle-max 16MB, and the CLI's command line in MOOR_COMMAND."""
+
+import concurrent.futures
+import operator
+import os
+import subprocess
+import sys
+import tempfile
+import time
+import unittest
+from pathlib import Path
+from unittest import mock
+
+import moorage
+from moorage import _transport
+
+SMALL = {"cpus": 0.1, "mem": 64}
+TREE = """
+mkdir -p lib/empty; echo 'def twice(n): return 2 * n' > helpers.py; head -c 9000000 /dev/urandom > lib/large
+for i in $(seq 30); do head -c 100000 /dev/urandom > lib/$i; done; ln -s ../helpers.py lib/link; touch é secret a.log
+printf '#!/bin/sh\nls; echo done >&2; mkdir out; echo 0.9 > out/score' > run; chmod +x run
+echo '*.log' > .gitignore; echo secret > .moorignore
+"""
+
+
+class ClusterTest(unittest.TestCase):
+    def setUp(self):
+        self.client = moorage.Client()
+        directory = tempfile.TemporaryDirectory()
+        self.addCleanup(directory.cleanup)
+        self.root = Path(directory.name)
+
+    def tearDown(self):
+        left = [job.id for job in self.client.jobs() if job.state != "removing"]
+        self.assertEqual(left, [])
+
+    def submit(self, command, **fields):
+        job = self.client.submit(command, **SMALL, **fields)
+        self.tearDown = job.cancel
+        return job
+
+    def executor(self, **fields):
+        return moorage.Executor(self.client, **{"python": sys.executable, **SMALL, **fields})
+
+    def test_directory_runs_and_has_the_bundle_of_the_cli(self):
+        subprocess.run(TREE, shell=True, cwd=self.root, check=True)
+        job = self.submit(["./run"], workdir=self.root, outputs=["out"])
+        self.assertEqual(set(job.logs()), {f"{n}\n" for n in ["helpers.py", "lib", "run", "é", "stdout", "stderr"]})
+        self.assertEqual((job.wait().succeeded, list(job.logs(0, "stderr"))), (1, ["done\n"]))
+        command = [*os.environ["MOOR_COMMAND"].split("\n"), "batch", "run", "--id=cli", "--cpus=0.1"]
+        subprocess.run([*command, f"--workdir={self.root}", "--", "true"], check=True)
+        fetched = [self.client._transport.json("GET", _transport.url("batch", id)) for id in ("cli", job.id)]
+        self.client.job("cli").cancel()
+        self.assertEqual(fetched[0]["definition"]["fetch"], fetched[1]["definition"]["fetch"])
+        self.assertEqual([file.read_text() for file in job.fetch_outputs(self.root)], ["0.9\n"])
+
+    def test_bad_input_is_refused(self):
+        (self.root / "huge").write_bytes(bytes(17 << 20))
+        with mock.patch.object(_transport, "_exchange", wraps=_transport._exchange) as sent:
+            self.assertRaisesRegex(moorage.MoorageError, "largest files are 'huge'", self.client.upload, self.root)
+        self.assertEqual({call.args[1] for call in sent.call_args_list}, {"GET"})
+        self.assertRaisesRegex(moorage.ApiError, "cpus", self.client.submit, "true", cpus=-1)
+        self.assertRaisesRegex(moorage.ApiError, "moor login", moorage.Client(token="wrong").jobs)
+        self.assertRaisesRegex(moorage.ApiError, "absent", self.client.job("absent").wait)
+
+    def test_lost_response_runs_nothing_twice(self):
+        exchange, lost = _transport._exchange, []
+
+        def lose_first_response(link, method, *rest):
+            response = exchange(link, method, *rest)
+            if method == "POST" and not lost:
+                lost.append(response.status)
+                raise ConnectionResetError
+            return response
+
+        with mock.patch.object(_transport, "_exchange", lose_first_response):
+            job = self.submit("echo oops >&2; exit 3", retry={"attempts": 2})
+        self.assertEqual((lost, sum(one.state != "removing" for one in self.client.jobs())), ([201], 1))
+        self.assertRaisesRegex(moorage.JobFailedError, "(?s)code 3.*oops", job.wait)
+        self.assertEqual([(one.exit_code, one.tries) for one in job.results()], [(3, 2)])
+
+    def test_script_needs_no_package_on_the_agents(self):
+        subprocess.run([sys.executable, Path(__file__).with_name("script.py")], check=True)
+
+    def test_map_returns_values_up_to_an_exception(self):
+        with self.executor() as pool:
+            values = pool.map(operator.truediv, [6, 6, 6], [3, 0, 1], chunksize=2)
+            self.assertEqual(next(values), 2)
+            self.assertRaises(ZeroDivisionError, next, values)
+            self.assertEqual(list(pool.map(abs, [])), [])
+        self.assertRaises(RuntimeError, pool.submit, abs, 1)
+
+    def test_closures_need_cloudpickle_only_here(self):
+        (self.root / "data").write_text("a")
+        count = 3
+        with self.executor(workdir=self.root) as pool:
+            with mock.patch.dict(sys.modules, cloudpickle=None):
+                self.assertRaisesRegex(moorage.MoorageError, "install cloudpickle", pool.submit, lambda: count)
+            self.assertEqual(pool.submit(lambda: Path("data").read_text() * count).result(), "aaa")
+
+    def test_other_python_version_is_named(self):
+        with self.executor() as pool, mock.patch.object(sys, "version_info", (3, 99)):
+            future = pool.submit(abs, 1)
+        self.assertRaisesRegex(moorage.JobFailedError, "client has Python 3.99", future.result)
+
+    def test_lease_is_renewed_until_the_call_is_cancelled(self):
+        with self.executor(leaseSeconds=3) as pool:
+            future = pool.submit(time.sleep, 600)
+            self.assertRaises(concurrent.futures.TimeoutError, future.result, 4)
+            self.assertTrue(future.cancel())
+            self.assertEqual(concurrent.futures.wait([future], 30).done, {future})

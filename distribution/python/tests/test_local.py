@@ -1,0 +1,135 @@
+"""Tests that need no cluster."""
+
+import http.server
+import io
+import os
+import random
+import ssl
+import subprocess
+import tarfile
+import tempfile
+import threading
+import unittest
+from pathlib import Path
+from unittest import mock
+
+import moorage
+from moorage import _bundle, _outputs, _settings
+
+
+class LocalTest(unittest.TestCase):
+    def setUp(self):
+        directory = tempfile.TemporaryDirectory()
+        self.addCleanup(directory.cleanup)
+        self.root = Path(directory.name)
+        home = mock.patch.dict(os.environ, {"HOME": directory.name, "PATH": os.environ["PATH"]}, clear=True)
+        home.start()
+        self.addCleanup(home.stop)
+
+    def shell(self, script):
+        return subprocess.run(script, shell=True, cwd=self.root, check=True, capture_output=True, text=True).stdout
+
+    def test_ignore_rules_agree_with_git(self):
+        self.shell("git init -q; mkdir -p a/a a/b b; for d in . a/a a/b b; do touch $d/c $d/ab $d/1.x $d/'*'; done")
+        words = [
+            "a",
+            "b",
+            "c",
+            "*",
+            "**",
+            "?",
+            "a*",
+            "*.x",
+            "[a-b]",
+            "[!a]",
+            "[[:digit:]].x",
+            "\\*",
+            "[c",
+            "[c-a]",
+            "c ",
+        ]
+        for seed in range(200):
+            pick = random.Random(seed).choice
+            for file in (".gitignore", "a/.gitignore"):
+                globs = ["/".join(pick(words) for _ in range(pick([1, 1, 2, 3]))) for _ in range(3)]
+                lines = [pick(["", "", "!", "/", "#"]) + glob + pick(["", "", "/"]) for glob in globs]
+                (self.root / file).write_text("\n".join(lines))
+            listed = {entry.path for entry in _bundle.scan(self.root) if entry.kind != b"d"}
+            self.assertEqual(listed, set(self.shell("git ls-files -o --exclude-standard").split()), f"seed {seed}")
+
+    def save(self, *members, overwrite=False):
+        archive = io.BytesIO()
+        with tarfile.open(fileobj=archive, mode="w") as tar:
+            for name, kind, text in members:
+                info = tarfile.TarInfo(name)
+                info.type, info.linkname, info.size = kind, text, len(text) * (kind == tarfile.REGTYPE)
+                tar.addfile(info, io.BytesIO(text.encode()))
+        return _outputs.save(io.BytesIO(archive.getvalue()), ["out"], self.root / "to", overwrite)
+
+    def test_outputs_stay_inside_the_directory(self):
+        file, link = tarfile.REGTYPE, tarfile.SYMTYPE
+        for members in (
+            [("out/../../x", file, "x")],
+            [(f"{self.root}/x", file, "x")],
+            [("undeclared", file, "x")],
+            [("out/up", link, ".."), ("out/up/x", file, "x")],
+            [("out/hard", tarfile.LNKTYPE, "../x")],
+        ):
+            with self.assertRaisesRegex(moorage.MoorageError, "not inside a declared output"):
+                self.save(*members)
+        for target in ("../..", str(self.root), "a/../.."):
+            with self.assertWarnsRegex(UserWarning, "Skipped"):
+                self.save(("out/link", link, target))
+        self.assertEqual(list(self.root.rglob("*")), [self.root / "to"])
+        (self.root / "to/out").symlink_to(self.root)
+        with self.assertRaisesRegex(moorage.MoorageError, "in the way"):
+            self.save(("out/x", file, "x"), overwrite=True)
+
+    def test_outputs_replace_files_only_on_request(self):
+        self.save(("out/a", tarfile.REGTYPE, "old"))
+        self.save(("out/a", tarfile.REGTYPE, "old"))
+        changed = [("out/b", tarfile.SYMTYPE, "a"), ("out/a", tarfile.REGTYPE, "new")]
+        with self.assertRaisesRegex(moorage.MoorageError, "'out/a'.*in the way"):
+            self.save(*changed)
+        self.assertEqual(self.shell("cd to; find . -mindepth 2; cat out/a"), "./out/a\nold")
+        self.save(*changed, overwrite=True)
+        self.assertEqual(self.shell("cat to/out/b"), "new")
+
+    def test_token_goes_only_to_a_master_of_its_cluster(self):
+        new = "openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes"
+        self.shell(f"for n in our other; do {new} -subj /CN=$n -keyout $n.key -out $n.pem; done")
+        self.shell("mkdir -p .moor/authorities; cp our.pem .moor/authorities")
+        [cluster] = _settings.authorities()
+        self.shell(f"cp other.pem .moor/authorities; umask 077; echo cluster:{cluster} sesame > .moor/tokens")
+        for issuer, role, expected in (
+            ("our", "master", "Bearer sesame"),
+            ("other", "master", None),
+            ("our", "agent", 0),
+        ):
+            names = f"-subj /CN=peer -addext subjectAltName=URI:moorage:{role}:a"
+            self.shell(f"{new} {names} -CA {issuer}.pem -CAkey {issuer}.key -keyout peer.key -out peer.pem")
+            received = set()
+
+            class Master(http.server.BaseHTTPRequestHandler):
+                protocol_version = "HTTP/1.1"
+
+                def do_GET(self, received=received):
+                    received.add(self.headers["Authorization"])
+                    self.wfile.write(b'HTTP/1.1 200 OK\r\nContent-Length: 11\r\n\r\n{"jobs":[]}')
+
+            context = ssl.SSLContext(ssl.PROTOCOL_TLS_SERVER)
+            context.load_cert_chain(self.root / "peer.pem", self.root / "peer.key")
+            with http.server.ThreadingHTTPServer(("127.0.0.1", 0), Master) as server:
+                server.socket = context.wrap_socket(server.socket, server_side=True)
+                threading.Thread(target=server.serve_forever, args=[0.01], daemon=True).start()
+                client = moorage.Client(f"https://127.0.0.1:{server.server_port}")
+                if role == "agent":
+                    self.assertRaisesRegex(moorage.MoorageError, "not that of a trusted master", client.jobs)
+                else:
+                    client.jobs()
+                server.shutdown()
+            self.assertEqual(received, set() if role == "agent" else {expected})
+
+    def test_bad_settings_are_explained(self):
+        for master, message in (None, "No master is configured"), ("a:b", "Invalid master"), ("zk://a/b", "zk://"):
+            self.assertRaisesRegex(moorage.MoorageError, message, moorage.Client, master)
