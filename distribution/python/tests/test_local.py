@@ -31,28 +31,12 @@ class LocalTest(unittest.TestCase):
 
     def test_ignore_rules_agree_with_git(self):
         self.shell("git init -q; mkdir -p a/a a/b b; for d in . a/a a/b b; do touch $d/c $d/ab $d/1.x $d/'*'; done")
-        words = [
-            "a",
-            "b",
-            "c",
-            "*",
-            "**",
-            "?",
-            "a*",
-            "*.x",
-            "[a-b]",
-            "[!a]",
-            "[[:digit:]].x",
-            "\\*",
-            "[c",
-            "[c-a]",
-            "c ",
-        ]
+        words = [*r"a b c * ** ? a* *.x [a-b] [!a] [[:digit:]].x \* [c-a]".split(), "c "]
         for seed in range(200):
             pick = random.Random(seed).choice
             for file in (".gitignore", "a/.gitignore"):
                 globs = ["/".join(pick(words) for _ in range(pick([1, 1, 2, 3]))) for _ in range(3)]
-                lines = [pick(["", "", "!", "/", "#"]) + glob + pick(["", "", "/"]) for glob in globs]
+                lines = [pick(["", "", "!", "/", "#"]) + glob + pick(["", "", "", "/", "/", "[c"]) for glob in globs]
                 (self.root / file).write_text("\n".join(lines))
             listed = {entry.path for entry in _bundle.scan(self.root) if entry.kind != b"d"}
             self.assertEqual(listed, set(self.shell("git ls-files -o --exclude-standard").split()), f"seed {seed}")
@@ -120,6 +104,7 @@ class LocalTest(unittest.TestCase):
             context = ssl.SSLContext(ssl.PROTOCOL_TLS_SERVER)
             context.load_cert_chain(self.root / "peer.pem", self.root / "peer.key")
             with http.server.ThreadingHTTPServer(("127.0.0.1", 0), Master) as server:
+                server.handle_error = lambda *_: None  # The client resets the connections that it rejects.
                 server.socket = context.wrap_socket(server.socket, server_side=True)
                 threading.Thread(target=server.serve_forever, args=[0.01], daemon=True).start()
                 client = moorage.Client(f"https://127.0.0.1:{server.server_port}")

@@ -46,7 +46,7 @@ def scan(directory: Path, omitted: Sequence[str] = ()) -> list[Entry]:
     if not root.is_dir():
         raise MoorageError(f"Cannot upload '{directory}': it is not a directory. Name a local directory, such as '.'.")
     top = next((one for one in (root, *root.parents) if (one / ".git").exists()), root)
-    rules = _read_rules(top, "", (".git/info/exclude",))
+    rules = _read_file(top / ".git/info/exclude", "")
     prefix = ""
     for name in root.relative_to(top).parts:
         rules += _read_rules(top / prefix, prefix)
@@ -54,7 +54,7 @@ def scan(directory: Path, omitted: Sequence[str] = ()) -> list[Entry]:
             rules = []  # The user named this directory, so the rules that exclude it do not count.
         prefix += name + "/"
     literal = ["/" + re.sub(r"[^\w/]", r"\\\g<0>", path) for path in omitted]
-    rules += _ignore.parse(prefix, "\n".join([".git", "/moor-outputs-*/", *literal]))
+    rules += _ignore.parse(prefix, "\n".join(["/moor-outputs-*/", *literal]))
     entries = []
     for entry in _visit(root, prefix, "", rules):
         entries.append(entry)
@@ -69,12 +69,16 @@ def _refused(path: Path, cause: str) -> MoorageError:
     return MoorageError(f"Cannot upload {str(path)!r}: {cause}. Leave files out with .moorignore.")
 
 
-def _read_rules(directory: Path, base: str, names: Sequence[str] = (".gitignore", ".moorignore")) -> list[_ignore.Rule]:
-    rules = []
-    for text in [(directory / name).read_bytes() for name in names if (directory / name).is_file()]:
-        encoding = "utf-16" if text[:2] in (b"\xff\xfe", b"\xfe\xff") else "utf-8"  # PowerShell writes UTF-16.
-        rules += _ignore.parse(base, text.decode(encoding, "replace"))
-    return rules
+def _read_rules(directory: Path, base: str) -> list[_ignore.Rule]:
+    """As in git, no .gitignore can include .git."""
+    git, moor = (_read_file(directory / name, base) for name in (".gitignore", ".moorignore"))
+    return git + _ignore.parse(base, ".git") + moor
+
+
+def _read_file(file: Path, base: str) -> list[_ignore.Rule]:
+    text = file.read_bytes() if file.is_file() else b""
+    encoding = "utf-16" if text[:2] in (b"\xff\xfe", b"\xfe\xff") else "utf-8"  # PowerShell writes UTF-16.
+    return _ignore.parse(base, text.decode(encoding, "replace"))
 
 
 def _visit(root: Path, prefix: str, base: str, outer: list[_ignore.Rule]) -> Iterator[Entry]:

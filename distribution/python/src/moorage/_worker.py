@@ -1,7 +1,8 @@
 """Runs one chunk of an executor's calls on an agent. It is a script and needs only the standard library."""
 
-import importlib
+import importlib.util
 import json
+import linecache
 import os
 import pickle
 import sys
@@ -20,7 +21,9 @@ def import_script(path: str, package: str) -> None:
     if not package:
         sys.path.insert(0, os.path.dirname(os.path.abspath(path)))
     with open(os.path.join(DIRECTORY, "script"), "rb") as source:
-        exec(compile(source.read(), path, "exec", dont_inherit=True), script.__dict__)
+        text = importlib.util.decode_source(source.read())
+    linecache.cache[path] = (len(text), None, text.splitlines(True), path)  # for tracebacks
+    exec(compile(text, path, "exec", dont_inherit=True), script.__dict__)
     del script.__dict__["__moorage_importing__"]
 
 

@@ -77,6 +77,8 @@ final class DirectoryScan {
 
     private void readIgnoreFiles(Path directory, String base) throws IOException {
         for (var name : IGNORE_FILES) {
+            // As in git, no .gitignore can include .git, not even with "!*".
+            rules.addAll(IgnoreRule.parse(base, GIT));
             read(directory.resolve(name), base);
         }
     }
