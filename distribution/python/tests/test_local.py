@@ -31,7 +31,7 @@ class LocalTest(unittest.TestCase):
 
     def test_ignore_rules_agree_with_git(self):
         self.shell("git init -q; mkdir -p a/a a/b b; for d in . a/a a/b b; do touch $d/c $d/ab $d/1.x $d/'*'; done")
-        words = [*r"a b c * ** ? a* *.x [a-b] [!a] [[:digit:]].x \* [c-a]".split(), "c "]
+        words = ["a", "b", "c", "*", "**", "?", "a*", "*.x", "[a-b]", "[!a]", "[[:digit:]].x", r"\*", "[c-a]", "c "]
         for seed in range(200):
             pick = random.Random(seed).choice
             for file in (".gitignore", "a/.gitignore"):
