@@ -1,6 +1,9 @@
 package io.moorage.link;
 
 import io.moorage.api.Resources;
+import io.moorage.api.format.Compatible;
+import java.time.Instant;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 
@@ -10,15 +13,37 @@ import java.util.Optional;
  * @param requested the requests of the regular tasks that the prediction covers
  * @param reclaimed the part of {@code requested} that revocable tasks may use
  * @param offReason why reclaim is off on the agent; empty if it is on
+ * @param withheld what is unused, but will be reclaimed only later
+ * @param paused whether the agent takes no new revocable tasks, because it has just had to evict one
  */
-public record ReclaimEstimate(Resources requested, Resources reclaimed, Optional<String> offReason) {
+public record ReclaimEstimate(
+        Resources requested,
+        Resources reclaimed,
+        Optional<String> offReason,
+        @Compatible("Only shown in explanations.") List<Withheld> withheld,
+
+        @Compatible("An older master keeps offering the agent's idle resources.")
+        Boolean paused) {
     /** The estimate of an agent that has not sent one since it registered. */
     public static final ReclaimEstimate UNREPORTED = off("the agent has not reported an estimate");
 
+    /** Amounts that the estimator holds back. The cause completes "held back for". */
+    public record Withheld(Resources amounts, String cause, Instant until) {}
+
     public ReclaimEstimate {
+        withheld = withheld == null ? List.of() : List.copyOf(withheld);
+        paused = Boolean.TRUE.equals(paused);
         Objects.requireNonNull(offReason);
         requested = requested.scalars();
         reclaimed = reclaimed.scalars().intersect(requested);
+    }
+
+    public ReclaimEstimate(Resources requested, Resources reclaimed, Optional<String> offReason) {
+        this(requested, reclaimed, offReason, List.of(), false);
+    }
+
+    public ReclaimEstimate withPaused(boolean other) {
+        return new ReclaimEstimate(requested, reclaimed, offReason, withheld, other);
     }
 
     public static ReclaimEstimate off(String reason) {

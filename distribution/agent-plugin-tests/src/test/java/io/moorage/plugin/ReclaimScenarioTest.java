@@ -8,10 +8,12 @@ import io.moorage.api.reclaim.HostSample;
 import io.moorage.api.reclaim.ResourceEstimator;
 import io.moorage.testing.LocalCluster;
 import io.moorage.testing.MoorProcess;
+import io.moorage.workload.launch.Evictions;
 import java.io.IOException;
 import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -60,6 +62,8 @@ class ReclaimScenarioTest {
                 {"id": "job", "array": 1, "revocable": true, "cpus": 1, "mem": 250, "command": "%s"}
                 """.formatted(script));
         cluster.await("the job runs beside the service", () -> Files.exists(files.resolve("started")));
+        var seen = Instant.now();
+        cluster.await("an eviction would count", () -> Evictions.counts(seen, Instant.now()));
     }
 
     @AfterEach

@@ -3,6 +3,7 @@ package io.moorage.endtoend;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 
 /**
@@ -51,6 +52,8 @@ final class SoakReclaim implements SoakActivity {
                 .findFirst()
                 .orElseThrow();
 
+        var counted = Instant.now().plusSeconds(5);
+        Outages.AWAIT_LONG.until("an eviction would count", () -> Instant.now().isAfter(counted));
         api.submit(id + "-owner", """
                 "array": 1, "cpus": 0.1, "mem": 32, "disk": 5000, "retry": {"attempts": 3}, "command": "sleep 3",
                 "constraints": [["hostname", "IS", "%s"]]

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -108,6 +109,9 @@ class HandOverTest {
             var job = submit(ray, "stubborn.py");
             job.await("a busy worker", () -> markedWorkers(ray) == 1);
             assertThat(ray.report().path("tasks").findValuesAsText("revocable")).containsExactly("true");
+
+            var counted = Instant.now().plusSeconds(5);
+            job.await("a run whose eviction counts", () -> Instant.now().isAfter(counted));
 
             // when the role's limit leaves room only for the head
             host.shell.run("moor quota set engine --limit cpus=0.25");

@@ -11,7 +11,6 @@ import io.moorage.batch.BatchSchedulerFactory;
 import io.moorage.cron.CronSchedulerFactory;
 import io.moorage.service.ServiceSchedulerFactory;
 import io.moorage.testkit.SchedulerHost;
-import io.moorage.workload.launch.Evictions;
 import java.time.Duration;
 import java.util.Map;
 import java.util.TreeMap;
@@ -56,8 +55,7 @@ class RevocableWorldsTest {
             // then
             assertThat(batch.ends()).as("seed %d", seed).hasSize(TASKS).containsOnly("exitCode 0");
             assertThat(batch.results())
-                    .allMatch(result -> result.path("tries").asInt() == 1
-                            && result.path("evictions").asInt() <= Evictions.MAX)
+                    .allMatch(result -> result.path("tries").asInt() == 1)
                     .anyMatch(result -> result.path("evictions").asInt() > 0);
             assertThat(get(cluster, BatchWatch.BATCH, JOBS + "/gang")
                             .path("state")

@@ -9,6 +9,8 @@ import io.moorage.api.Role;
 import io.moorage.api.TaskState;
 import io.moorage.api.scheduler.Metric;
 import io.moorage.api.scheduler.SchedulerCall;
+import io.moorage.workload.launch.Evictions;
+import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -125,13 +127,13 @@ class RevocableTest {
         for (var state : List.of(TaskState.TASK_KILLED, TaskState.TASK_GONE, TaskState.TASK_LOST)) {
             host.world().restart();
             assertThat(host.start()).containsExactly("service", "spare");
-            host.world().evict(host.live("spare").getFirst().id(), state);
+            evictLater(host.live("spare").getFirst(), state);
             assertThat(host.world().io().metrics()).map(Metric::value).containsExactly(1.0);
         }
         host.world().restart();
         assertThat(host.start()).containsExactly("service");
         assertThat(host.get("/spare").path("why").toString())
-                .contains("1 task is waiting for regular resources after 3 evictions.");
+                .contains("1 task is waiting for regular resources.", Evictions.sentence(3));
         assertThat(host.get("/spare").path("lastFailures")).isEmpty();
 
         host.exit(host.live().getFirst(), 0);
@@ -153,7 +155,7 @@ class RevocableTest {
         submit("spare", "'array':2,'cpus':0.5,'concurrency':1,'revocable':true");
         for (int i = 0; i < 5; i++) {
             host.start();
-            host.world().evict(host.live().getFirst().id(), TaskState.TASK_KILLED);
+            evictLater(host.live().getFirst(), TaskState.TASK_KILLED);
         }
         for (boolean revocable : List.of(false, true)) {
             host.start();
@@ -174,7 +176,7 @@ class RevocableTest {
             assertThat(members)
                     .hasSize(2)
                     .allMatch(task -> task.info().resources().anyRevocable());
-            host.world().evict(members.get(round % 2).id(), TaskState.TASK_KILLED);
+            evictLater(members.get(round % 2), TaskState.TASK_KILLED);
             host.world().evict(members.get(1 - round % 2).id(), TaskState.TASK_KILLED);
         }
         host.start();
@@ -215,6 +217,74 @@ class RevocableTest {
 
         assertThat(response.status()).isEqualTo(422);
         assertThat(response.body().toUtf8()).contains("persistent", "Only host volumes are supported");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void shouldReturnToIdleResourcesIfNoRegularOnesComeAfterThreeEvictions(boolean gang) {
+        submit("service", "'array':1,'cpus':2");
+        host.start();
+        host.world().reclaim(agent, Resources.of(1, 0, 0));
+        submit("spare", "'array':1,'revocable':true,'gang':" + gang);
+        for (int round = 0; round < 3; round++) {
+            host.start();
+            evictLater(host.live("spare").getFirst(), TaskState.TASK_KILLED);
+        }
+
+        for (int waitSeconds : List.of(10, 20)) {
+            host.world().advance(Duration.ofSeconds(waitSeconds - 1));
+            assertThat(host.start()).containsExactly("service");
+            assertThat(host.get("/spare").path("why").toString()).contains("within %d s".formatted(waitSeconds));
+            host.world().advance(Duration.ofSeconds(6));
+            assertThat(host.start()).containsExactly("service", "spare");
+            host.world().restart();
+            assertThat(host.get("/spare/results").toString()).contains("\"revocable\":true");
+            evictLater(host.live("spare").getFirst(), TaskState.TASK_KILLED);
+        }
+
+        host.world().restart();
+        host.world().advance(Duration.ofHours(1));
+        host.exit(host.live("service").getFirst(), 0);
+        host.start();
+        assertThat(host.live()).singleElement().matches(task -> !task.info().resources().anyRevocable());
+        assertThat(host.get("/spare/results").toString()).contains("\"revocable\":false,\"evictions\":5");
+    }
+
+    @Test
+    void shouldNotCountTheEvictionOfATaskThatHasBarelyStarted() {
+        submit("spare", "'array':1,'revocable':true");
+
+        for (int round = 0; round < 4; round++) {
+            host.start();
+            host.world().advance(Duration.ofSeconds(4));
+            host.world().evict(host.live().getFirst().id(), TaskState.TASK_KILLED);
+        }
+
+        assertThat(host.get("/spare/results").toString()).contains("\"revocable\":true,\"evictions\":0");
+        assertThat(host.world().io().metrics()).map(Metric::value).containsExactly(4.0);
+    }
+
+    @Test
+    void shouldCountThePreemptionsOfRegularTasksUntilARetry() {
+        submit("plain", "'array':1");
+        for (int round = 0; round < 2; round++) {
+            host.start();
+            host.world().evict(host.live().getFirst().id(), TaskState.TASK_KILLED);
+            host.world().restart();
+        }
+        host.start();
+        host.exit(host.live().getFirst(), 1);
+
+        assertThat(host.get("/plain").path("preemptions").asInt()).isEqualTo(2);
+        assertThat(host.get("/plain/results").at("/results/0/preemptions").asInt()).isEqualTo(2);
+        host.request("POST", "/plain/retry", "");
+        host.world().restart();
+        assertThat(host.get("/plain").has("preemptions")).isFalse();
+    }
+
+    private void evictLater(BatchTask task, TaskState state) {
+        host.world().advance(Duration.ofSeconds(5));
+        host.world().evict(task.id(), state);
     }
 
     private void submit(String id, String fields) {

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.moorage.api.Resources;
 import io.moorage.api.TaskState;
 import io.moorage.api.scheduler.Metric;
+import io.moorage.workload.launch.Evictions;
+import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -39,6 +41,7 @@ class RevocableTest extends CronScenario {
             var task = onlyTask("spare").info();
             assertThat(task.resources().nonRevocable().isEmpty()).isTrue();
             host.restart();
+            host.advance(Duration.ofSeconds(5));
             host.evict(task.taskId(), state);
             assertThat(host.io().metrics()).map(Metric::value).containsExactly(1.0);
             host.restart();
@@ -57,6 +60,30 @@ class RevocableTest extends CronScenario {
         assertThat(job("spare").path("errorCount").asInt()).isZero();
         status("PUT", "job/spare");
         assertThat(onlyTask("spare").info().resources().anyRevocable()).isTrue();
+    }
+
+    @Test
+    void shouldIgnoreEarlyEvictionsAndReturnToIdleResourcesIfNoRegularOnesCome() {
+        create("large", MANUAL + "'cpus':10");
+        create("spare", MANUAL + "'revocable':true,'retries':0");
+        status("PUT", "job/large");
+        onlyTask("large");
+        host.reclaim(agent, Resources.of(1, 0, 0));
+        status("PUT", "job/spare");
+        for (int runSeconds : List.of(4, 5, 5, 5)) {
+            var task = onlyTask("spare").info();
+            host.advance(Duration.ofSeconds(runSeconds));
+            host.evict(task.taskId(), TaskState.TASK_KILLED);
+        }
+
+        host.advance(Duration.ofSeconds(9));
+        assertThat(launched("spare")).isEmpty();
+        assertThat(explained("spare").path("sentences").toString()).contains(Evictions.sentence(3));
+        host.advance(Duration.ofSeconds(6));
+
+        assertThat(onlyTask("spare").info().resources().anyRevocable()).isTrue();
+        succeed("spare");
+        assertThat(history("spare", "evictions")).containsExactly("3");
     }
 
     @Test

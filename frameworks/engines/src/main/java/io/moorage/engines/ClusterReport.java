@@ -13,7 +13,6 @@ import io.moorage.engines.model.Variables;
 import io.moorage.engines.template.Supervisor;
 import io.moorage.workload.kind.Workload;
 import io.moorage.workload.kind.Workload.State;
-import io.moorage.workload.launch.Evictions;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -111,10 +110,7 @@ record ClusterReport(Clusters clusters, Controller controller, Cluster cluster, 
         }
         var waiting = controller.waiting(cluster, component);
         waiting.ifPresent(report::waiting);
-        return waiting.map(work -> String.join(" ", work.sentences())
-                + (component.revocable() && !work.claim().revocable()
-                        ? " After %d evictions, it needs regular resources.".formatted(Evictions.MAX)
-                        : ""));
+        return waiting.map(work -> String.join(" ", work.sentences()));
     }
 
     private String stopHint(Instance task) {

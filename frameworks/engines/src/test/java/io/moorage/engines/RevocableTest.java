@@ -2,8 +2,11 @@ package io.moorage.engines;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.moorage.api.Resources;
 import io.moorage.api.TaskState;
 import io.moorage.api.scheduler.Metric;
+import io.moorage.workload.launch.Evictions;
+import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -42,6 +45,7 @@ class RevocableTest {
         engine.start("'revocable': true");
         for (var state : List.of(TaskState.TASK_KILLED, TaskState.TASK_GONE, TaskState.TASK_LOST)) {
             assertThat(revocable()).contains("worker-1");
+            engine.host.advance(Duration.ofSeconds(5));
             engine.host.evict(engine.task("worker-1").info().taskId(), state);
             assertThat(engine.host.io().metrics()).map(Metric::value).containsExactly(1.0);
             engine.host.restart();
@@ -74,6 +78,28 @@ class RevocableTest {
 
         assertThat(response.status()).isEqualTo(422);
         assertThat(response.body().toUtf8()).contains("/revocable", message);
+    }
+
+    @Test
+    void shouldIgnoreEarlyEvictionsAndReturnToIdleResourcesIfNoRegularOnesCome() {
+        engine.host.agentIds().forEach(agent -> engine.host.reclaim(agent, Resources.of(4, 0, 0)));
+        engine.start("'revocable': true, 'components': {'worker': {'count': 1, 'cpus': 4.25}}");
+        for (int runSeconds : List.of(5, 4, 5, 5)) {
+            engine.host.advance(Duration.ofSeconds(runSeconds));
+            engine.host.evict(engine.task("worker-0").info().taskId(), TaskState.TASK_KILLED);
+            engine.host.offer();
+        }
+
+        engine.host.settle(9);
+        assertThat(engine.names()).containsExactly("head-0");
+        assertThat(engine.field("/message")).contains(Evictions.sentence(3));
+        engine.host.settle(7);
+        engine.host.restart();
+
+        assertThat(revocable()).containsExactly("worker-0");
+        assertThat(engine.field("/evictions")).isEqualTo("3");
+        engine.host.evict(engine.task("worker-0").info().taskId(), TaskState.TASK_KILLED);
+        assertThat(engine.field("/evictions")).isEqualTo("4");
     }
 
     private List<String> revocable() {

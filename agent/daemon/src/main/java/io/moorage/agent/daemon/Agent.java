@@ -31,6 +31,7 @@ import io.moorage.api.Epoch;
 import io.moorage.api.ExitStatus;
 import io.moorage.api.HealthResult;
 import io.moorage.api.SecretReference;
+import io.moorage.api.StatusReason;
 import io.moorage.api.TaskKey;
 import io.moorage.api.containerizer.ContainerConfig;
 import io.moorage.api.containerizer.ContainerEvent;
@@ -392,6 +393,9 @@ public final class Agent implements AutoCloseable {
             launchErrors.incrementAndGet();
         } else if (event instanceof ContainerEvent.Exited exited) {
             sessions.containerExited(exited.containerId(), exited.exit());
+            if (exited.reason().equals(Optional.of(StatusReason.CONTAINER_PREEMPTED))) {
+                reclaim.evictedByKernel();
+            }
         }
         offer(new AgentInput.Container(event));
     }

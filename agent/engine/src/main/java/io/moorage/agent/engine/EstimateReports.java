@@ -7,6 +7,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.IntStream;
 
 /**
  * Validates an agent's estimates, and selects those that are worth a message and new offers. A significant decrease is
@@ -48,7 +49,9 @@ public final class EstimateReports {
 
     /** Returns the report to send for the newest estimate, if any. The caller must send it. */
     public Optional<ReclaimEstimate> next(ReclaimEstimate estimate, Instant now) {
-        if (reported.isEmpty() || !reported.get().offReason().equals(estimate.offReason())) {
+        if (reported.isEmpty()
+                || !reported.get().offReason().equals(estimate.offReason())
+                || !reported.get().paused().equals(estimate.paused())) {
             return reportInFull(estimate, now);
         }
         var known = reported.get().reclaimedFrom(estimate.requested());
@@ -56,7 +59,7 @@ public final class EstimateReports {
         var increase = estimate.reclaimed().minusUpTo(known);
         boolean due = Duration.between(lastFullReport, now).abs().compareTo(INTERVAL) >= 0;
         // The master would count the next tasks against the requests of those that have ended.
-        boolean outdated = !known.equals(reported.get().reclaimed());
+        boolean outdated = !known.equals(reported.get().reclaimed()) || !withholdAlike(reported.get(), estimate);
         if (due && (outdated || !decrease.isEmpty() || significant(increase, estimate))) {
             return reportInFull(estimate, now);
         }
@@ -65,7 +68,12 @@ public final class EstimateReports {
             return repeat ? reportInFull(reported.get(), now) : Optional.empty();
         }
         // Without the increase of the other resource, or two that alternate would be reported every time.
-        reported = Optional.of(new ReclaimEstimate(estimate.requested(), known.minus(decrease), estimate.offReason()));
+        reported = Optional.of(new ReclaimEstimate(
+                estimate.requested(),
+                known.minus(decrease),
+                estimate.offReason(),
+                estimate.withheld(),
+                estimate.paused()));
         return reported;
     }
 
@@ -73,6 +81,17 @@ public final class EstimateReports {
         lastFullReport = now;
         reported = Optional.of(estimate);
         return reported;
+    }
+
+    private static boolean withholdAlike(ReclaimEstimate known, ReclaimEstimate estimate) {
+        return known.withheld().size() == estimate.withheld().size()
+                && IntStream.range(0, known.withheld().size()).allMatch(at -> {
+                    var before = known.withheld().get(at);
+                    var now = estimate.withheld().get(at);
+                    return before.cause().equals(now.cause())
+                            && Duration.between(before.until(), now.until()).abs().compareTo(INTERVAL) < 0
+                            && !significant(now.amounts().minusUpTo(before.amounts()), estimate);
+                });
     }
 
     private static boolean significant(Resources change, ReclaimEstimate estimate) {

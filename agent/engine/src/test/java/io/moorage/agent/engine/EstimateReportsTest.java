@@ -106,4 +106,22 @@ class EstimateReportsTest {
         assertThat(repeating.next(off, later)).contains(off);
         assertThat(repeating.next(off, later.plusSeconds(1))).isEmpty();
     }
+
+    @Test
+    void shouldReportAPauseAtOnceAndAHoldbackOnlyWhenItChanges() {
+        var fresh = new EstimateReports();
+        var plain = new ReclaimEstimate(REQUESTED, Resources.NONE, Optional.empty());
+        fresh.next(plain, Instant.EPOCH);
+
+        assertThat(fresh.next(plain.withPaused(true), Instant.EPOCH)).isPresent();
+        assertThat(fresh.next(plain, Instant.EPOCH)).isPresent();
+        assertThat(fresh.next(withheldUntil(100), Instant.ofEpochSecond(10))).isPresent();
+        assertThat(fresh.next(withheldUntil(101), Instant.ofEpochSecond(20))).isEmpty();
+        assertThat(fresh.next(withheldUntil(200), Instant.ofEpochSecond(30))).isPresent();
+    }
+
+    private static ReclaimEstimate withheldUntil(long second) {
+        var withheld = new ReclaimEstimate.Withheld(REQUESTED, "a test", Instant.ofEpochSecond(second));
+        return new ReclaimEstimate(REQUESTED, Resources.NONE, Optional.empty(), List.of(withheld), false);
+    }
 }

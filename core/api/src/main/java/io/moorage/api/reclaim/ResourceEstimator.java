@@ -3,6 +3,7 @@ package io.moorage.api.reclaim;
 import io.moorage.api.Experimental;
 import io.moorage.api.Resources;
 import io.moorage.api.isolation.AgentExtension;
+import java.util.List;
 import org.pf4j.ExtensionPoint;
 
 /**
@@ -21,4 +22,14 @@ public interface ResourceEstimator extends AgentExtension, ExtensionPoint {
      * any that revocable containers already hold. Called about once a second.
      */
     Resources estimate(HostSample sample);
+
+    /**
+     * Returns what the last estimate holds back for a limited time. Called after each estimate; the agent reports the
+     * first four.
+     *
+     * @since 0.4
+     */
+    default List<Holdback> holdbacks() {
+        return List.of();
+    }
 }

@@ -168,6 +168,12 @@ public final class UsageVerb extends UsageQueryVerb {
                     .formatted(
                             UsageTables.decimal(100 * report.at("/saved/cpus").asDouble() / separate, 0)));
         }
+        if (report.path("evictions").asInt() > 0) {
+            say("That includes %s CPU-seconds of work that was lost in %s; see 'moor top evictions'."
+                    .formatted(
+                            UsageTables.decimal(report.path("lostCpuSeconds").asDouble(), 0),
+                            Words.count(report.path("evictions").asInt(), "eviction")));
+        }
         say("");
         say(UsageTables.savings(report));
         say("");
@@ -184,6 +190,7 @@ public final class UsageVerb extends UsageQueryVerb {
                 report.has("prices")
                         ? "COST is the price of keeping that size for the recorded time."
                         : "Add --prices, such as cpus=0.04,mem=0.005,currency=USD, to see the cost.");
+        say("Smaller requests save more. 'moor usage oversized' suggests them.");
     }
 
     static Instant time(JsonNode text) {

@@ -7,6 +7,7 @@ import io.moorage.cli.client.FailedException;
 import io.moorage.cli.client.Surroundings;
 import io.moorage.cli.command.AskingVerb;
 import io.moorage.cli.tasks.client.PastTasks;
+import io.moorage.cli.usage.OversizedHint;
 import io.moorage.cli.workload.kind.SingleTask;
 import io.moorage.cli.workload.kind.Workload;
 import io.moorage.cli.workload.service.Deployable;
@@ -51,6 +52,9 @@ public final class DescribeVerb extends AskingVerb {
         if (workload.isPresent()) {
             NodePool.orOther(workload.get()).describe(this);
             printFailure(workload.get());
+            if (!json()) {
+                OversizedHint.ofWorkload(master, workload.get().id()).ifPresent(this::say);
+            }
         } else if (agents.matching(id).isEmpty()) {
             var unknown = resolver.unknown(id);
             throw FailedException.refused(

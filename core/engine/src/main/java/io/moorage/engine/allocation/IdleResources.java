@@ -25,6 +25,9 @@ final class IdleResources {
 
     /** Returns what the claimant may be offered, before its role's limit. */
     Resources leftFor(int claimant) {
+        if (agent.estimate().paused()) {
+            return Resources.NONE;
+        }
         var idle = idleFor(index.claimants().claimant(claimant).role());
         if (index.revocable().takesIdle(claimant)) {
             return idle;

@@ -85,6 +85,14 @@ public sealed interface Advice {
         }
     }
 
+    /** The agent's estimator holds enough back until then. */
+    record WaitForReclaim(AgentId agentId, Instant until) implements Advice {
+        @Override
+        public String sentence() {
+            return "wait until %s, when agent '%s' is expected to reclaim enough".formatted(until, agentId.value());
+        }
+    }
+
     /** It is to subscribe with a larger slice, or none. */
     record AskForLargerOffers(FrameworkId frameworkId, Role role, Resources atLeast) implements Advice {
         @Override

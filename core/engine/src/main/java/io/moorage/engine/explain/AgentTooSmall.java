@@ -41,7 +41,7 @@ final class AgentTooSmall implements Rule {
 
     @Override
     public List<Advice> advice(Pair pair) {
-        return List.of(new Advice.AskForLess(
-                pair.agent().id(), TooMuchReserved.own(pair).flattened()));
+        return List.of(
+                new Advice.AskForLess(pair.agent().id(), Amounts.ofLacking(TooMuchReserved.own(pair), lack(pair))));
     }
 }

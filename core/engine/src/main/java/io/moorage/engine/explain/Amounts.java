@@ -37,4 +37,11 @@ public final class Amounts {
         });
         return Resources.of((Map<String, Scalar>) lack);
     }
+
+    /** Returns the amounts of those resources that are lacking. */
+    static Resources ofLacking(Resources amounts, Resources lack) {
+        var kept = new TreeMap<>(amounts.flattened().byName());
+        kept.keySet().retainAll(lack.byName().keySet());
+        return new Resources(kept);
+    }
 }

@@ -71,29 +71,47 @@ final class RevocableRules {
 
         @Override
         public boolean saysNo(Pair pair) {
-            return !Amounts.lack(wanted(pair), idle(pair)).isEmpty();
+            return !lack(pair).isEmpty();
+        }
+
+        private static Resources lack(Pair pair) {
+            return Amounts.lack(wanted(pair), idle(pair));
         }
 
         @Override
         public String sentence(Pair pair) {
             var agent = pair.agent();
-            return "agent '%s' has %s idle and is short by %s: %s, and revocable tasks hold %s"
+            var lack = lack(pair);
+            var delays = new ReclaimDelays(agent, lack).text();
+            if (agent.estimate().paused()) {
+                return "agent '%s' %s".formatted(pair.agentId(), delays.orElseThrow());
+            }
+            return "agent '%s' is short by %s for revocable work: %s, and revocable tasks hold %s"
                     .formatted(
                             pair.agentId(),
-                            Amounts.text(idle(pair)),
-                            Amounts.text(Amounts.lack(wanted(pair), idle(pair))),
+                            Amounts.text(lack),
                             agent.estimate()
                                     .offReason()
                                     .map(reason -> "reclaim is off (%s)".formatted(reason))
-                                    .orElse("%s is reclaimed".formatted(Amounts.text(agent.reclaimed()))),
-                            Amounts.text(agent.used().revocable()));
+                                    .or(() -> delays.map(text -> "it " + text))
+                                    .orElse("%s is reclaimed"
+                                            .formatted(Amounts.text(Amounts.ofLacking(agent.reclaimed(), lack)))),
+                            Amounts.text(Amounts.ofLacking(agent.used().revocable(), lack)));
         }
 
         @Override
         public List<Advice> advice(Pair pair) {
-            return idle(pair).isEmpty()
+            var agent = pair.agent();
+            var lack = lack(pair);
+            var end = new ReclaimDelays(agent, lack).end();
+            if (end.isPresent() && !agent.estimate().paused()) {
+                return List.of(new Advice.WaitForReclaim(agent.id(), end.get()));
+            }
+            // A smaller request cannot help if nothing is idle of a resource.
+            var atMost = Amounts.ofLacking(idle(pair), lack);
+            return atMost.byName().size() < lack.byName().size()
                     ? List.of()
-                    : List.of(new Advice.AskForLess(pair.agent().id(), idle(pair)));
+                    : List.of(new Advice.AskForLess(agent.id(), atMost));
         }
     }
 

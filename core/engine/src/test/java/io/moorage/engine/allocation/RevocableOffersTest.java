@@ -17,6 +17,7 @@ import io.moorage.api.scheduler.SchedulerEvent;
 import io.moorage.engine.command.CapabilityGate;
 import io.moorage.engine.command.Command;
 import io.moorage.engine.effect.Ticket;
+import io.moorage.engine.explain.Advice;
 import io.moorage.engine.explain.ClaimantExplanation;
 import io.moorage.engine.explain.Question;
 import io.moorage.engine.scene.FakeAgent;
@@ -27,11 +28,13 @@ import io.moorage.link.Capabilities;
 import io.moorage.link.ReclaimEstimate;
 import io.moorage.link.ToAgent;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class RevocableOffersTest {
@@ -354,13 +357,64 @@ class RevocableOffersTest {
         assertThat(blockingRule(batch)).containsExactly("quota-limit");
     }
 
+    @Test
+    void shouldOfferNotEvenFreeResourcesAsRevocableWhileAnAgentPauses() {
+        service(1, 256);
+        var batch = batch("eng");
+        var estimate = new ReclaimEstimate(Resources.of(1, 256, 0), Resources.NONE, Optional.empty());
+        assertThat(revocable(batch).units("mem")).isEqualTo(768);
+
+        report(estimate.withPaused(true));
+        assertThat(revocable(batch)).isEqualTo(Resources.NONE);
+        assertThat(explained(batch)).singleElement().asString().endsWith("until its memory use has settled");
+
+        batch.offers().forEach(offer -> batch.decline(offer, LONG));
+        report(estimate);
+        assertThat(revocable(batch).units("mem")).isEqualTo(768);
+    }
+
+    @Test
+    void shouldNameWhatIsHeldBackAndAdviseOnlyOnTheResourceThatIsShort() {
+        var all = Resources.of(4, 1024, 0);
+        service(4, 1024);
+        var batch = batch("eng");
+        var until = Instant.parse("2030-01-01T00:00:00Z");
+        var warmUp = List.of(new ReclaimEstimate.Withheld(Resources.of(1, 900, 0), "the warm-up", until));
+
+        report(new ReclaimEstimate(all, Resources.of(3, 0, 0), Optional.empty(), warmUp, false));
+        assertThat(explained(batch))
+                .satisfiesExactly(
+                        why -> assertThat(why)
+                                .contains("it holds back 900 MiB of memory for the warm-up until " + until)
+                                .doesNotContain("cpus"),
+                        advice -> assertThat(advice).startsWith("wait until " + until));
+
+        estimate(all, Resources.of(3, 0, 0));
+        assertThat(explained(batch)).as("no smaller request would fit").hasSize(1);
+        estimate(all, Resources.of(3, 40, 0));
+        assertThat(explained(batch).getLast()).startsWith("request at most 40 MiB of memory to fit");
+    }
+
+    private void report(ReclaimEstimate estimate) {
+        scene.submit(new Command.AgentEstimated(agent.id(), agent.session(), estimate));
+    }
+
+    /** Returns the cause, followed by the advice. */
+    private List<String> explained(FakeFramework framework) {
+        var answer = refusals(framework).getFirst().agents().examples().getFirst();
+        return Stream.concat(Stream.of(answer.sentence()), answer.advice().stream().map(Advice::sentence))
+                .toList();
+    }
+
     private List<String> blockingRule(FakeFramework framework) {
+        return refusals(framework).stream().map(ClaimantExplanation.Refusal::rule).toList();
+    }
+
+    private List<ClaimantExplanation.Refusal> refusals(FakeFramework framework) {
         var subject = new Question.Subject.OfFramework(framework.id(), Optional.empty());
         var question =
                 new Question(subject, Optional.empty(), Resources.of(2, 64, 0).asRevocable());
-        return scene.explain(question).orElseThrow().claimants().getFirst().refusals().stream()
-                .map(ClaimantExplanation.Refusal::rule)
-                .toList();
+        return scene.explain(question).orElseThrow().claimants().getFirst().refusals();
     }
 
     private FakeFramework service(double cpus, double mem) {
@@ -399,8 +453,7 @@ class RevocableOffersTest {
     }
 
     private void estimate(Resources requested, Resources reclaimed) {
-        scene.submit(new Command.AgentEstimated(
-                agent.id(), agent.session(), new ReclaimEstimate(requested, reclaimed, Optional.empty())));
+        report(new ReclaimEstimate(requested, reclaimed, Optional.empty()));
     }
 
     private void limit(String role, double cpus) {

@@ -404,6 +404,7 @@ class AdviceTest {
                 case Advice.ReactivateAgent a -> scene.submit(new Command.ReactivateAgent(new Ticket(8), a.agentId()));
                 case Advice.PassRule a -> throw new AssertionError(a.sentence());
                 case Advice.AskForLess a -> throw new AssertionError(a.sentence());
+                case Advice.WaitForReclaim a -> throw new AssertionError(a.sentence());
                 case Advice.AskForLargerOffers a -> throw new AssertionError(a.sentence());
                 case Advice.FreeOnAgent a ->
                     a.holders()

@@ -138,6 +138,8 @@ record ExplanationJson(AgentNames names, Remedies remedies) {
                 json.put("action", "unreserve").put("role", a.owner().value());
             case Advice.WaitUntil a ->
                 json.put("action", "wait-until").put("until", a.until().toString());
+            case Advice.WaitForReclaim a ->
+                json.put("action", "wait-until").put("until", a.until().toString());
             case Advice.RaiseLimit a ->
                 quota(json.put("action", "raise-limit"), a.role().value(), a.resource(), a.by());
             case Advice.LowerGuarantee a ->

@@ -42,6 +42,11 @@ record WaitingTasks(Role role, JsonNode json) {
         return together() ? amounts(json.path("together")) : task();
     }
 
+    /** Returns the scheduler's explanation if the tasks are revocable, but prefer regular resources after evictions. */
+    Optional<String> evicted() {
+        return json.optional("evicted").map(JsonNode::asText);
+    }
+
     List<String> volumeAgents() {
         return json.path("volumeAgents").valueStream().map(JsonNode::asText).toList();
     }

@@ -1,8 +1,11 @@
 package io.moorage.master.explain;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.moorage.api.Resources;
 import io.moorage.api.Role;
+import io.moorage.api.Value.Scalar;
 import io.moorage.api.machine.SupplyNote;
+import io.moorage.engine.explain.ReclaimDelays;
 import io.moorage.engine.state.ClusterState;
 import io.moorage.engine.state.RestoreHold;
 import io.moorage.engine.state.Sight;
@@ -12,6 +15,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.UnaryOperator;
 
 /**
  * Composes the explanation of a workload that every client shows. A scheduler sees only its offers, so the causes that
@@ -67,7 +72,10 @@ public final class WorkloadCauses {
                         .flatMap(work -> remedies.cause(work).stream())
                         .findFirst()
                 : Optional.<Cause>empty();
-        var own = own(report, waiting, placement);
+        var reclaim = waiting.filter(known -> placement.isEmpty()).flatMap(this::reclaim);
+        // Advice to preempt other work or to add capacity is wrong for tasks that are going to use idle resources.
+        UnaryOperator<Cause> advise = cause -> reclaim.isEmpty() ? cause : new Cause(cause.type(), cause.message(), "");
+        var own = own(report, waiting, placement).map(advise);
         var causes = new ArrayList<Cause>();
         // The user's own kept volume is in the way, so advice to add capacity would mislead.
         if (placement.isEmpty()
@@ -82,10 +90,29 @@ public final class WorkloadCauses {
         machines.filter(cause -> starting).ifPresent(causes::add);
         causes.addAll(placement);
         causes.addAll(tasks);
-        sharing.ifPresent(causes::add);
+        reclaim.ifPresent(causes::add);
+        sharing.map(advise).ifPresent(causes::add);
         machines.filter(cause -> !starting).ifPresent(causes::add);
         own.filter(cause -> !failing).ifPresent(causes::add);
         return causes;
+    }
+
+    /** Returns the evictions that make tasks wait for regular resources, or the delay of idle resources that would suffice. */
+    private Optional<Cause> reclaim(WaitingTasks waiting) {
+        if (!waiting.claim().revocable() || waiting.missesOtherNeed()) {
+            return waiting.evicted().map(sentence -> new Cause(Cause.Type.SHARING, sentence, ""));
+        }
+        var task = new TreeMap<String, Scalar>();
+        waiting.task().forEach((name, thousandths) -> task.put(name, new Scalar(thousandths)));
+        return state.decided().agents().keySet().stream()
+                .filter(id -> waiting.constraints().isEmpty() || id.value().equals(waiting.missAgent()))
+                .flatMap(id -> state.agent(id).stream())
+                .flatMap(agent -> ReclaimDelays.of(agent, Resources.of(task))
+                        .flatMap(ReclaimDelays::text)
+                        .map(text -> names.rewrite("Agent '%s' %s.".formatted(agent.id().value(), text)))
+                        .stream())
+                .findFirst()
+                .map(message -> new Cause(Cause.Type.SHARING, message, ""));
     }
 
     private List<Cause> tasks(Report report) {

@@ -2,6 +2,7 @@ package io.moorage.master.history;
 
 import io.moorage.api.AgentId;
 import io.moorage.api.FrameworkId;
+import io.moorage.api.Resources;
 import io.moorage.api.Role;
 import io.moorage.api.StatusReason;
 import io.moorage.api.StatusSource;
@@ -21,6 +22,7 @@ import io.moorage.engine.state.LiveTask;
 import io.moorage.engine.turn.Turn;
 import io.moorage.master.usage.EvictionLog;
 import io.moorage.master.usage.UsageKey;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -185,8 +187,12 @@ public final class Chronicle {
                 .agent(task.agentId())
                 .map(AdmittedAgent::hostname)
                 .orElse("");
+        var start = task.statuses().isEmpty() ? status : task.statuses().getFirst();
+        long millis = Math.max(0, Duration.between(start.timestamp(), status.timestamp()).toMillis());
+        double lost = task.info().resources().scalars().units(Resources.CPUS) * millis / 1000;
         evictions.add(
-                new EvictionLog.Entry(now, task.key(), account, task.agentId(), hostname, status.message()), !standby);
+                new EvictionLog.Entry(now, task.key(), account, task.agentId(), hostname, status.message(), lost),
+                !standby);
     }
 
     private void tell(TaskStory task, TaskStatus status) {

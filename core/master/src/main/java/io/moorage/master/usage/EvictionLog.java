@@ -20,8 +20,19 @@ public final class EvictionLog {
     private final LinkedHashMap<Source, Long> counts = new LinkedHashMap<>();
     private long total;
 
-    /** One eviction, at the time when this master learned of it. The cause is the message of the task's last status. */
-    public record Entry(Instant at, TaskKey task, UsageKey account, AgentId agentId, String hostname, String cause) {
+    /**
+     * One eviction, at the time when this master learned of it. The cause is the message of the task's last status.
+     *
+     * @param lostCpuSeconds the task's requested CPUs times its run time, as far as this master has seen it
+     */
+    public record Entry(
+            Instant at,
+            TaskKey task,
+            UsageKey account,
+            AgentId agentId,
+            String hostname,
+            String cause,
+            double lostCpuSeconds) {
         public Entry {
             cause = cause.substring(0, Math.min(cause.length(), CAUSE_LENGTH_MAX));
         }

@@ -19,6 +19,7 @@ import io.moorage.engine.sharing.status.SharingStatus;
 import io.moorage.engine.state.ClusterAppliers;
 import io.moorage.engine.state.ClusterState;
 import io.moorage.engine.state.Sight;
+import io.moorage.link.ReclaimEstimate;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
@@ -167,6 +168,22 @@ class WorkloadCausesTest {
                 .startsWith("agent 'node1' is full; run 'moor reactivate node1' for task");
         assertThat(names.rewrite(message.formatted(twin.id().value(), "node2")))
                 .startsWith("agent 'node2' (A2) is full; run 'moor reactivate A2' for task");
+    }
+
+    @Test
+    void shouldNameEvictionsAndWarmUpsInsteadOfAdvisingMoreCapacity() throws IOException {
+        var fix = "'alternativeFix':'request less',";
+        var shortage = "Agent 'node2' offers 1 cpus, but the task needs 2.";
+        assertThat(causes("web", fix + waiting(2, ",'evicted':'Evicted.'"))).containsExactly("Evicted.", shortage);
+
+        var warmUp = new ReclaimEstimate.Withheld(Resources.of(3, 9, 0), "the warm-up", Instant.EPOCH);
+        var estimate = new ReclaimEstimate(Resources.NONE, Resources.NONE, Optional.empty(), List.of(warmUp), false);
+        scene.submit(new Command.AgentEstimated(node2.id(), node2.session(), estimate));
+
+        assertThat(causes("web", fix + waiting(7, ",'revocable':true")))
+                .containsExactly("Agent 'node2' holds back 3 cpus for the warm-up until 1970-01-01T00:00:00Z.", shortage);
+        assertThat(causes("web", fix + waiting(8, ",'revocable':true")))
+                .containsExactly(shortage + " Add capacity, or request less.");
     }
 
     private FakeAgent agent(String host) {

@@ -40,6 +40,7 @@ class EvictionLogTest {
                 UsageFixture.key("eng", "job"),
                 new AgentId(agent),
                 agent,
-                "x".repeat(301));
+                "x".repeat(301),
+                0);
     }
 }

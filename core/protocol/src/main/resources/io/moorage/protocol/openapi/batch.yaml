@@ -234,6 +234,7 @@ components:
         secondsLeft: {type: number}
         revocable: {type: boolean, description: Present if the workload has revocable tasks.}
         evictions: {type: integer}
+        preemptions: {type: integer, description: Present if a regular task was preempted.}
         workflow: {type: string, description: The workflow that this job is a step of.}
     StepLinks:
       description: A step's position in its workflow.
@@ -400,7 +401,8 @@ components:
         outcome: {type: string}
         sentence: {type: string}
         tries: {type: integer}
-        revocable: {type: boolean, description: Present in a revocable workload; false after three evictions.}
+        revocable: {type: boolean, description: Present in a revocable workload; false if the task prefers or holds regular resources after evictions.}
         evictions: {type: integer}
+        preemptions: {type: integer, description: Present if the task was preempted.}
         taskId: {type: string}
         agentId: {type: string}

@@ -118,6 +118,8 @@ components:
             pool: {$ref: '#/components/schemas/ClusterSize'}
             savedByPooling: {$ref: '#/components/schemas/ClusterSize'}
             savedByReclaim: {$ref: '#/components/schemas/ClusterSize'}
+            evictions: {type: integer, description: Those of the period that are still in the master's list.}
+            lostCpuSeconds: {type: number, description: The requested CPUs of their tasks times their run time.}
             saved: {$ref: '#/components/schemas/ClusterSize'}
             capacity: {$ref: '#/components/schemas/ClusterSize'}
             items: {type: array, items: {$ref: '#/components/schemas/RolePeak'}}

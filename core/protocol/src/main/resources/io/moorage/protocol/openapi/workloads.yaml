@@ -199,7 +199,7 @@ components:
                   component: {type: string}
                   agentId: {type: string}
                   state: {$ref: '#/components/schemas/TaskState'}
-                  revocable: {type: boolean, description: Present in a revocable workload; false after three evictions.}
+                  revocable: {type: boolean, description: Present in a revocable workload; false if the task holds regular resources after evictions.}
                   evictions: {type: integer}
             waiting: {type: array, items: {$ref: '#/components/schemas/WaitingWork'}}
             definition: {$ref: '#/components/schemas/WorkloadDefinition'}

@@ -6,6 +6,7 @@ import io.moorage.agent.runtime.extension.ReclaimExtensions;
 import io.moorage.agent.runtime.reclaim.ReclaimSupport;
 import io.moorage.api.Resources;
 import io.moorage.api.reclaim.Eviction;
+import io.moorage.api.reclaim.Holdback;
 import io.moorage.api.reclaim.HostSample;
 import io.moorage.cli.client.Surroundings;
 import io.moorage.hosting.PluginRefusedException;
@@ -73,5 +74,10 @@ record HostReclaim(ReclaimSupport support, ReclaimExtensions extensions, boolean
     @Override
     public Optional<List<Eviction>> evictions(HostSample sample, Resources reclaimed) {
         return extensions.evictions(sample, reclaimed);
+    }
+
+    @Override
+    public List<Holdback> holdbacks() {
+        return extensions.holdbacks();
     }
 }

@@ -13,6 +13,7 @@ import io.moorage.cli.command.AskingVerb;
 import io.moorage.cli.command.HostVersion;
 import io.moorage.cli.roles.PreemptionCheck;
 import io.moorage.cli.text.Words;
+import io.moorage.cli.usage.OversizedHint;
 import io.moorage.engine.state.RestoreHold;
 import io.moorage.protocol.api.ListApi;
 import io.moorage.protocol.api.LoginApi;
@@ -109,6 +110,7 @@ public final class DoctorVerb extends AskingVerb {
             rules(master.get("/moorage/v1/rules"));
             PreemptionCheck.warning(master)
                     .ifPresent(warning -> findings.add(new Finding(true, true, "sharing", warning)));
+            OversizedHint.ofCluster(master).ifPresent(hint -> good("usage", hint));
         }
         singleSignOn(master);
         JsonNode plugins = master.get("/moorage/v1/plugins").json();

@@ -89,6 +89,21 @@ public record Gang(
         return members.stream().anyMatch(member -> member.spec().claim().revocable());
     }
 
+    /** Returns a copy whose members use revocable resources. */
+    Gang asRevocable() {
+        var changed = members.stream()
+                .map(member -> new Member(
+                        member.component(),
+                        member.index(),
+                        member.spec().withRevocable(true),
+                        member.ports(),
+                        member.preferredPorts(),
+                        member.volumes(),
+                        member.excludedAgents()))
+                .toList();
+        return new Gang(id, priority, changed, running, region);
+    }
+
     public Role role() {
         return members.getFirst().spec().claim().role();
     }

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /** The reason why a gang is waiting. */
 final class GangExplanation {
@@ -26,7 +27,7 @@ final class GangExplanation {
         this.quotaLimits = quotaLimits;
     }
 
-    WaitingWork of(Gang gang, Optional<GangPlan> lastPlan, Optional<FrameworkId> frameworkId) {
+    WaitingWork of(Gang gang, Optional<GangPlan> lastPlan, Optional<String> evicted, Optional<FrameworkId> frameworkId) {
         var members = gang.members();
         var plan = lastPlan.map(last -> agents.plan(gang).complete() ? last : agents.plan(gang));
         var spec = plan.flatMap(GangPlan::unplaced).orElse(members.getFirst()).spec();
@@ -40,7 +41,7 @@ final class GangExplanation {
                 spec.claim(),
                 spec.sizes(),
                 Optional.empty(),
-                List.of(message),
+                Stream.concat(Stream.of(message), evicted.stream()).toList(),
                 spec.secretNames(),
                 new PlacementNeeds(spec.placementNeeds().constraints(), volumeAgents(gang), together(gang)));
     }

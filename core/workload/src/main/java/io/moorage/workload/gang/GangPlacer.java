@@ -8,6 +8,7 @@ import io.moorage.api.demand.Demand;
 import io.moorage.api.scheduler.SchedulerEvent;
 import io.moorage.workload.Turn;
 import io.moorage.workload.demand.DemandReporter;
+import io.moorage.workload.launch.Evictions;
 import io.moorage.workload.launch.OfferDemand;
 import io.moorage.workload.launch.RoleUse;
 import io.moorage.workload.offer.WaitingWork;
@@ -117,6 +118,17 @@ public final class GangPlacer {
             cancel(turn, gang.id()); // It may be waiting in another role.
         }
         queue.submit(turn, gang, details);
+    }
+
+    /**
+     * Sets how often a waiting gang of regular members was evicted as a revocable one. From {@link Evictions#MAX} on, it
+     * is launched on revocable resources if it finds no regular ones within {@link Evictions#regularWait}. Its members
+     * must have no volumes, and the framework must ask for revocable offers in its role.
+     *
+     * @since 0.4
+     */
+    public void evicted(Turn turn, String id, int evictions) {
+        queues.values().forEach(queue -> queue.evicted(turn, id, evictions));
     }
 
     /** Removes a gang if it is waiting, and releases its offers. */

@@ -16,6 +16,7 @@ import io.moorage.api.scheduler.SchedulerEvent;
 import io.moorage.workload.Entropy;
 import io.moorage.workload.Turn;
 import io.moorage.workload.demand.DemandReporter;
+import io.moorage.workload.launch.Evictions;
 import io.moorage.workload.offer.AgentOffer;
 import io.moorage.workload.offer.WaitingWork;
 import io.moorage.workload.spec.HomeRegion;
@@ -73,6 +74,10 @@ final class GangQueue {
         UnaryOperator<Demand> details = UnaryOperator.identity();
         Instant lastHold;
         int holds;
+        int evictions;
+        /** From when revocable resources are accepted in place of regular ones. */
+        Optional<Instant> fallbackAt = Optional.empty();
+
         boolean rejectedHeldOffers;
         Optional<Supplier<GangPlan>> lastPlan = Optional.empty();
 
@@ -124,6 +129,16 @@ final class GangQueue {
             reviveAt = turn.now();
         }
         report(turn, entry);
+    }
+
+    void evicted(Turn turn, String id, int evictions) {
+        var entry = waiting.get(id);
+        if (entry != null && entry.evictions != evictions) {
+            entry.evictions = evictions;
+            entry.fallbackAt = Optional.of(turn.now().plus(Evictions.regularWait(evictions)))
+                    .filter(at -> evictions >= Evictions.MAX);
+            reviveAt = turn.now();
+        }
     }
 
     private void report(Turn turn, Waiting entry) {
@@ -300,6 +315,23 @@ final class GangQueue {
                 break;
             }
         }
+        return placeEvicted(turn, available, left);
+    }
+
+    /** Launches the evicted gangs that have waited long enough for regular resources on revocable ones. */
+    private int placeEvicted(Turn turn, List<AgentOffer> available, int room) {
+        var overdue = ordered.stream()
+                .filter(entry -> entry.fallbackAt.filter(at -> !turn.now().isBefore(at)).isPresent())
+                .toList();
+        int left = room;
+        for (var entry : overdue) {
+            var gang = entry.gang.asRevocable();
+            var plan = planner.plan(gang, available, turn.entropy());
+            if (contains(gang.id()) && plan.complete() && hasRoom(turn, gang, left)) {
+                left -= gang.members().size();
+                launch(turn, gang, plan, available);
+            }
+        }
         return left;
     }
 
@@ -381,7 +413,8 @@ final class GangQueue {
             // Their shapes depend on volumes and on the known agents.
             List.copyOf(collecting).forEach(entry -> report(turn, entry));
         }
-        reviveAt = collecting.isEmpty() ? Instant.MAX : turn.now().plus(REVIVE_EVERY);
+        boolean needsOffers = !collecting.isEmpty() || ordered.stream().anyMatch(entry -> entry.fallbackAt.isPresent());
+        reviveAt = needsOffers ? turn.now().plus(REVIVE_EVERY) : Instant.MAX;
         return true;
     }
 
@@ -395,6 +428,7 @@ final class GangQueue {
                         .of(
                                 entry.gang,
                                 entry.lastPlan.map(Supplier::get).filter(plan -> !plan.complete()),
+                                entry.fallbackAt.map(at -> Evictions.sentence(entry.evictions)),
                                 frameworkId));
     }
 }

@@ -6,6 +6,7 @@ import io.moorage.api.Experimental;
 import io.moorage.api.Role;
 import io.moorage.api.TaskId;
 import io.moorage.workload.json.JsonText;
+import io.moorage.workload.launch.Evictions;
 import io.moorage.workload.notify.Observation;
 import io.moorage.workload.notify.Observation.Condition;
 import io.moorage.workload.offer.OfferLedger;
@@ -115,6 +116,10 @@ public final class ListEntry {
         if (work.claim().revocable()) {
             waiting.put("revocable", true);
         }
+        work.sentences().stream()
+                .filter(Evictions::isSentence)
+                .findFirst()
+                .ifPresent(sentence -> waiting.put("evicted", sentence));
         var needs = work.needs();
         write(waiting.putObject("wants"), work.wants());
         needs.together().ifPresent(total -> write(waiting.putObject("together"), total));

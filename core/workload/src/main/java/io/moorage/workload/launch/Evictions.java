@@ -4,15 +4,60 @@ import io.moorage.api.Experimental;
 import io.moorage.api.scheduler.IoCall;
 import io.moorage.api.scheduler.Metric;
 import io.moorage.workload.Turn;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 
-/** The limit on the evictions of one revocable task, and the counter of a framework's evictions. */
+/** The policy for a revocable task that is evicted repeatedly, and the counter of a framework's evictions. */
 @Experimental(since = "0.3")
 public final class Evictions {
-    /** The number of evictions after which a task waits for regular resources, so that it can finish. */
+    /** The number of evictions after which a task prefers regular resources, so that it can finish. */
     public static final int MAX = 3;
 
+    private static final Duration RUN_MIN = Duration.ofSeconds(5);
+    private static final Duration REGULAR_WAIT_MIN = Duration.ofSeconds(10);
+    private static final int DOUBLINGS_MAX = 5;
+    private static final String SENTENCE_END = " s, idle resources are used too.";
+
     private long total;
+
+    /**
+     * Returns whether an eviction counts against its task. One that had barely started has lost no work.
+     *
+     * @since 0.4
+     */
+    public static boolean counts(Instant launchedAt, Instant now) {
+        return !now.isBefore(launchedAt.plus(RUN_MIN));
+    }
+
+    /**
+     * Returns how long a task with at least {@link #MAX} evictions takes only regular resources. The time doubles with
+     * each eviction, so that a task which never finishes on idle resources gets a growing chance of regular ones.
+     *
+     * @since 0.4
+     */
+    public static Duration regularWait(int evictions) {
+        return REGULAR_WAIT_MIN.multipliedBy(1L << Math.clamp(evictions - MAX, 0, DOUBLINGS_MAX));
+    }
+
+    /**
+     * Returns the explanation for a waiting task with at least {@link #MAX} evictions.
+     *
+     * @since 0.4
+     */
+    public static String sentence(int evictions) {
+        return "After %d evictions, regular resources are preferred. If there are none within %d%s"
+                .formatted(evictions, regularWait(evictions).toSeconds(), SENTENCE_END);
+    }
+
+    /**
+     * Returns whether the text is a {@link #sentence}.
+     *
+     * @since 0.4
+     */
+    public static boolean isSentence(String text) {
+        return text.endsWith(SENTENCE_END);
+    }
 
     /** Counts one eviction and publishes the counter, which replaces any other metrics of the plugin. */
     public void count(Turn turn) {

@@ -2,9 +2,12 @@ package io.moorage.plugin.reclaim;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.within;
 
 import io.moorage.api.Resources;
+import io.moorage.api.reclaim.Holdback;
 import io.moorage.api.settings.Settings;
+import java.time.Duration;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -102,6 +105,29 @@ class PeakEstimatorTest {
         assertThat(run(3, 1)).isEqualTo(Resources.of(2, 4000, 0));
         assertThatThrownBy(() -> Settings.configured(estimator, Map.of("window", "0s")))
                 .hasMessage("Setting 'window' must be between 1s and 720h.");
+    }
+
+    @Test
+    void shouldNameTheWarmUpAndThenThePeakUntilEachEnds() {
+        var task = host.regular("web", 4, 4000).using(0, 1000);
+        run(21, 1);
+        assertThat(estimator.holdbacks())
+                .containsExactly(
+                        new Holdback(Resources.of(4, 2900, 0), "the warm-up of new tasks", Duration.ofSeconds(40)));
+        run(40, 1);
+        assertThat(estimator.holdbacks()).isEmpty();
+
+        task.using(0, 3000);
+        run(1, 1);
+        task.using(0, 1000);
+        run(600, 1);
+        var peak = estimator.holdbacks().getFirst();
+        assertThat(peak.cause()).isEqualTo("a remembered peak of memory use");
+        assertThat(peak.amounts().units("mem")).isCloseTo(2200, within(1.0));
+
+        assertThat(run((int) peak.remaining().toSeconds() - 1, 1).units("mem")).isLessThan(701);
+        assertThat(run(1, 1)).isEqualTo(Resources.of(4, 2900, 0));
+        assertThat(estimator.holdbacks()).isEmpty();
     }
 
     private Resources run(int seconds, int interval) {

@@ -289,18 +289,37 @@ public final class BatchState {
         touch(job);
     }
 
-    /** Sets the evictions of a task that is not waiting. */
-    void evictions(Job job, int ordinal, int count) {
-        job.evictions(ordinal, count);
-        changedChunks.add(new ChunkName(job.id(), Job.chunkNumber(ordinal)));
+    /** Resets the evictions and preemptions of a task that is not live, before its result is replaced. */
+    void resetDisruptions(Job job, int ordinal) {
+        job.evictions(ordinal, 0);
+        boolean evicted = job.laterEvictions().reset(ordinal);
+        if (job.preemptions().reset(ordinal) || evicted) {
+            changedCourses.add(job.id());
+        }
     }
 
-    /** Counts the eviction of a revocable task. A gang counts only the member that it loses first. */
-    void evicted(Turn turn, LiveTask task) {
+    /** Counts the preemption or eviction of a task, before its end. A gang counts only the member that it loses first. */
+    void preempted(Turn turn, LiveTask task) {
         var job = jobOf(task);
-        if (job.revocable(task.ordinal()) && !job.brokenGang()) {
-            evictions(job, task.ordinal(), job.evictions(task.ordinal()) + 1);
-            evictions.count(turn);
+        int ordinal = task.ordinal();
+        if (job.brokenGang()) {
+            return;
+        }
+        if (!job.revocable(ordinal)) {
+            job.preemptions().add(ordinal);
+            changedCourses.add(job.id());
+            return;
+        }
+        evictions.count(turn);
+        boolean counts = Evictions.counts(task.launchedAt(), turn.now());
+        if (counts && job.evictions(ordinal) < Evictions.MAX) {
+            job.evictions(ordinal, job.evictions(ordinal) + 1);
+        } else if (counts) {
+            job.laterEvictions().add(ordinal);
+            changedCourses.add(job.id());
+        }
+        if (!job.prefersRevocable(ordinal)) {
+            job.beginRegularWait(ordinal, turn.now());
         }
     }
 

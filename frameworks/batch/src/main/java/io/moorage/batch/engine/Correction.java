@@ -143,7 +143,7 @@ public final class Correction {
             boolean edited = work instanceof Work.Listed
                     && !work.command(ordinal).equals(job.definition().work().command(ordinal));
             if (job.launches(ordinal) > 0 && (edited || job.kind(ordinal) != Outcome.Kind.SUCCEEDED)) {
-                state.evictions(job, ordinal, 0);
+                state.resetDisruptions(job, ordinal);
                 state.set(job, ordinal, Outcome.NONE, 0);
             }
         }

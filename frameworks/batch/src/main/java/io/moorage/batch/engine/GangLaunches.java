@@ -54,6 +54,7 @@ final class GangLaunches implements GangLauncher {
     void set(Turn turn, Job job, boolean wanted) {
         if (wanted && ready.add(job)) {
             placer.submit(turn, gang(job), demand -> JobDemand.withDetails(job, demand));
+            placer.evicted(turn, job.id(), job.definition().claim().revocable() ? job.evictions() : 0);
         } else if (!wanted && ready.remove(job)) {
             placer.cancel(turn, job.id());
         }
@@ -66,7 +67,7 @@ final class GangLaunches implements GangLauncher {
     }
 
     private static Gang gang(Job job) {
-        var spec = job.definition().spec().withRevocable(job.revocable(0));
+        var spec = job.definition().spec().withRevocable(job.prefersRevocable(0));
         var members = IntStream.range(0, job.tasks())
                 .mapToObj(rank -> new Member("rank", rank, spec, job.definition().options().ports() + 1))
                 .toList();
@@ -84,8 +85,9 @@ final class GangLaunches implements GangLauncher {
         ready.remove(job);
         var launches = new Launches(state, turn);
         var tasks = new ArrayList<TaskInfo>();
+        boolean revocable = gang.members().getFirst().spec().claim().revocable();
         for (var member : members) {
-            tasks.add(launches.launch(job, member.rank(), member.agentId(), member.location(), variables -> {
+            tasks.add(launches.launch(job, member.rank(), revocable, member.agentId(), member.location(), variables -> {
                 variables.putAll(GangVariables.of(member, members));
                 return member.task(variables);
             }));

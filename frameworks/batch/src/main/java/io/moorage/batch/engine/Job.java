@@ -48,6 +48,12 @@ public final class Job {
     /** The waiting tasks that have reached {@link Evictions#MAX}. They are not in {@link #waiting}. */
     private final BitSet waitingForRegular = new BitSet();
 
+    /** From when each of those tasks takes revocable resources again. In memory only. */
+    private final Map<Integer, Instant> fallbackAt = new HashMap<>();
+    /** The evictions beyond {@link Evictions#MAX}, for which a chunk has no room. */
+    private final TaskCounts laterEvictions = new TaskCounts();
+
+    private final TaskCounts preemptions = new TaskCounts();
     private final int[] counts = new int[Outcome.Kind.values().length];
     private final SortedMap<Integer, LiveTask> live = new TreeMap<>();
     private final List<AgentId> agents = new ArrayList<>();
@@ -135,25 +141,56 @@ public final class Job {
     /** Returns the number of tasks that wait for revocable or for regular resources. */
     public int waiting(boolean revocable) {
         int regular = definition.gang() || !definition.claim().revocable()
-                ? (revocable(0) ? 0 : waiting())
+                ? (prefersRevocable(0) ? 0 : waiting())
                 : Math.min(waiting(), waitingForRegular.cardinality());
         return revocable ? waiting() - regular : regular;
     }
 
     /** Returns whether the task's current or next launch is revocable. The evictions of a gang's members add up. */
     public boolean revocable(int ordinal) {
-        return definition.claim().revocable() && (definition.gang() ? evictions : evictions(ordinal)) < Evictions.MAX;
+        return prefersRevocable(ordinal) || live(ordinal).filter(LiveTask::fallback).isPresent();
+    }
+
+    boolean prefersRevocable(int ordinal) {
+        return definition.claim().revocable() && (definition.gang() ? evictions() : evictions(ordinal)) < Evictions.MAX;
+    }
+
+    /** Returns the evictions of the first task of an array that waits for regular resources because of them. */
+    Optional<Integer> evictionsOfWaiting() {
+        return waitingForRegular.stream().boxed().findFirst().map(this::evictions);
+    }
+
+    /** Returns the tasks that have waited long enough for regular resources. A failover restarts their wait. */
+    List<Integer> overdue(Instant now) {
+        return waitingForRegular.stream()
+                .filter(ordinal -> !now.isBefore(beginRegularWait(ordinal, now)))
+                .boxed()
+                .toList();
+    }
+
+    /** Returns the end of a task's wait for regular resources, which begins now unless it has begun. */
+    Instant beginRegularWait(int ordinal, Instant now) {
+        return fallbackAt.computeIfAbsent(ordinal, absent -> now.plus(Evictions.regularWait(evictions(ordinal))));
+    }
+
+    /** Returns how often regular tasks were preempted since a user last asked for them. */
+    public TaskCounts preemptions() {
+        return preemptions;
+    }
+
+    TaskCounts laterEvictions() {
+        return laterEvictions;
     }
 
     /** Returns the sum of all tasks' evictions. */
     public int evictions() {
-        return evictions;
+        return evictions + laterEvictions.total();
     }
 
     /** Returns how often a task was evicted since a user last asked for it. */
     public int evictions(int ordinal) {
         var chunk = chunkOf(ordinal);
-        return chunk == null ? 0 : chunk.evictions(at(ordinal));
+        return chunk == null ? 0 : chunk.evictions(at(ordinal)) + laterEvictions.of(ordinal);
     }
 
     /** Returns the number of tasks that will not run because of the results of earlier steps. */
@@ -342,6 +379,7 @@ public final class Job {
 
     void launched(LiveTask task) {
         preempted = false;
+        fallbackAt.remove(task.ordinal());
         setWaiting(task.ordinal(), false);
         replace(task);
     }
@@ -370,7 +408,7 @@ public final class Job {
 
     /** Sets the evictions of a task that is not waiting. */
     void evictions(int ordinal, int count) {
-        evictions += count - evictions(ordinal);
+        evictions += count - chunk(ordinal).evictions(at(ordinal));
         chunk(ordinal).evictions(at(ordinal), count);
     }
 

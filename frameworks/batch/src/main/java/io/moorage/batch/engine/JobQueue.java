@@ -11,6 +11,7 @@ import io.moorage.workload.Turn;
 import io.moorage.workload.demand.DemandReporter;
 import io.moorage.workload.launch.Alarms;
 import io.moorage.workload.launch.Backoff;
+import io.moorage.workload.launch.Evictions;
 import io.moorage.workload.launch.LaunchQueue;
 import io.moorage.workload.launch.OfferDemand;
 import io.moorage.workload.offer.AgentOffer;
@@ -29,6 +30,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** The jobs that wait for offers, in {@link TaskClass#ORDER}. It reports them to the master as demand. */
 final class JobQueue {
@@ -182,7 +184,9 @@ final class JobQueue {
         return gangs.placer()
                 .explain(job.id())
                 .map(WaitingWork::sentences)
-                .or(() -> ledger(job).map(OfferLedger::sentences))
-                .orElse(List.of());
+                .orElseGet(() -> Stream.concat(
+                                job.evictionsOfWaiting().map(Evictions::sentence).stream(),
+                                ledger(job).stream().flatMap(ledger -> ledger.sentences().stream()))
+                        .toList());
     }
 }

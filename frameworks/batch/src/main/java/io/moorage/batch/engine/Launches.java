@@ -46,6 +46,7 @@ final class Launches {
     TaskInfo launch(
             Job job,
             int ordinal,
+            boolean revocable,
             AgentId agentId,
             Map<String, String> location,
             Function<Map<String, String>, TaskBuilder> builder) {
@@ -64,7 +65,8 @@ final class Launches {
                         turn.now(),
                         false,
                         LiveTask.Condition.STAGING,
-                        Optional.empty()));
+                        Optional.empty(),
+                        revocable && !job.prefersRevocable(ordinal)));
         var task = builder.apply(variables(job, ordinal, taskId))
                 .command(TaskCommand.ofShell(command(job.definition(), ordinal)))
                 .submitted(

@@ -18,6 +18,7 @@ import java.util.Optional;
  * @param location the agent's attributes that constraints compare between tasks
  * @param started whether anybody said that it ran: if nobody did and its agent does not have it, it never reached it
  * @param unreachableSince stored, so that a failover does not restart the wait for the agent
+ * @param fallback whether it is revocable despite its evictions, for lack of regular resources
  */
 public record LiveTask(
         TaskId taskId,
@@ -30,7 +31,8 @@ public record LiveTask(
         Instant launchedAt,
         boolean started,
         Condition condition,
-        Optional<Instant> unreachableSince)
+        Optional<Instant> unreachableSince,
+        boolean fallback)
         implements LaunchedTask {
     /** How far it has come. */
     public enum Condition {
@@ -54,6 +56,17 @@ public record LiveTask(
                 ? Optional.of(unreachableSince.orElse(now))
                 : Optional.<Instant>empty();
         return new LiveTask(
-                taskId, jobId, ordinal, launch, agentId, frameworkId, location, launchedAt, ran, changed, since);
+                taskId,
+                jobId,
+                ordinal,
+                launch,
+                agentId,
+                frameworkId,
+                location,
+                launchedAt,
+                ran,
+                changed,
+                since,
+                fallback);
     }
 }

@@ -105,7 +105,7 @@ public final class Retries {
             }
         }
         chosen.forEach((job, ordinals) -> IntStream.of(ordinals).forEach(ordinal -> {
-            state.evictions(job, ordinal, 0);
+            state.resetDisruptions(job, ordinal);
             state.set(job, ordinal, Outcome.NONE, 0);
         }));
         return new Result.Ok<>(

@@ -67,6 +67,8 @@ final class StateCodec {
         job.endedAt().ifPresent(at -> time(json, "endedAt", at));
         job.laterTags()
                 .forEach((launch, tag) -> json.withObjectProperty("laterTags").put(launch.toString(), tag));
+        job.preemptions().write(json, "preemptions");
+        job.laterEvictions().write(json, "laterEvictions");
         var agents = json.putArray("agents");
         job.agents().forEach(agent -> agents.add(agent.value()));
         return json;
@@ -79,6 +81,8 @@ final class StateCodec {
                 .toList();
         StoredJson.texts(json, "laterTags")
                 .forEach((launch, tag) -> into.laterTags().put(Integer.valueOf(launch), tag));
+        into.preemptions().read(json.path("preemptions"));
+        into.laterEvictions().read(json.path("laterEvictions"));
         into.start(optionalTime(json, "startedAt"));
         into.restore(json.path("removing").asBoolean(), optionalTime(json, "endedAt"), agents);
     }
@@ -92,6 +96,9 @@ final class StateCodec {
                 .put("started", task.started());
         task.frameworkId().ifPresent(id -> json.put("framework", id.value()));
         StoredJson.texts(json, "location", task.location());
+        if (task.fallback()) {
+            json.put("fallback", true);
+        }
         task.unreachableSince().ifPresent(at -> time(json, "unreachableSince", at));
         return json;
     }
@@ -108,6 +115,7 @@ final class StateCodec {
                 time(json, "launchedAt"),
                 json.path("started").asBoolean(),
                 LiveTask.Condition.STAGING,
-                optionalTime(json, "unreachableSince"));
+                optionalTime(json, "unreachableSince"),
+                json.path("fallback").asBoolean());
     }
 }

@@ -246,7 +246,7 @@ final class TaskFacts implements InstanceListener<LiveTask> {
     private void dropped(Turn turn, LiveTask task, TaskStatus status) {
         var job = state.jobOf(task);
         if (status.preempted()) {
-            state.evicted(turn, task);
+            state.preempted(turn, task);
         }
         if (!disrupted(task, status) && !status.reason().equals(Optional.of(StatusReason.INVALID_OFFERS))) {
             pause(turn, job);

@@ -17,6 +17,7 @@ import io.moorage.workload.spec.TaskBuilder;
 import io.moorage.workload.spec.TaskCandidate;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 
@@ -29,6 +30,7 @@ final class TaskPlacement implements Placement<TaskClass, TaskClass, TaskCandida
     private final DemandReporter demands;
     private final OfferRound<TaskClass, TaskClass, TaskCandidate> round;
     private final Map<TaskClass, TaskCandidate> candidates = new HashMap<>();
+    private final Map<Job, Iterator<Integer>> overdue = new HashMap<>();
 
     TaskPlacement(
             BatchState state,
@@ -72,7 +74,25 @@ final class TaskPlacement implements Placement<TaskClass, TaskClass, TaskCandida
             }
             level.add(next.key());
         }
-        round.run(arrays(level));
+        round.place(arrays(level));
+        round.run(evicted(wanted));
+    }
+
+    /** Returns the evicted tasks that have waited long enough for regular resources to use revocable ones again. */
+    private List<Launchable<TaskClass>> evicted(List<Launchable<TaskClass>> wanted) {
+        var launchable = new ArrayList<Launchable<TaskClass>>();
+        for (var next : wanted) {
+            var job = next.key().job();
+            if (!next.key().revocable() && !next.key().gang() && job.definition().claim().revocable()) {
+                var ordinals = job.overdue(turn.now());
+                int count = Math.min(ordinals.size(), launches.allowed(next.key()));
+                if (count > 0) {
+                    overdue.put(job, ordinals.iterator());
+                    launchable.add(new Launchable<>(new TaskClass(job, true), count));
+                }
+            }
+        }
+        return launchable;
     }
 
     /** Counts again, because a job's regular tasks may just have taken the slots of its revocable ones. */
@@ -107,9 +127,11 @@ final class TaskPlacement implements Placement<TaskClass, TaskClass, TaskCandida
     public TaskInfo launch(TaskClass tasks, AgentOffer offer) {
         var job = tasks.job();
         demands.started(turn, job.id());
+        var evicted = overdue.get(job);
         return launches.launch(
                 job,
-                job.nextWaiting(tasks.revocable()),
+                evicted == null ? job.nextWaiting(tasks.revocable()) : evicted.next(),
+                tasks.revocable(),
                 offer.agentId(),
                 work(tasks).place(offer),
                 variables -> new TaskBuilder(job.definition().spec(), variables));

@@ -7,7 +7,6 @@ import io.moorage.batch.engine.LiveTask;
 import io.moorage.batch.engine.Outcome;
 import io.moorage.workload.json.JsonText;
 import io.moorage.workload.launch.Backoff;
-import io.moorage.workload.launch.Evictions;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -38,6 +37,9 @@ final class JobJson {
                         .setAll(step.toJson()));
         if (job.definition().claim().revocable()) {
             json.put("revocable", true).put("evictions", job.evictions());
+        }
+        if (job.preemptions().total() > 0) {
+            json.put("preemptions", job.preemptions().total());
         }
         var outcomes = json.putObject("outcomes");
         for (var kind : Outcome.Kind.values()) {
@@ -150,8 +152,7 @@ final class JobJson {
             if (job.waiting(false) > 0) {
                 sentences.add(
                         job.definition().claim().revocable()
-                                ? "%s waiting for regular resources after %d evictions."
-                                        .formatted(tasksAre(job.waiting(false)), Evictions.MAX)
+                                ? "%s waiting for regular resources.".formatted(tasksAre(job.waiting(false)))
                                 : "%s waiting for an offer with enough resources.".formatted(tasksAre(job.waiting())));
             }
             sentences.addAll(engine.refusals(job));

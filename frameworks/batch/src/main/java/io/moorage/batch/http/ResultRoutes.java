@@ -104,6 +104,9 @@ record ResultRoutes(BatchEngine engine) {
         if (job.definition().claim().revocable()) {
             json.put("revocable", job.revocable(ordinal)).put("evictions", job.evictions(ordinal));
         }
+        if (job.preemptions().of(ordinal) > 0) {
+            json.put("preemptions", job.preemptions().of(ordinal));
+        }
         job.live(ordinal).ifPresent(task -> json.put("started", task.started()));
         job.lastTaskId(ordinal).ifPresent(taskId -> json.put("taskId", taskId.value()));
         job.lastAgentId(ordinal).ifPresent(agentId -> json.put("agentId", agentId.value()));

@@ -26,6 +26,7 @@ final class WorkflowJson {
             if (step.has("revocable")) {
                 add(json.put("revocable", true), "evictions", step.path("evictions"));
             }
+            step.optional("preemptions").ifPresent(count -> add(json, "preemptions", count));
             steps.add(step);
         }
         json.set("outcomes", outcomes);

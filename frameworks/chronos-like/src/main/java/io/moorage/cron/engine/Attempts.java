@@ -53,7 +53,10 @@ final class Attempts {
             if (instance.revocable()) {
                 evictions.count(turn);
             }
-            state.put(instance.run().evicted(turn.entropy().hex()));
+            boolean counted = !instance.revocable() || Evictions.counts(instance.stagedAt(), turn.now());
+            var regularWait = Optional.of(turn.now())
+                    .filter(now -> instance.revocable() && instance.run().evictions() + (counted ? 1 : 0) >= Evictions.MAX);
+            state.put(instance.run().evicted(turn.entropy().hex(), counted, regularWait));
             return;
         }
         if (instance.stopping().isEmpty() && neverWas(instance, status)) {

@@ -2,6 +2,7 @@ package io.moorage.cron.engine;
 
 import io.moorage.cron.model.JobName;
 import io.moorage.cron.model.Trigger;
+import io.moorage.workload.launch.Evictions;
 import io.moorage.workload.offer.AgentLabel;
 import io.moorage.workload.task.Reconciliation;
 import java.time.Instant;
@@ -35,6 +36,9 @@ final class Explanation {
                             ? "The run scheduled for %s will be retried at %s (failed attempts: %d)."
                                     .formatted(run.due(), run.notBefore(), run.attempt())
                             : "The run scheduled for %s is waiting for %s.".formatted(run.due(), awaited(job, run)));
+            if (job.definition().claim().revocable() && run.evictions() >= Evictions.MAX) {
+                sentences.add(Evictions.sentence(run.evictions()));
+            }
         }
         if (!launchable.isEmpty()) {
             state.ledgers().of(state.demand(job)).ifPresent(ledger -> sentences.addAll(ledger.sentences()));

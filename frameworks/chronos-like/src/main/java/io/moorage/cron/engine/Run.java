@@ -97,9 +97,10 @@ public record Run(
         return attempt == 0 && evictions == 0;
     }
 
-    /** Returns the same attempt after an eviction, under a new task ID. */
-    Run evicted(String otherMark) {
-        return new Run(job, due, slot, otherMark, attempt, input, origin, notBefore, evictions + 1);
+    /** Returns the same attempt after an eviction, under a new task ID. It keeps its place in line unless a wait for regular resources begins. */
+    Run evicted(String otherMark, boolean counted, Optional<Instant> regularWait) {
+        int count = evictions + (counted ? 1 : 0);
+        return new Run(job, due, slot, otherMark, attempt, input, origin, regularWait.orElse(notBefore), count);
     }
 
     /** The same attempt at another time. */

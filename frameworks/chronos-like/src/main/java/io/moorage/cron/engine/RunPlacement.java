@@ -9,6 +9,7 @@ import io.moorage.cron.model.RunVariable;
 import io.moorage.cron.model.Trigger;
 import io.moorage.cron.model.UrlCommand;
 import io.moorage.workload.Turn;
+import io.moorage.workload.launch.Evictions;
 import io.moorage.workload.offer.AgentOffer;
 import io.moorage.workload.offer.Launchable;
 import io.moorage.workload.offer.OfferRound;
@@ -38,6 +39,8 @@ final class RunPlacement implements Placement<Run, Demand, TaskCandidate> {
 
     private Optional<JobDefinition> definition = Optional.empty();
 
+    private boolean fallingBack;
+
     RunPlacement(CronState state, RunDemand reports, Turn turn, List<Offer> offers) {
         this.reports = reports;
         this.state = state;
@@ -47,13 +50,24 @@ final class RunPlacement implements Placement<Run, Demand, TaskCandidate> {
 
     /** Launches the runs that fit, and returns whether the round reached its limit. */
     boolean run(List<Launchable<Run>> wanted) {
-        round.run(wanted);
+        round.place(wanted);
+        var overdue = wanted.stream().filter(next -> overdue(next.key())).toList();
+        fallingBack = true;
+        round.run(overdue);
         return round.full();
+    }
+
+    /** Returns whether an evicted run has waited long enough for regular resources to use revocable ones again. */
+    private boolean overdue(Run run) {
+        return run.evictions() >= Evictions.MAX
+                && job(run).claim().revocable()
+                && state.queue().count(run) > 0
+                && !turn.now().isBefore(run.notBefore().plus(Evictions.regularWait(run.evictions())));
     }
 
     @Override
     public Demand kind(Run run) {
-        return job(run).demand(run.evictions());
+        return job(run).demand(fallingBack ? 0 : run.evictions());
     }
 
     @Override

@@ -108,6 +108,7 @@ public final class Controller implements EventDispatcher.Planner, GangLauncher {
                         clusters.spec(cluster).component(place.member().component()))
                 .launch(turn, place);
         regions.launched(cluster, place);
+        clusters.evictions().running(gang.id(), place.member().spec().claim().revocable());
         launchChars += TaskSize.of(task);
         return List.of(task);
     }
@@ -143,7 +144,10 @@ public final class Controller implements EventDispatcher.Planner, GangLauncher {
         waiting.getOrDefault(cluster.id(), List.of()).stream()
                 .filter(id -> !ids.contains(id))
                 .forEach(id -> placer.cancel(turn, id));
-        launches.forEach(gang -> placer.submit(turn, gang));
+        for (var gang : launches) {
+            placer.submit(turn, gang);
+            placer.evicted(turn, gang.id(), clusters.evictions().of(gang.id()));
+        }
         if (ids.isEmpty()) {
             waiting.remove(cluster.id());
         } else {

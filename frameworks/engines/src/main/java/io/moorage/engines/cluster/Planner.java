@@ -7,6 +7,7 @@ import io.moorage.engines.model.Component;
 import io.moorage.engines.template.Supervisor;
 import io.moorage.workload.Turn;
 import io.moorage.workload.gang.Gang;
+import io.moorage.workload.launch.Evictions;
 import io.moorage.workload.volume.VolumeBinding;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -119,7 +120,7 @@ record Planner(Clusters clusters, Cluster cluster, Turn turn) {
             clusters.volumes().destroy(key);
         }
         var history = clusters.history(cluster.id(), component.name());
-        var member = cluster.member(component, index, clusters.evictions().revocable(cluster, component, index))
+        var member = cluster.member(component, index, component.revocable() && clusters.evictions().of(key) < Evictions.MAX)
                 .withPreferredPorts(history.ports())
                 .withExcludedAgents(history.setupErrors().stream()
                         .collect(Collectors.toMap(ComponentHistory.Failure::agentId, error -> "had a setup error")));

@@ -42,8 +42,8 @@ record TaskUpdates(Clusters clusters) implements InstanceListener<Instance> {
 
     @Override
     public void ended(Turn turn, Instance task, TaskStatus status) {
-        clusters.removeInstance(task);
         countEviction(turn, task, status);
+        clusters.removeInstance(task);
         boolean failed = status.state() == TaskState.TASK_FAILED
                 || status.state() == TaskState.TASK_ERROR
                 || (status.state() == TaskState.TASK_FINISHED && !task.launch().elastic());
@@ -60,7 +60,7 @@ record TaskUpdates(Clusters clusters) implements InstanceListener<Instance> {
             clusters.evictions().reset(cluster.key(launch.component(), launch.index()));
         } else if (status.preempted()) {
             component(task)
-                    .ifPresent(component -> clusters.evictions().preempted(turn, cluster, component, launch.index()));
+                    .ifPresent(component -> clusters.evictions().preempted(turn, cluster, component, task));
         }
     }
 

@@ -13,15 +13,19 @@ public final class WorkerEvictions {
     private final StateTable<Count> counts;
     private final Evictions metric = new Evictions();
 
-    /** The stored record. */
-    public record Count(int evictions) {}
+    /**
+     * The stored record.
+     *
+     * @param fallback whether the current task is revocable despite its evictions, for lack of regular resources
+     */
+    public record Count(int evictions, boolean fallback) {}
 
     WorkerEvictions(StateTable<Count> counts) {
         this.counts = counts;
     }
 
     public int of(Cluster cluster, String component, int index) {
-        return counts.get(cluster.key(component, index)).map(Count::evictions).orElse(0);
+        return of(cluster.key(component, index));
     }
 
     public int total(Cluster cluster) {
@@ -30,13 +34,29 @@ public final class WorkerEvictions {
 
     /** Returns whether the worker's current or next task is revocable. */
     public boolean revocable(Cluster cluster, Component component, int index) {
-        return component.revocable() && of(cluster, component.name(), index) < Evictions.MAX;
+        var count = counts.get(cluster.key(component.name(), index)).orElse(new Count(0, false));
+        return component.revocable() && (count.evictions() < Evictions.MAX || count.fallback());
+    }
+
+    /** Returns the evictions of the worker with this key. */
+    int of(String key) {
+        return counts.get(key).map(Count::evictions).orElse(0);
+    }
+
+    /** Records whether a worker now has a revocable task. */
+    void running(String key, boolean revocable) {
+        if (of(key) >= Evictions.MAX) {
+            counts.put(key, new Count(of(key), revocable));
+        }
     }
 
     /** Counts the preemption of a task, if it was revocable. */
-    void preempted(Turn turn, Cluster cluster, Component component, int index) {
-        if (revocable(cluster, component, index)) {
-            counts.put(cluster.key(component.name(), index), new Count(of(cluster, component.name(), index) + 1));
+    void preempted(Turn turn, Cluster cluster, Component component, Instance task) {
+        var key = cluster.key(component.name(), task.launch().index());
+        if (revocable(cluster, component, task.launch().index())) {
+            if (Evictions.counts(task.since(), turn.now())) {
+                counts.put(key, new Count(of(key) + 1, false));
+            }
             metric.count(turn);
         }
     }

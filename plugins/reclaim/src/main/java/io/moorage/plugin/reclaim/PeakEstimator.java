@@ -3,12 +3,14 @@ package io.moorage.plugin.reclaim;
 import io.moorage.api.ContainerId;
 import io.moorage.api.Resources;
 import io.moorage.api.reclaim.ContainerSample;
+import io.moorage.api.reclaim.Holdback;
 import io.moorage.api.reclaim.HostSample;
 import io.moorage.api.reclaim.ResourceEstimator;
 import io.moorage.api.settings.Configurable;
 import io.moorage.api.settings.Setting;
 import io.moorage.api.settings.Settings;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -27,11 +29,14 @@ public final class PeakEstimator implements ResourceEstimator, Configurable {
     private static final Duration CPU_SMOOTHING = Duration.ofSeconds(10);
 
     private static final double MIB = 1 << 20;
+    /** A peak that is less than this part of the requests above the present use is not worth reporting. */
+    private static final double PEAK_RATIO_MIN = 0.05;
 
     private ReclaimSettings settings = ReclaimSettings.DEFAULTS;
     private PeakHistory cpuHistory = new PeakHistory(settings.window());
     private PeakHistory memHistory = new PeakHistory(settings.window());
     private Map<ContainerId, Observed> observed = Map.of();
+    private final List<Holdback> holdbacks = new ArrayList<>();
 
     @Override
     public String name() {
@@ -57,13 +62,22 @@ public final class PeakEstimator implements ResourceEstimator, Configurable {
         var memBytes = new HashMap<ContainerId, Long>();
         long requestedMilliCpus = 0;
         long requestedMilliMib = 0;
+        double factor = 1 + settings.margin();
+        var warming = Resources.NONE;
+        var warmUpLeft = Duration.ZERO;
         for (var container : sample.regular()) {
             if (container.age().isZero()) {
                 continue;
             }
             var task = observe(container, sample);
             current.put(container.containerId(), task);
-            if (sample.time().minus(task.since()).compareTo(settings.warmUp()) >= 0) {
+            var left = settings.warmUp().minus(sample.time().minus(task.since()));
+            if (left.isPositive()) {
+                warming = warming.plus(amounts(
+                        container.requested().thousandths(Resources.CPUS) - Math.round(factor * task.cpus() * 1000),
+                        container.requested().units(Resources.MEM) - factor * container.memBytes() / MIB));
+                warmUpLeft = left.compareTo(warmUpLeft) > 0 ? left : warmUpLeft;
+            } else {
                 milliCpus.put(container.containerId(), Math.round(task.cpus() * 1000));
                 memBytes.put(container.containerId(), container.memBytes());
                 requestedMilliCpus += container.requested().thousandths(Resources.CPUS);
@@ -71,10 +85,43 @@ public final class PeakEstimator implements ResourceEstimator, Configurable {
             }
         }
         observed = current;
-        double factor = 1 + settings.margin();
         long unusedMilliCpus = requestedMilliCpus - Math.round(factor * cpuHistory.record(sample.time(), milliCpus));
         double unusedMib = requestedMilliMib / 1000.0 - factor * memHistory.record(sample.time(), memBytes) / MIB;
-        return Resources.of(Math.max(0, unusedMilliCpus) / 1000.0, Math.max(0, Math.floor(unusedMib)), 0);
+        var estimate = amounts(unusedMilliCpus, unusedMib);
+
+        holdbacks.clear();
+        if (!warming.isEmpty()) {
+            holdbacks.add(new Holdback(warming, "the warm-up of new tasks", warmUpLeft));
+        }
+        var forPeaks = amounts(
+                        requestedMilliCpus - Math.round(factor * sum(milliCpus)),
+                        requestedMilliMib / 1000.0 - factor * sum(memBytes) / MIB)
+                .minusUpTo(estimate);
+        if (forPeaks.thousandths(Resources.CPUS) > PEAK_RATIO_MIN * requestedMilliCpus) {
+            addPeak(Resources.of(forPeaks.units(Resources.CPUS), 0, 0), "CPU", cpuHistory, sample);
+        }
+        if (forPeaks.thousandths(Resources.MEM) > PEAK_RATIO_MIN * requestedMilliMib) {
+            addPeak(Resources.of(0, forPeaks.units(Resources.MEM), 0), "memory", memHistory, sample);
+        }
+        return estimate;
+    }
+
+    @Override
+    public List<Holdback> holdbacks() {
+        return List.copyOf(holdbacks);
+    }
+
+    private void addPeak(Resources amounts, String resource, PeakHistory history, HostSample sample) {
+        var cause = "a remembered peak of %s use".formatted(resource);
+        holdbacks.add(new Holdback(amounts, cause, history.peakRemaining(sample.time())));
+    }
+
+    private static Resources amounts(long milliCpus, double mib) {
+        return Resources.of(Math.max(0, milliCpus) / 1000.0, Math.max(0, Math.floor(mib)), 0);
+    }
+
+    private static long sum(Map<ContainerId, Long> uses) {
+        return uses.values().stream().mapToLong(Long::longValue).sum();
     }
 
     private Observed observe(ContainerSample container, HostSample sample) {

@@ -49,6 +49,17 @@ final class PeakHistory {
         return Arrays.stream(totalPeaks).max().orElseThrow();
     }
 
+    /** Returns the time until the peak leaves the window. */
+    Duration peakRemaining(Duration time) {
+        long peakSlot = newestSlot;
+        for (long slot = newestSlot - 1; slot > newestSlot - SLOTS; slot--) {
+            if (totalPeaks[Math.floorMod(slot, SLOTS)] > totalPeaks[Math.floorMod(peakSlot, SLOTS)]) {
+                peakSlot = slot;
+            }
+        }
+        return Duration.ofNanos((peakSlot + SLOTS) * slotNanos).minus(time);
+    }
+
     private int advanceTo(Duration time) {
         long slot = Math.floorDiv(time.toNanos(), slotNanos);
         for (long next = Math.max(newestSlot + 1, slot - SLOTS + 1); next <= slot; next++) {

@@ -2,6 +2,7 @@ package io.moorage.agent.daemon.reclaim;
 
 import io.moorage.api.Resources;
 import io.moorage.api.reclaim.Eviction;
+import io.moorage.api.reclaim.Holdback;
 import io.moorage.api.reclaim.HostSample;
 import java.time.Duration;
 import java.util.List;
@@ -24,6 +25,9 @@ public interface ReclaimHost {
 
     /** Returns the estimator's valid result, or empty if it is being loaded or has just failed. */
     Optional<Resources> estimate(HostSample sample);
+
+    /** Returns what the last estimate holds back. */
+    List<Holdback> holdbacks();
 
     /** Returns the controller's valid result, or empty if it is being loaded or has just failed. */
     Optional<List<Eviction>> evictions(HostSample sample, Resources reclaimed);

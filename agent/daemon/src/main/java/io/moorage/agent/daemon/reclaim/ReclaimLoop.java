@@ -2,6 +2,7 @@ package io.moorage.agent.daemon.reclaim;
 
 import io.moorage.agent.engine.AgentImage;
 import io.moorage.agent.engine.AgentInput;
+import io.moorage.agent.engine.LendingPause;
 import io.moorage.api.ContainerId;
 import io.moorage.api.Resources;
 import io.moorage.api.reclaim.ContainerSample;
@@ -13,6 +14,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.LinkedHashMap;
 import java.util.Optional;
 import java.util.concurrent.Semaphore;
@@ -34,6 +36,7 @@ public final class ReclaimLoop implements AutoCloseable {
     private static final Duration PAUSE_MAX = Duration.ofSeconds(5);
     private static final double MEMORY_MARGIN_RATIO = 0.1;
     private static final int TEXT_LENGTH_MAX = 1_000;
+    private static final int HOLDBACKS_MAX = 4;
     private static final Logger LOG = LoggerFactory.getLogger(ReclaimLoop.class);
 
     private final Optional<ReclaimHost> host;
@@ -41,6 +44,7 @@ public final class ReclaimLoop implements AutoCloseable {
     private final Consumer<AgentInput> engine;
     private final Path dataDirectory;
     private final HostSampler sampler = new HostSampler();
+    private final LendingPause lendingPause = new LendingPause();
     private final Semaphore wakeUps = new Semaphore(0);
     private final Thread thread = Thread.ofPlatform().daemon().name("reclaim").unstarted(this::run);
     private Optional<Duration> lastSampleTime = Optional.empty();
@@ -68,6 +72,12 @@ public final class ReclaimLoop implements AutoCloseable {
         if (image.get().used().anyRevocable() || !reclaimed().isEmpty()) {
             wakeUps.release();
         }
+    }
+
+    /** Pauses lending. Call it before the exit is reported, so that the master does not offer what the victim frees. */
+    public synchronized void evictedByKernel() {
+        lendingPause.evictedByKernel();
+        published.filter(known -> known.offReason().isEmpty()).ifPresent(known -> publish(known.withPaused(true)));
     }
 
     /** Returns the newest estimate's plain amounts. */
@@ -113,7 +123,7 @@ public final class ReclaimLoop implements AutoCloseable {
                 return INTERVAL;
             }
             var sample = sample(current, time, now);
-            return decide(sample) && memoryIsScarce(sample) ? SCARCE_INTERVAL : INTERVAL;
+            return decide(sample, now) && memoryIsScarce(sample) ? SCARCE_INTERVAL : INTERVAL;
         } catch (RuntimeException e) {
             LOG.debug("Cannot sample the agent.", e);
             publish(ReclaimEstimate.off(transmittable("the agent cannot measure its tasks: " + e)));
@@ -139,14 +149,28 @@ public final class ReclaimLoop implements AutoCloseable {
     }
 
     /** Returns false if a plugin is being loaded or has just failed. Until the next sample, nothing changes then. */
-    private boolean decide(HostSample sample) {
+    private boolean decide(HostSample sample, Instant now) {
         var reclaimed = host.orElseThrow().estimate(sample);
         var evictions = reclaimed.flatMap(amounts -> host.orElseThrow().evictions(sample, amounts));
         if (evictions.isEmpty()) {
             return false;
         }
-        // The estimate goes first, so that the master does not offer what the victims free.
-        publish(new ReclaimEstimate(sample.requested(), reclaimed.orElseThrow(), Optional.empty()));
+        var withheld = host.orElseThrow().holdbacks().stream()
+                .limit(HOLDBACKS_MAX)
+                .map(one -> new ReclaimEstimate.Withheld(
+                        one.amounts().scalars().intersect(sample.requested()),
+                        transmittable(one.cause()),
+                        now.plus(one.remaining()).plusMillis(999).truncatedTo(ChronoUnit.SECONDS)))
+                .toList();
+        synchronized (this) {
+            // The estimate goes first, so that the master does not offer what the victims free.
+            publish(new ReclaimEstimate(
+                    sample.requested(),
+                    reclaimed.orElseThrow(),
+                    Optional.empty(),
+                    withheld,
+                    lendingPause.observe(sample, evictions.get())));
+        }
         // One input per container, so that repetitions cannot fill the engine's queue.
         var byContainer = new LinkedHashMap<ContainerId, Eviction>();
         evictions.get().forEach(one -> byContainer.merge(one.containerId(), one, (a, b) -> b.immediate() ? b : a));
@@ -174,7 +198,7 @@ public final class ReclaimLoop implements AutoCloseable {
         return resources.units(Resources.MEM) * (1 << 20);
     }
 
-    private void publish(ReclaimEstimate estimate) {
+    private synchronized void publish(ReclaimEstimate estimate) {
         boolean switched = !published.map(ReclaimEstimate::offReason).equals(Optional.of(estimate.offReason()));
         published = Optional.of(estimate);
         if (switched) {

@@ -15,12 +15,14 @@ import io.moorage.api.TaskInfo;
 import io.moorage.api.containerizer.ContainerConfig;
 import io.moorage.api.reclaim.ContainerSample;
 import io.moorage.api.reclaim.Eviction;
+import io.moorage.api.reclaim.Holdback;
 import io.moorage.api.reclaim.HostSample;
 import io.moorage.link.ReclaimEstimate;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -48,6 +50,7 @@ class ReclaimLoopTest {
         Optional<String> offReason = Optional.empty();
         LongFunction<Optional<Reading>> readings = pid -> reading(0, 0);
         Optional<List<Eviction>> evictions = Optional.of(List.of());
+        List<Holdback> holdbacks = List.of();
 
         @Override
         public Optional<String> offReason() {
@@ -73,6 +76,11 @@ class ReclaimLoopTest {
         @Override
         public Optional<List<Eviction>> evictions(HostSample sample, Resources reclaimed) {
             return evictions;
+        }
+
+        @Override
+        public List<Holdback> holdbacks() {
+            return holdbacks;
         }
 
         List<ContainerSample> newest() {
@@ -145,7 +153,7 @@ class ReclaimLoopTest {
 
         assertThat(inputs)
                 .containsExactly(
-                        new AgentInput.Estimated(new ReclaimEstimate(SMALL, SMALL, Optional.empty())),
+                        new AgentInput.Estimated(new ReclaimEstimate(SMALL, SMALL, Optional.empty()).withPaused(true)),
                         new AgentInput.Evict(new Eviction(id, "b?", true)));
     }
 
@@ -180,6 +188,37 @@ class ReclaimLoopTest {
         image = image.apply(new JournalRecord.ResourcesStated(2, CAPACITY.plus(SMALL.asRevocable())));
         step(2);
         assertThat(ReclaimStatusFile.offReason(data).orElseThrow()).contains("configured with");
+    }
+
+    @Test
+    void shouldPauseLendingBeforeAKillByTheKernelIsReported() {
+        run(1, SMALL);
+        step(1);
+
+        loop.evictedByKernel();
+        assertThat(estimate().paused()).isTrue();
+        step(2);
+        step(16);
+        assertThat(estimate().paused()).isTrue();
+
+        step(17);
+        assertThat(estimate().paused()).isFalse();
+    }
+
+    @Test
+    void shouldReportTheFirstHoldbacksWithTheirEnd() {
+        run(1, SMALL);
+        host.holdbacks = Collections.nCopies(5, new Holdback(SMALL, "a test", Duration.ofMillis(2500)));
+
+        step(10);
+
+        assertThat(estimate().withheld())
+                .hasSize(4)
+                .containsOnly(new ReclaimEstimate.Withheld(SMALL, "a test", Instant.ofEpochSecond(13)));
+    }
+
+    private ReclaimEstimate estimate() {
+        return ((AgentInput.Estimated) inputs.getLast()).estimate();
     }
 
     private Duration step(int second) {

@@ -3,6 +3,7 @@ package io.moorage.agent.runtime.extension;
 import io.moorage.api.Resources;
 import io.moorage.api.reclaim.ContainerSample;
 import io.moorage.api.reclaim.Eviction;
+import io.moorage.api.reclaim.Holdback;
 import io.moorage.api.reclaim.HostSample;
 import io.moorage.api.reclaim.QosController;
 import io.moorage.api.reclaim.ResourceEstimator;
@@ -93,6 +94,16 @@ public final class ReclaimExtensions {
      */
     public Optional<Resources> estimate(HostSample sample, Function<Resources, Optional<String>> problem) {
         return call(ResourceEstimator.class, "estimate", estimator -> estimator.estimate(sample), problem);
+    }
+
+    /** Returns what the last estimate holds back. Blocks. */
+    public List<Holdback> holdbacks() {
+        return call(
+                        ResourceEstimator.class,
+                        "holdbacks",
+                        estimator -> List.copyOf(estimator.holdbacks()),
+                        all -> Optional.empty())
+                .orElse(List.of());
     }
 
     /** Returns the evictions, or empty if there is no working controller. Blocks. */

@@ -183,6 +183,9 @@ record BatchJob(BatchJobs jobs, JsonNode json) implements Workload {
                 .toList();
         parts.add(count("live") + " active" + (active.isEmpty() ? "" : " in " + String.join(", ", active)));
         Revocability.of(json).ifPresent(parts::add);
+        if (count("preemptions") > 0) {
+            parts.add(Words.count(count("preemptions"), "preemption"));
+        }
         double rate = json.path("tasksPerSecond").asDouble();
         if (rate > 0) {
             parts.add(Words.number(rate) + " per second");

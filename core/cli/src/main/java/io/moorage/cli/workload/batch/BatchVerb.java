@@ -176,6 +176,9 @@ public final class BatchVerb extends AskingVerb {
         if (page.stream().anyMatch(result -> result.has("revocable"))) {
             columns.put("RESOURCES", result -> Revocability.of(result).orElse("regular"));
         }
+        if (page.stream().anyMatch(result -> result.has("preemptions"))) {
+            columns.put("PREEMPTED", result -> result.path("preemptions").asText("0"));
+        }
         columns.put("TASK", result -> result.path("taskId").asText());
         columns.put("AGENT", result -> agentName.apply(result.path("agentId").asText()));
         if (page.stream().anyMatch(result -> result.has("parameters"))) {

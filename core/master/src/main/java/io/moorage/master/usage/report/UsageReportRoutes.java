@@ -78,7 +78,7 @@ public final class UsageReportRoutes implements Feature {
     private void savings(RoutingContext context) {
         var parameters = parameters(context);
         var sight = master.visible().sight(context);
-        respond(context, Answers.JSON, () -> reports.savings(parameters, sight, Instant.now()));
+        respond(context, Answers.JSON, () -> reports.savings(parameters, evictions, sight, Instant.now()));
     }
 
     private void series(RoutingContext context) {

@@ -3,6 +3,7 @@ package io.moorage.master.usage.report;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.moorage.engine.state.Sight;
 import io.moorage.master.server.Csv;
+import io.moorage.master.usage.EvictionLog;
 import io.moorage.master.usage.Usage;
 import io.moorage.master.usage.UsageKey;
 import io.moorage.master.usage.UsageSums;
@@ -79,7 +80,7 @@ public final class UsageReports {
     }
 
     /** Compares the pool with separate clusters; see {@link Savings}. */
-    public ObjectNode savings(UsageParameters parameters, Sight sight, Instant now) {
+    public ObjectNode savings(UsageParameters parameters, EvictionLog log, Sight sight, Instant now) {
         var request = request(parameters, sight, now);
         if (!request.filter().fitsSummary()) {
             throw new IllegalArgumentException("Savings compare roles, so they take no 'kind' or 'workload'.");
@@ -87,6 +88,9 @@ public final class UsageReports {
         var query = Savings.LISTING.parse(parameters.unread());
         var range = request.range();
         var step = store.resolution(range.from(), range.now());
+        var evicted = RecentEvictions.select(log, sight, request.filter(), Optional.empty()).stream()
+                .filter(row -> row.at().toEpochMilli() >= range.from() && row.at().toEpochMilli() < range.to())
+                .collect(Collectors.summarizingDouble(EvictionLog.Entry::lostCpuSeconds));
         return store.query(range.from(), Math.min(range.to(), range.now()), range.now(), step, blocks -> {
             var savings = new Savings(request.filter(), sight, request.prices());
             blocks.stream()
@@ -96,6 +100,8 @@ public final class UsageReports {
                     .forEach(parts -> savings.add(store.sum(parts, BlockSection.SUMMARY::equals)));
             return heading(request, blocks)
                     .put("stepSeconds", step.millis() / 1000)
+                    .put("evictions", evicted.getCount())
+                    .put("lostCpuSeconds", UsageJson.rounded(evicted.getSum()))
                     .setAll(savings.json(query));
         });
     }

@@ -6,10 +6,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.moorage.api.AgentId;
+import io.moorage.api.FrameworkId;
+import io.moorage.api.TaskId;
+import io.moorage.api.TaskKey;
 import io.moorage.engine.state.Sight;
 import io.moorage.master.usage.AgentUsage;
+import io.moorage.master.usage.EvictionLog;
 import io.moorage.master.usage.Quantities;
 import io.moorage.master.usage.Usage;
+import io.moorage.master.usage.UsageFixture;
 import io.moorage.master.usage.UsageSums;
 import io.moorage.master.usage.history.Block;
 import io.moorage.master.usage.history.Resolution;
@@ -29,6 +35,7 @@ class SavingsTest {
     private static final long HOUR = 3_600_000;
     private static final Instant NOW = Instant.ofEpochMilli(MIDNIGHT + 48 * HOUR);
 
+    private final EvictionLog evictions = new EvictionLog();
     private UsageStore store;
 
     @BeforeEach
@@ -50,6 +57,27 @@ class SavingsTest {
         assertThat(report.path("items").findValuesAsText("cpusPeakAt"))
                 .containsExactly("2026-03-01T00:00:00Z", "2026-03-01T02:00:00Z");
         assertThat(report.path("items").findValuesAsText("meanCpus")).containsExactly("6.0", "6.0");
+    }
+
+    @Test
+    void shouldReportTheEvictionsAndLostWorkOfThePeriodAndRole() throws IOException {
+        record(0, 10, 4, 3);
+        evict(HOUR / 2, "batch", 30);
+        evict(HOUR, "batch", 12.5);
+        evict(HOUR, "web", 1);
+        evict(-1000 * HOUR, "batch", 99);
+
+        var report = savings("role=batch");
+
+        assertThat(report.path("evictions").asInt()).isEqualTo(2);
+        assertThat(report.path("lostCpuSeconds").asDouble()).isEqualTo(42.5);
+    }
+
+    private void evict(long millis, String role, double lost) {
+        var at = Instant.ofEpochMilli(MIDNIGHT + millis);
+        var account = UsageFixture.key(role, "job");
+        var task = new TaskKey(new FrameworkId("f"), new TaskId("t"));
+        evictions.add(new EvictionLog.Entry(at, task, account, new AgentId("a"), "a", "", lost), true);
     }
 
     @Test
@@ -115,7 +143,7 @@ class SavingsTest {
     }
 
     private JsonNode savings(String query) {
-        return new UsageReports(store).savings(parameters(query), Sight.ALL, NOW);
+        return new UsageReports(store).savings(parameters(query), evictions, Sight.ALL, NOW);
     }
 
     private static UsageParameters parameters(String query) {
