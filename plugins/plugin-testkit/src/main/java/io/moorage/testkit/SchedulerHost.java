@@ -12,9 +12,11 @@ import io.moorage.api.ExitStatus;
 import io.moorage.api.FaultDomain;
 import io.moorage.api.Filters;
 import io.moorage.api.FrameworkId;
+import io.moorage.api.FrameworkInfo;
 import io.moorage.api.InverseOffer;
 import io.moorage.api.Offer;
 import io.moorage.api.OfferId;
+import io.moorage.api.OperationState;
 import io.moorage.api.Resources;
 import io.moorage.api.Role;
 import io.moorage.api.StatusReason;
@@ -47,6 +49,9 @@ import io.moorage.api.scheduler.SchedulerFactory;
 import io.moorage.api.scheduler.Start;
 import io.moorage.api.tenancy.LaunchPolicy;
 import io.moorage.api.tenancy.Requester;
+import io.moorage.engine.command.scheduler.TaskValidation;
+import io.moorage.engine.command.tasks.Statuses;
+import io.moorage.engine.rule.LegalConstraints;
 import io.moorage.testkit.io.FakeIo;
 import io.moorage.testkit.io.TestRequests;
 import java.time.Duration;
@@ -63,14 +68,16 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Random;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
  * A test host that simulates the master, agents and clock for a scheduler plugin and serializes every message. It
  * verifies that each offer is accepted or declined once and immediately, that launches fit their offers, and that each
- * launched task is stored.
+ * launched task is stored. {@code HostContract} runs the same tests against this class and the production engines.
  */
 public final class SchedulerHost {
     /** The result of a request when the master fails before responding. */
@@ -95,7 +102,12 @@ public final class SchedulerHost {
     private final Map<OfferId, Offer> offers = new LinkedHashMap<>();
     private final Map<OfferId, SimAgent> inverseOffers = new LinkedHashMap<>();
     private final SimClock clock = new SimClock();
-    private final Map<StatusUuid, TaskStatus> unacknowledged = new LinkedHashMap<>();
+    private final SimUpdates unacknowledged = new SimUpdates();
+    private final SimFilters filters = new SimFilters();
+    private final TaskValidation validation = new TaskValidation();
+    /** Offers that the master has ended. A response to one is not the scheduler's mistake. */
+    private final HashSet<OfferId> rescinded = new HashSet<>();
+
     private final Deque<SchedulerEvent> mailbox = new ArrayDeque<>();
     private final SimOperations operations = new SimOperations(mailbox::add);
     private final Map<RequestId, Response> responses = new LinkedHashMap<>();
@@ -106,6 +118,7 @@ public final class SchedulerHost {
     private boolean voidOffers;
     private boolean recovering;
     private boolean heldOffersAllowed;
+    private boolean strictOffers;
     private long number;
     private boolean applying;
     private Filters lastFilters = Filters.NONE;
@@ -182,7 +195,7 @@ public final class SchedulerHost {
 
     /**
      * Sends any due inverse offers, then offers each agent's free resources in one of the unsuppressed roles. Offer
-     * filters are ignored, so every call offers the resources again.
+     * filters are ignored without {@link #strictOffers}, so every call offers the resources again.
      */
     public void offer() {
         askToLeave();
@@ -193,16 +206,43 @@ public final class SchedulerHost {
         for (var agent : agents.values()) {
             var role = roles.next();
             var free = free(agent).allocatableTo(role);
+            free = free.nonRevocable()
+                    .knownTo(roles.info().capabilities())
+                    .plus(roles.knowsRevocable(role) ? free.revocable() : Resources.NONE);
             if (roles.wantsRevocable(role)) {
                 free = free.plus(revocable(agent));
             }
-            if (agent.up && !agent.drained && !free.isEmpty()) {
+            if (agent.up
+                    && !agent.drained
+                    && !(strictOffers && agent.awaited)
+                    && !free.isEmpty()
+                    && roles.accepts(role, agent)
+                    && !filters.refuses(agent.id, role, free, clock.now())) {
                 made.add(newOffer(agent, role, free, Optional.empty()));
             }
         }
         if (!made.isEmpty()) {
             mailbox.add(new SchedulerEvent.Offers(made));
             drain();
+        }
+    }
+
+    /**
+     * Makes {@link #offer} skip what a master would: declined resources until their filter expires or the role revives,
+     * and agents that have not {@link #recovered} since {@link #restartQuietly}.
+     *
+     * @since 0.4
+     */
+    public void strictOffers() {
+        strictOffers = true;
+        filters.enable();
+    }
+
+    private void rescind(Predicate<Offer> ended) {
+        for (var offer : offers.values().stream().filter(ended).toList()) {
+            offers.remove(offer.id());
+            rescinded.add(offer.id());
+            mailbox.add(new SchedulerEvent.Rescind(offer.id()));
         }
     }
 
@@ -217,6 +257,7 @@ public final class SchedulerHost {
     private Offer newOffer(SimAgent agent, Role role, Resources resources, Optional<String> heldFor) {
         var offer = agent.offer(new OfferId("o-" + number++), role, resources, heldFor);
         offers.put(offer.id(), offer);
+        agent.awaited = false;
         return offer;
     }
 
@@ -373,8 +414,28 @@ public final class SchedulerHost {
                 Optional.of(new StatusUuid("u-" + number++)),
                 healthy,
                 exit);
-        unacknowledged.put(status.uuid().get(), status);
-        send(status);
+        if (unacknowledged.add(status)) {
+            forward(status);
+            drain();
+        }
+    }
+
+    private void forward(TaskStatus status) {
+        Optional.ofNullable(tasks.get(status.taskId())).ifPresent(task -> task.reported = Optional.of(status));
+        mailbox.add(new SchedulerEvent.Update(status));
+    }
+
+    /** Queues a status of the master. Only a partition-aware framework gets the states that refine TASK_LOST. */
+    private void reportLoss(TaskId taskId, Optional<AgentId> agentId, TaskState state, StatusReason reason) {
+        var known = Statuses.legacy(state, roles.info().partitionAware());
+        mailbox.add(new SchedulerEvent.Update(masterStatus(taskId, agentId, known, reason)));
+    }
+
+    /** Queues the master's repetition of a task's last status. */
+    private void repeat(SimTask task, StatusReason reason) {
+        var state = task.reported.map(TaskStatus::state).orElse(task.state);
+        var status = masterStatus(task.info.taskId(), Optional.of(task.info.agentId()), state, reason);
+        mailbox.add(new SchedulerEvent.Update(Statuses.with(status, task.reported)));
     }
 
     /** Terminates a task without notifying the scheduler. */
@@ -403,21 +464,31 @@ public final class SchedulerHost {
 
     public void agentDown(AgentId id) {
         agent(id).up = false;
-        mailbox.add(new SchedulerEvent.Failure(id));
+        agent(id).awaited = false;
+        rescind(offer -> offer.agentId().equals(id));
         for (var task : tasksOn(id)) {
-            mailbox.add(new SchedulerEvent.Update(masterStatus(
-                    task.info.taskId(), Optional.of(id), TaskState.TASK_UNREACHABLE, StatusReason.AGENT_REMOVED)));
+            reportLoss(task.info.taskId(), Optional.of(id), TaskState.TASK_UNREACHABLE, StatusReason.AGENT_REMOVED);
         }
+        mailbox.add(new SchedulerEvent.Failure(id));
+        mailbox.add(new SchedulerEvent.AgentRecovered(id, AgentFate.UNREACHABLE));
         announce(List.of(id));
     }
 
     public void agentUp(AgentId id) {
-        agent(id).up = true;
-        for (var task : tasksOn(id)) {
-            mailbox.add(new SchedulerEvent.Update(
-                    masterStatus(task.info.taskId(), Optional.of(id), task.state, StatusReason.AGENT_REREGISTERED)));
+        tasksOn(id).forEach(task -> repeat(task, StatusReason.AGENT_REREGISTERED));
+        register(agent(id));
+    }
+
+    private void register(SimAgent agent) {
+        if (!agent.up || agent.awaited) {
+            mailbox.add(new SchedulerEvent.AgentRecovered(agent.id, AgentFate.BACK));
         }
-        announce(List.of(id));
+        agent.up = true;
+        agent.awaited = false;
+        unacknowledged.sent().stream()
+                .filter(status -> status.agentId().equals(Optional.of(agent.id)))
+                .forEach(this::forward);
+        announce(List.of(agent.id));
     }
 
     /** Drains the agent: kills its tasks and stops offering it until {@link #reactivateAgent}. */
@@ -457,11 +528,10 @@ public final class SchedulerHost {
     public void agentReset(AgentId id) {
         for (var task : tasksOn(id)) {
             become(task, TaskState.TASK_GONE);
-            mailbox.add(new SchedulerEvent.Update(masterStatus(
-                    task.info.taskId(), Optional.of(id), TaskState.TASK_GONE, StatusReason.AGENT_REMOVED)));
+            unacknowledged.remove(task.info.taskId());
+            reportLoss(task.info.taskId(), Optional.of(id), TaskState.TASK_GONE, StatusReason.AGENT_REMOVED);
         }
-        agent(id).up = true;
-        announce(List.of(id));
+        register(agent(id));
     }
 
     /** Terminates the agent's tasks without notifying the scheduler. The next reconciliation reveals the loss. */
@@ -483,7 +553,7 @@ public final class SchedulerHost {
 
     /** Resends unacknowledged status updates. */
     public void resend() {
-        for (var status : List.copyOf(unacknowledged.values())) {
+        for (var status : unacknowledged.sent()) {
             if (status.agentId().map(id -> agent(id).up).orElse(true)) {
                 send(status);
             }
@@ -514,6 +584,8 @@ public final class SchedulerHost {
         io.reset();
         clock.cancelTimers();
         offers.clear();
+        filters.clear(Set.of());
+        agents.values().forEach(agent -> agent.awaited = agent.up);
         inverseOffers.clear();
         agents.values().forEach(agent -> agent.askAt = Instant.MIN);
         scheduler = create();
@@ -529,6 +601,7 @@ public final class SchedulerHost {
     }
 
     public void recovered(AgentId id, AgentFate fate) {
+        Optional.ofNullable(agents.get(id)).ifPresent(agent -> agent.awaited = false);
         mailbox.add(new SchedulerEvent.AgentRecovered(id, fate));
         announce(fate == AgentFate.BACK && agents.containsKey(id) ? List.of(id) : List.of());
     }
@@ -536,6 +609,7 @@ public final class SchedulerHost {
     public void recoveredAll() {
         mailbox.add(new SchedulerEvent.Recovered());
         recovering = false;
+        agents.values().forEach(agent -> agent.awaited = false);
         announce(agents.keySet());
         resend();
     }
@@ -649,7 +723,8 @@ public final class SchedulerHost {
         switch (call) {
             case Accept accept -> accept(accept, put);
             case Decline decline -> {
-                take(decline.offerIds());
+                take(decline.offerIds())
+                        .forEach(offer -> filters.refuse(offer, offer.resources(), decline.filters(), clock.now()));
                 lastFilters = decline.filters();
             }
             case SchedulerCall.AcceptInverseOffers accept ->
@@ -657,22 +732,29 @@ public final class SchedulerHost {
             case SchedulerCall.DeclineInverseOffers decline ->
                 answer(sharing.answered(decline.inverseOfferIds(), FakeSharing.Answer.DECLINED), decline.filters());
             case SchedulerCall.Suppress suppress -> roles.suppress(suppress.roles());
-            case SchedulerCall.Revive revive -> roles.revive(revive.roles());
-            case SchedulerCall.UpdateFramework update -> roles.updated(update.info());
-            case SchedulerCall.AcknowledgeOperationStatus acknowledge ->
-                operations.acknowledge(acknowledge.operationId());
-            case SchedulerCall.ReconcileOperations reconcile -> operations.reconcile(reconcile);
+            case SchedulerCall.Revive revive -> {
+                roles.revive(revive.roles());
+                filters.clear(revive.roles());
+            }
+            case SchedulerCall.UpdateFramework update -> updateFramework(update.info());
+            case SchedulerCall.AcknowledgeOperationStatus acknowledge -> operations.acknowledge(acknowledge);
+            case SchedulerCall.ReconcileOperations reconcile -> operations.reconcile(reconcile, this::operationState);
             case SchedulerCall.ShutdownExecutor shutdown -> {}
             case SchedulerCall.MessageExecutor message -> {}
-            case SchedulerCall.Kill kill ->
-                Optional.ofNullable(tasks.get(kill.taskId())).ifPresent(t -> t.killWanted = true);
-            case SchedulerCall.Acknowledge acknowledge -> unacknowledged.remove(acknowledge.uuid());
-            case SchedulerCall.Reconcile reconcile -> reconcile.tasks().forEach(this::reconcile);
+            case SchedulerCall.Kill kill -> kill(kill);
+            case SchedulerCall.Acknowledge acknowledge ->
+                unacknowledged.acknowledge(acknowledge).ifPresent(this::forward);
+            case SchedulerCall.Reconcile reconcile -> reconcile(reconcile);
             case SchedulerCall.SetTimer timer -> clock.setTimer(timer.name(), timer.at());
             case SchedulerCall.CancelTimer timer -> clock.cancelTimer(timer.name());
             case SchedulerCall.Respond respond -> responses.put(respond.requestId(), respond.response());
             case SchedulerCall.DeclareStored stored -> {}
-            case SchedulerCall.RequireOffers require -> {} // This host voids all offers of a round, or none.
+            case SchedulerCall.RequireOffers require -> {
+                if (require.offerIds().stream().anyMatch(rescinded::contains)) {
+                    require.offerIds().forEach(offers::remove);
+                    rescinded.addAll(require.offerIds());
+                }
+            }
             case SchedulerCall.SurveyCapacity survey -> mailbox.add(capacity.survey(survey));
             case SchedulerCall.RetireAgent retire -> capacity.apply(retire);
             case SchedulerCall.ReportSupply supply -> capacity.apply(supply);
@@ -698,57 +780,147 @@ public final class SchedulerHost {
         });
     }
 
-    private Resources take(List<OfferId> ids) {
-        var sum = Resources.NONE;
-        for (var id : ids) {
-            assertThat(offers).as("offer %s is answered once", id).containsKey(id);
-            sum = sum.plus(Objects.requireNonNull(offers.remove(id)).resources());
+    private void updateFramework(FrameworkInfo info) {
+        var problem = LegalConstraints.problem(info);
+        if (problem.isPresent()) {
+            mailbox.add(new SchedulerEvent.UpdateRefused(problem.get()));
+        } else {
+            roles.updated(info);
+            rescind(offer -> !roles.accepts(offer.role(), agent(offer.agentId())));
         }
-        return sum;
+    }
+
+    /** Ends offers, and returns those that were outstanding. */
+    private List<Offer> take(List<OfferId> ids) {
+        var taken = new ArrayList<Offer>();
+        for (var id : ids) {
+            if (!rescinded.contains(id)) {
+                assertThat(offers).as("offer %s is answered once", id).containsKey(id);
+                taken.add(Objects.requireNonNull(offers.remove(id)));
+            }
+        }
+        return taken;
     }
 
     private void accept(Accept accept, Collection<String> put) {
-        var agentId = accept.offerIds().stream().findFirst().map(offers::get).map(Offer::agentId);
-        var left = take(accept.offerIds());
+        var taken = take(accept.offerIds());
         lastFilters = accept.filters();
+        boolean known = taken.size() == accept.offerIds().size();
+        long places = taken.stream()
+                .map(offer -> List.of(offer.agentId(), offer.role()))
+                .distinct()
+                .count();
+        var usable = taken.stream().findFirst().filter(first -> known && places == 1 && !voidOffers);
+        var left = Resources.sum(taken.stream().map(Offer::resources).toList());
         for (var operation : accept.operations()) {
-            if (operation instanceof Convert convert) {
-                left = operations.apply(convert, agent(agentId.orElseThrow()), left, voidOffers);
+            if (operation instanceof Convert convert && usable.isPresent()) {
+                var offer = usable.get();
+                left = operations.apply(convert, agent(offer.agentId()), offer.role(), roles.info(), left);
+            } else if (operation instanceof Convert convert) {
+                operations.reject(convert, "The offers cannot be used.", Optional.empty());
+                left = convert.change().problem(left).isEmpty() ? left.apply(convert.change()) : left;
             }
+            var before = left;
             for (var info : operation.tasks()) {
                 assertThat(put)
                         .as("task %s is stored in the batch that launches it", info.taskId())
                         .anyMatch(key -> key.endsWith(":" + info.taskId().value())
                                 || key.endsWith("/" + info.taskId().value()));
-                assertThat(left.contains(info.resources()))
+                assertThat(!known || left.contains(info.resources()))
                         .as("%s in %s", info.resources(), left)
                         .isTrue();
-                left = left.minus(info.resources());
-                launch(info);
+                left = left.minusUpTo(info.resources());
+            }
+            launch(operation, usable, before);
+        }
+        if (usable.isPresent()) {
+            // What operations have created is offered again at once.
+            var offered = Resources.sum(taken.stream().map(Offer::resources).toList());
+            filters.refuse(usable.get(), left.intersect(offered), accept.filters(), clock.now());
+        }
+    }
+
+    /** Launches the valid tasks of an operation. One invalid member fails a whole group. */
+    private void launch(SchedulerCall.Operation operation, Optional<Offer> offer, Resources left) {
+        var groupProblem = operation instanceof SchedulerCall.LaunchGroup group
+                ? group.tasks().stream()
+                        .map(info -> info.toBuilder()
+                                .executor(Optional.of(group.executor()))
+                                .build())
+                        .flatMap(info -> problem(info, offer, left).stream())
+                        .findFirst()
+                : Optional.<String>empty();
+        for (var info : operation.tasks()) {
+            var id = info.taskId();
+            assertThat(usedIds.add(id)).as("task ids are never used twice").isTrue();
+            var task = new SimTask(info);
+            tasks.put(id, task);
+            live.put(id, task);
+            boolean single = operation instanceof SchedulerCall.Launch;
+            var problem = single ? problem(info, offer, left) : groupProblem;
+            if (offer.isEmpty()) {
+                become(task, TaskState.TASK_DROPPED);
+                reportLoss(id, Optional.of(info.agentId()), TaskState.TASK_DROPPED, StatusReason.INVALID_OFFERS);
+            } else if (problem.isPresent()) {
+                become(task, TaskState.TASK_ERROR);
+                var reason = single ? StatusReason.TASK_INVALID : StatusReason.TASK_GROUP_INVALID;
+                mailbox.add(new SchedulerEvent.Update(Statuses.of(
+                        id, TaskState.TASK_ERROR, reason, problem.get(), offer.map(Offer::agentId), clock.now())));
             }
         }
     }
 
-    private void launch(TaskInfo info) {
-        assertThat(usedIds.add(info.taskId()))
-                .as("task ids are never used twice")
-                .isTrue();
-        var task = new SimTask(info);
-        tasks.put(info.taskId(), task);
-        live.put(info.taskId(), task);
-        if (voidOffers) {
-            become(task, TaskState.TASK_DROPPED);
-            mailbox.add(new SchedulerEvent.Update(masterStatus(
-                    info.taskId(), Optional.of(info.agentId()), TaskState.TASK_DROPPED, StatusReason.INVALID_OFFERS)));
+    private Optional<String> problem(TaskInfo info, Optional<Offer> offer, Resources left) {
+        return offer.flatMap(used -> validation.problem(info, used.agentId(), false, left, true));
+    }
+
+    private void kill(SchedulerCall.Kill call) {
+        var task = tasks.get(call.taskId());
+        if (task != null && call.agentId().map(task.info.agentId()::equals).orElse(true)) {
+            task.killWanted = true;
+        }
+        boolean mayReturn = call.agentId().map(agents::get).filter(agent -> !agent.up).isPresent();
+        if (known(call.taskId()).isEmpty() && !mayReturn) {
+            reconcile(call.taskId(), call.agentId());
         }
     }
 
-    private void reconcile(SchedulerCall.TaskReference reference) {
-        var task = tasks.get(reference.taskId());
-        boolean up = reference.agentId().map(id -> agent(id).up).orElse(false);
-        var state = !up ? TaskState.TASK_UNREACHABLE : task == null ? TaskState.TASK_UNKNOWN : task.state;
-        mailbox.add(new SchedulerEvent.Update(
-                masterStatus(reference.taskId(), reference.agentId(), state, StatusReason.RECONCILIATION)));
+    private void reconcile(SchedulerCall.Reconcile call) {
+        if (call.tasks().isEmpty()) {
+            tasks.keySet().forEach(id -> known(id).ifPresent(task -> repeat(task, StatusReason.RECONCILIATION)));
+        }
+        call.tasks().forEach(reference -> reconcile(reference.taskId(), reference.agentId()));
+    }
+
+    /** Gives no response while the task may be on an agent that has not reregistered since a failover. */
+    private void reconcile(TaskId taskId, Optional<AgentId> agentId) {
+        var agent = agentId.map(agents::get);
+        boolean awaited = agentId.isEmpty()
+                ? agents.values().stream().anyMatch(one -> one.awaited)
+                : agent.filter(one -> one.awaited).isPresent();
+        var task = known(taskId);
+        if (task.isPresent()) {
+            repeat(task.get(), StatusReason.RECONCILIATION);
+        } else if (!awaited) {
+            var state = agent.map(one -> one.up ? TaskState.TASK_GONE : TaskState.TASK_UNREACHABLE)
+                    .orElse(TaskState.TASK_UNKNOWN);
+            reportLoss(taskId, agentId, state, StatusReason.RECONCILIATION);
+        }
+    }
+
+    /** Returns a task that the master knows: its agent is registered, and its end has not been acknowledged. */
+    private Optional<SimTask> known(TaskId taskId) {
+        return Optional.ofNullable(tasks.get(taskId))
+                .filter(task -> reachable(task) && !agent(task.info.agentId()).awaited)
+                .filter(task -> task.live() || unacknowledged.sent(taskId).isPresent());
+    }
+
+    private OperationState operationState(AgentId agentId) {
+        var agent = agents.get(agentId);
+        if (agent == null || (agent.up && !agent.awaited)) {
+            return OperationState.OPERATION_UNKNOWN;
+        }
+        return agent.up ? OperationState.OPERATION_RECOVERING : OperationState.OPERATION_UNREACHABLE;
     }
 
     // ---- what is there ---------------------------------------------------------------------------------------------

@@ -1,6 +1,7 @@
 package io.moorage.testkit;
 
 import io.moorage.api.AgentId;
+import io.moorage.api.AgentInfo;
 import io.moorage.api.FaultDomain;
 import io.moorage.api.Offer;
 import io.moorage.api.OfferId;
@@ -9,6 +10,7 @@ import io.moorage.api.Role;
 import io.moorage.api.Unavailability;
 import io.moorage.api.Value;
 import io.moorage.api.scheduler.ClusterAgent;
+import io.moorage.link.Capabilities;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
@@ -26,6 +28,9 @@ final class SimAgent {
     boolean up = true;
     boolean drained;
     boolean gone;
+    /** Whether the leader still waits for it after a failover. */
+    boolean awaited;
+
     Optional<Unavailability> unavailability = Optional.empty();
     Instant askAt = Instant.MIN;
 
@@ -40,6 +45,10 @@ final class SimAgent {
     Optional<ClusterAgent> describe() {
         var state = drained ? ClusterAgent.State.DRAINED : ClusterAgent.State.ACTIVE;
         return up ? Optional.of(new ClusterAgent(id, host, attributes, domain, List.of(), state)) : Optional.empty();
+    }
+
+    AgentInfo info() {
+        return new AgentInfo(host, "10.0.0.1", 5051, total, attributes, "simulated", domain, Capabilities.AGENT);
     }
 
     Offer offer(OfferId offerId, Role role, Resources resources, Optional<String> heldFor) {

@@ -3,6 +3,7 @@ package io.moorage.testkit;
 import io.moorage.api.ExitStatus;
 import io.moorage.api.TaskInfo;
 import io.moorage.api.TaskState;
+import io.moorage.api.TaskStatus;
 import java.util.Optional;
 
 /** A task simulated by {@link SchedulerHost}. */
@@ -11,6 +12,8 @@ public final class SimTask {
     TaskState state = TaskState.TASK_STAGING;
     Optional<ExitStatus> exit = Optional.empty();
     boolean killWanted;
+    /** The last status of its agent that was sent to the scheduler. */
+    Optional<TaskStatus> reported = Optional.empty();
 
     SimTask(TaskInfo info) {
         this.info = info;

@@ -1,9 +1,11 @@
 package io.moorage.testkit;
 
+import io.moorage.api.FrameworkCapability;
 import io.moorage.api.FrameworkInfo;
 import io.moorage.api.OfferTerms;
 import io.moorage.api.Role;
 import io.moorage.api.scheduler.ClusterAgent;
+import io.moorage.engine.rule.OfferRules;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
@@ -61,6 +63,18 @@ final class WantedRoles {
 
     boolean wantsRevocable(Role role) {
         return terms.getOrDefault(role, OfferTerms.NONE).takesIdle();
+    }
+
+    boolean knowsRevocable(Role role) {
+        return terms.getOrDefault(role, OfferTerms.NONE).revocable().isPresent()
+                || info().capabilities().contains(FrameworkCapability.REVOCABLE_RESOURCES);
+    }
+
+    /** Returns whether the framework is in the role, and the agent passes its offer constraints there. */
+    boolean accepts(Role role, SimAgent agent) {
+        var constraints = terms.getOrDefault(role, OfferTerms.NONE).constraints();
+        return roles.contains(role)
+                && (constraints.isEmpty() || OfferRules.matcher(constraints).test(agent.info()));
     }
 
     boolean none() {

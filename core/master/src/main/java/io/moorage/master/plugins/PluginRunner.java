@@ -12,6 +12,7 @@ import io.moorage.api.scheduler.SchedulerDescription;
 import io.moorage.api.scheduler.SchedulerEvent;
 import io.moorage.api.scheduler.Start;
 import io.moorage.api.scheduler.StateLimitListener;
+import io.moorage.engine.rule.BatchLimits;
 import io.moorage.hosting.PluginFailure;
 import io.moorage.hosting.PluginRefusedException;
 import io.moorage.master.plugins.runtime.CallbackGuard;
@@ -258,7 +259,7 @@ final class PluginRunner {
     }
 
     private Optional<String> problem(Batch batch) {
-        var problem = GatheredBatch.problem(batch);
+        var problem = BatchLimits.problem(batch);
         // The bundled frameworks bound what they store for accepted work.
         return problem.isPresent() || source.bundled()
                 ? problem

@@ -18,6 +18,7 @@ import io.moorage.api.scheduler.SchedulerCall.Convert;
 import io.moorage.api.scheduler.SchedulerCall.Decline;
 import io.moorage.api.scheduler.SchedulerEvent;
 import io.moorage.api.scheduler.Start;
+import io.moorage.engine.rule.BatchLimits;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.time.Duration;
@@ -71,6 +72,9 @@ final class SchedulerWatch implements IoListener {
     }
 
     private Batch checked(Batch batch, Instant now) {
+        BatchLimits.problem(batch).ifPresent(problem -> {
+            throw broken.rule(problem + " A master would reject it. Spread the work over several turns.");
+        });
         batch.calls().forEach(this::keep);
         batch.calls().forEach(call -> {
             broken.tell("scheduler sends " + EventText.of(call));

@@ -12,13 +12,13 @@ import java.time.Duration;
 import java.util.Optional;
 
 /** Whether a task can be launched, in Mesos' order of rules; the first problem is the answer. */
-final class TaskValidation {
+public final class TaskValidation {
     static final int HEALTH_CHECKS_MAX = 16;
 
     /** Of the last task whose resources were in order: those that are launched together often want the same. */
     private Resources inOrder = Resources.NONE;
 
-    Optional<String> problem(TaskInfo task, AgentId agentId, boolean idTaken, Resources left, boolean shares) {
+    public Optional<String> problem(TaskInfo task, AgentId agentId, boolean idTaken, Resources left, boolean shares) {
         var id = task.taskId().value();
         if (idTaken) {
             return Optional.of(

@@ -44,11 +44,6 @@ public record PluginHostConfig(
 
     public static final int TIMERS_MAX = 100_000;
 
-    /** What one batch may hold: it becomes one command of the registry. */
-    static final int BATCH_CALLS_MAX = 10_000;
-
-    static final int BATCH_PUT_BYTES_MAX = 3 * 1024 * 1024;
-
     static final int PATH_PREFIXES_MAX = 32;
 
     public PluginHostConfig {

@@ -8,6 +8,7 @@ import io.moorage.api.scheduler.IoCall;
 import io.moorage.api.scheduler.SchedulerCall;
 import io.moorage.api.scheduler.SchedulerCall.Delete;
 import io.moorage.api.scheduler.SchedulerCall.Put;
+import io.moorage.engine.rule.BatchLimits;
 import java.util.Collections;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -30,13 +31,13 @@ class GatheredBatchTest {
     void shouldHoldNoMoreThanOneBatchMay() {
         var put = new Put("k", Blob.of(new byte[1024 * 1024]));
         var half = Batch.of(put, put);
-        var many = new Batch(Collections.nCopies(PluginHostConfig.BATCH_CALLS_MAX + 1, new Delete("k")));
+        var many = new Batch(Collections.nCopies(BatchLimits.CALLS_MAX + 1, new Delete("k")));
         gathered.add(half);
 
         assertThat(gathered.hasRoom(Batch.of(new Delete("k")))).isTrue();
         assertThat(gathered.hasRoom(half)).isFalse();
         assertThat(gathered.hasRoom(many)).isFalse();
-        assertThat(GatheredBatch.problem(many)).isPresent();
+        assertThat(BatchLimits.problem(many)).isPresent();
         gathered.take();
         assertThat(gathered.hasRoom(half)).isTrue();
     }
@@ -46,9 +47,9 @@ class GatheredBatchTest {
         SchedulerCall write =
                 new SchedulerCall.Io(new IoCall.WriteStream(List.of(), Blob.of(new byte[IoCall.BODY_BYTES_MAX])));
 
-        assertThat(GatheredBatch.problem(new Batch(Collections.nCopies(8, write))))
+        assertThat(BatchLimits.problem(new Batch(Collections.nCopies(8, write))))
                 .isEmpty();
-        assertThat(GatheredBatch.problem(new Batch(Collections.nCopies(9, write)))
+        assertThat(BatchLimits.problem(new Batch(Collections.nCopies(9, write)))
                         .orElseThrow())
                 .contains("sends about");
     }
