@@ -3,10 +3,13 @@ package io.moorage.simulation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.moorage.agent.engine.AgentInput;
 import io.moorage.api.PluginId;
 import io.moorage.api.Quota;
+import io.moorage.api.Resources;
 import io.moorage.api.Role;
 import io.moorage.api.Value.Scalar;
+import io.moorage.api.reclaim.Eviction;
 import io.moorage.batch.BatchSchedulerFactory;
 import io.moorage.cron.CronSchedulerFactory;
 import io.moorage.service.ServiceSchedulerFactory;
@@ -113,6 +116,48 @@ class RevocableWorldsTest {
         assertThat(spare.path("live").asInt()).isEqualTo(1);
         assertThat(spare.path("evictions").asInt()).isEqualTo(2);
         assertThat(spare.path("lastFailures")).isEmpty();
+    }
+
+    @Test
+    void shouldRestartEveryKindOnReclaimedResourcesIfNoRegularOnesEverComeFree() {
+        // given
+        var cluster = boot(1);
+        cluster.agents().forEach(agent -> new SimReclaim(cluster.world(), agent).start().steady());
+        double cpus = cluster.master().released().orElseThrow().agents().stream()
+                .findFirst()
+                .orElseThrow()
+                .info()
+                .resources()
+                .units(Resources.CPUS);
+        post(cluster, SERVICE, "/v2/apps", "'id':'/web','cmd':'run','cpus':%s,'instances':2".formatted(cpus));
+        cluster.run(Duration.ofSeconds(10));
+        var task = "'command':'run','cpus':0.5,'mem':32,'revocable':true";
+        post(cluster, BatchWatch.BATCH, JOBS, "'id':'array','array':1," + task);
+        post(cluster, BatchWatch.BATCH, JOBS, "'id':'gang','array':2,'gang':true," + task);
+        post(cluster, CronWatch.CRON, "/v1/scheduler/iso8601", "'name':'once','schedule':'R1//PT1H'," + task);
+
+        for (int waitSeconds : new int[] {0, 0, 0, 10, 20}) {
+            // when
+            cluster.run(Duration.ofSeconds(waitSeconds + 20));
+
+            // then
+            assertThat(evictAll(cluster)).as("after a wait of %d s", waitSeconds).isEqualTo(4);
+        }
+        cluster.run(Duration.ofSeconds(5));
+        assertThat(get(cluster, BatchWatch.BATCH, JOBS + "/gang").path("evictions").asInt()).isEqualTo(5);
+    }
+
+    private static int evictAll(SimCluster cluster) {
+        int evicted = 0;
+        for (var agent : cluster.agents()) {
+            for (var config : agent.runningTasks()) {
+                if (config.task().resources().anyRevocable()) {
+                    agent.handle(new AgentInput.Evict(new Eviction(config.containerId(), "A test.", true)));
+                    evicted++;
+                }
+            }
+        }
+        return evicted;
     }
 
     /** The service leaves few free CPUs, so most revocable tasks need reclaimed ones. */
