@@ -110,4 +110,17 @@ class NodePoolVerbsTest {
                         .asText())
                 .isEqualTo("burst-1");
     }
+
+    @Test
+    void shouldDescribeOnlyTheLaterOfTwoReadingsOfAPool() {
+        master.answer("GET /moorage/v1/workloads/pool/burst", 200, """
+                {"kind":"pool","id":"burst","role":"*","state":"READY","message":"Machines: 1 starting."}""");
+        master.answer("GET /moorage/v1/explain/workloads/pool/burst", 200, """
+                {"causes":[{"type":"status","message":"Machines: 1 busy.","fix":""}]}""");
+        master.answer("GET /moorage/v1/pools/machines", 200, "{\"machines\":[]}");
+
+        assertThat(terminal.run("describe", "pool:burst").output())
+                .contains("1 busy")
+                .doesNotContain("1 starting");
+    }
 }

@@ -48,6 +48,19 @@ final class MachineInvariant {
         limits.put(pool, current);
     }
 
+    /** Notes that the operator lowers a pool's limits, which gives up machines that have not joined. */
+    void restricting(String pool) {
+        requested.forEach((id, request) -> {
+            boolean joined = cloud.find(id)
+                    .flatMap(machine -> machine.agent)
+                    .flatMap(SimAgent::agentId)
+                    .isPresent();
+            if (request.pool().equals(pool) && !joined) {
+                expendable.add(id);
+            }
+        });
+    }
+
     /** Notes that the operator removes a pool, which drains its busy machines too. */
     void removing(String pool) {
         removedPools.add(pool);
@@ -146,6 +159,7 @@ final class MachineInvariant {
     private void requireIdle(Instance machine, String action) {
         var tasks = machine.agent.stream()
                 .flatMap(agent -> agent.runningTasks().stream())
+                .filter(config -> !config.task().resources().anyRevocable())
                 .map(config -> config.task().taskId().value())
                 .toList();
         boolean excused =

@@ -91,9 +91,13 @@ final class SimCloud {
     }
 
     void interrupt(Instance instance) {
+        interrupt(instance, world.between(Duration.ofSeconds(5), NOTICE_MAX));
+    }
+
+    void interrupt(Instance instance, Duration notice) {
         world.trace("cloud: gives notice for %s", instance.id());
         instance.interrupted = true;
-        world.after(world.between(Duration.ofSeconds(5), NOTICE_MAX), () -> terminate(instance));
+        world.after(notice, () -> terminate(instance));
     }
 
     void terminate(Instance instance) {

@@ -76,9 +76,13 @@ final class PoolWorld {
     }
 
     PoolWorld(long seed, int masters) {
-        this(new SimCluster(seed, 0, masters, ID));
+        this(new SimCluster(seed, 0, masters, ID), Resources.of(0.5, 256, 256));
+    }
+
+    /** Boots the cluster with the batch framework and an owned agent of this size. */
+    PoolWorld(SimCluster unbooted, Resources resources) {
+        this(unbooted);
         cluster.host(BatchWatch.BATCH, new BatchSchedulerFactory());
-        var resources = Resources.of(0.5, 256, 256);
         cluster.addAgent(
                 new AgentInfo(
                         "owned",
@@ -108,6 +112,7 @@ final class PoolWorld {
 
     /** Lowers a pool's limits. Machines that were already requested may still start. */
     void restrict(Pool pool) {
+        provider.invariant().restricting(pool.id());
         Http.require(cluster, POOLS, "POST", PATH, pool.json(), 200);
         world.after(JOIN_TIMEOUT.multipliedBy(2), () -> provider.invariant().limit(pool.id(), pool.limits()));
     }

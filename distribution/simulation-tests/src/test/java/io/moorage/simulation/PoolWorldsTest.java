@@ -4,11 +4,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.moorage.api.ClusterLineage;
+import io.moorage.api.PluginId;
+import io.moorage.api.Resources;
 import io.moorage.engine.command.Command;
 import io.moorage.engine.state.RestoreHold;
 import io.moorage.engine.turn.BackupCommands;
+import io.moorage.service.ServiceSchedulerFactory;
 import io.moorage.simulation.PoolWorld.Pool;
 import java.time.Duration;
+import java.util.List;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -20,6 +24,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("simulation")
 class PoolWorldsTest {
     private static final int TASKS = 24;
+    private static final PluginId SERVICE = new PluginId("service");
 
     static LongStream seeds() {
         var one = Long.getLong("moorage.simulation.seed");
@@ -120,6 +125,98 @@ class PoolWorldsTest {
         var costs = Http.require(pools.cluster, PoolWorld.POOLS, "GET", path, "", 200);
         assertThat(CronWatch.json(costs.body().toUtf8()).at("/rows/0/cost").asDouble())
                 .isBetween(0.39, 0.4);
+    }
+
+    @ParameterizedTest
+    @MethodSource("seeds")
+    void shouldConvergeToALoweredMaximumWithoutKillingATask(long seed) {
+        var pools = new PoolWorld(seed, 1);
+        pools.define(new Pool("plain", false, 0, 3, 9, 300));
+        submit(pools, "'id':'job','command':'exit 0 20','array':500,'cpus':1");
+        pools.cluster.run(Duration.ofSeconds(90));
+        assertThat(machines(pools)).hasSize(3);
+
+        pools.restrict(new Pool("plain", false, 0, 1, 9, 300));
+        pools.cluster.master().depose();
+        pools.cluster.run(Duration.ofSeconds(60));
+
+        assertThat(machines(pools)).hasSize(1);
+        assertThat(pools.provider.cloud().all()).hasSize(4); // With the foreign machine.
+    }
+
+    @ParameterizedTest
+    @MethodSource("seeds")
+    void shouldReturnAMachineThatRunsOnlyRevocableTasks(long seed) {
+        var pools = new PoolWorld(seed, 1);
+        pools.define(new Pool("plain", false, 0, 1, 9, 60));
+        submit(pools, "'id':'job','command':'exit 0 20','cpus':1");
+        submit(pools, "'id':'spare','command':'exit 0 5','array':500,'cpus':1,'revocable':true");
+
+        pools.cluster.runUntil("a revocable task runs", Duration.ofMinutes(3), () -> machines(pools).stream()
+                .flatMap(machine -> machine.agent.stream())
+                .flatMap(agent -> agent.runningTasks().stream())
+                .anyMatch(task -> task.task().resources().anyRevocable()));
+        pools.cluster.run(Duration.ofSeconds(100));
+
+        assertThat(machines(pools)).isEmpty();
+    }
+
+    @ParameterizedTest
+    @MethodSource("seeds")
+    void shouldRentOneMachineForATaskThatNoMachineCanTake(long seed) {
+        var pools = withService(seed, "'requirePorts':true,'portDefinitions':[{'port':31501}]");
+
+        pools.cluster.run(Duration.ofMinutes(15));
+
+        assertThat(pools.provider.cloud().all()).hasSize(2); // With the foreign machine.
+        assertThat(machines(pools)).isEmpty();
+    }
+
+    @ParameterizedTest
+    @MethodSource("seeds")
+    void shouldKeepEveryInstanceThroughAnInterruptionAndADrain(long seed) {
+        var pools = withService(seed, "'instances':2,'portDefinitions':[]");
+        var cluster = pools.cluster;
+        cluster.run(Duration.ofSeconds(90));
+        var first = machines(pools).getFirst();
+        assertThat(first.agent.orElseThrow().runningTasks()).hasSize(2);
+
+        pools.provider.cloud().interrupt(first, Duration.ofMinutes(2));
+        awaitMove(pools, first);
+        cluster.run(Duration.ofSeconds(10));
+        var second = machines(pools).getFirst();
+        cluster.agentOperator()
+                .orElseThrow()
+                .move(second.agent.flatMap(SimAgent::agentId).orElseThrow(), Duration.ofMinutes(5));
+        awaitMove(pools, second);
+    }
+
+    private static void awaitMove(PoolWorld pools, SimCloud.Instance from) {
+        pools.cluster.runUntil("the instances have moved", Duration.ofSeconds(90), () -> {
+            assertThat(pools.cluster.running("web")).isGreaterThanOrEqualTo(2);
+            return from.agent.orElseThrow().runningTasks().isEmpty();
+        });
+    }
+
+    /** Returns a pool of interruptible machines, and an app that the owned agent is too small for. */
+    private static PoolWorld withService(long seed, String fields) {
+        var cluster = new SimCluster(seed, 0, 1, PoolWorld.ID)
+                .host(SERVICE, new ServiceSchedulerFactory())
+                .withAgentOperator();
+        var pools = new PoolWorld(cluster, Resources.of(0.1, 256, 256));
+        pools.define(new Pool("plain", true, 0, 4, 9, 60));
+        var app = "{'id':'web','cmd':'run','cpus':0.5,'mem':64,'interruptible':true,%s}".formatted(fields);
+        Http.require(cluster, SERVICE, "POST", "/v2/apps", app, 201);
+        return pools;
+    }
+
+    private static void submit(PoolWorld pools, String fields) {
+        var job = "{%s,'mem':64}".formatted(fields);
+        Http.require(pools.cluster, BatchWatch.BATCH, "POST", "/moorage/v1/batch", job, 201);
+    }
+
+    private static List<SimCloud.Instance> machines(PoolWorld pools) {
+        return pools.provider.invariant().of("plain");
     }
 
     private static void runWithFaults(PoolWorld pools) {

@@ -72,7 +72,17 @@ final class PoolReport {
                 .or(() -> fleet.unlisted(pool)
                         .map(rental ->
                                 "The provider does not list '%s', whose agent is active, and so cannot terminate it. Check the pool's account and the machine's tags."
-                                        .formatted(rental.id())));
+                                        .formatted(rental.id())))
+                .or(this::surplus);
+    }
+
+    private Optional<String> surplus() {
+        return machines.stream()
+                .filter(rental -> pool.active() && rental.surplus() && rental.phase() == Rental.Phase.JOINED)
+                .findFirst()
+                .map(rental -> size()
+                        + " The pool exceeds its maximum or budget. Surplus machines get no new tasks, and are returned when no task or data keeps them."
+                        + " To return one now, run 'moor drain AGENT --mark-gone'.");
     }
 
     private String message() {

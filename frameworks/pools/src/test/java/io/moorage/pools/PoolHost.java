@@ -20,6 +20,7 @@ import io.moorage.api.scheduler.Response;
 import io.moorage.api.scheduler.SchedulerCall;
 import io.moorage.testkit.SchedulerHost;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -45,6 +46,9 @@ final class PoolHost {
     boolean complete = true;
     boolean gang;
     int waiting;
+    String reason = "";
+    double cpus = 1;
+    Instant since = host.now();
 
     PoolHost() {
         host.capacity()
@@ -54,7 +58,7 @@ final class PoolHost {
 
     private List<Shortage> shortages(List<MachineTemplate> templates) {
         var tasks = new Shortage.Tasks(
-                Resources.of(1, 128, 0),
+                Resources.of(cpus, 128, 0),
                 waiting,
                 1000,
                 templates.stream().map(MachineTemplate::id).toList());
@@ -62,7 +66,7 @@ final class PoolHost {
         return waiting == 0
                 ? List.of()
                 : List.of(new Shortage(
-                        new FrameworkId("f"), "job", Role.DEFAULT, host.now(), Optional.empty(), gang, options));
+                        new FrameworkId("f"), "job", Role.DEFAULT, since, Optional.empty(), gang, options));
     }
 
     Response submit(String id, String types, String fields) {
@@ -150,7 +154,7 @@ final class PoolHost {
     }
 
     private Machine machine(String id) {
-        return new Machine(id, "i-" + id, cloud.get(id));
+        return new Machine(id, "i-" + id, cloud.get(id), reason);
     }
 
     List<Retirement> retirements() {
@@ -158,6 +162,21 @@ final class PoolHost {
                 .map(SchedulerCall.RetireAgent::retirement)
                 .distinct()
                 .toList();
+    }
+
+    /** Returns and clears the last retirement of each machine. */
+    Map<String, Retirement> retirementsByMachine() {
+        var last = new LinkedHashMap<String, Retirement>();
+        host.capacity().takeRetirements().forEach(call -> last.put(call.agentId().value(), call.retirement()));
+        return last;
+    }
+
+    List<String> createdTypes() {
+        return creates.stream().map(create -> create.type().name()).toList();
+    }
+
+    String note() {
+        return host.capacity().notes().getFirst().message();
     }
 
     String field(String name) {

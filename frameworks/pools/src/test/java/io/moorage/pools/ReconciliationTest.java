@@ -86,6 +86,17 @@ final class ReconciliationTest {
     }
 
     @Test
+    void shouldShowWhyTheProviderEndedANewMachine() {
+        pools.waiting = 1;
+        pools.start("'max': 1");
+        pools.reason = "Volume limit exceeded";
+        pools.cloud.put(pools.creates.getFirst().machineId(), Machine.State.TERMINATED);
+        pools.run(10);
+        assertThat(pools.field("message"))
+                .endsWith("ended before it joined. The provider reports: Volume limit exceeded");
+    }
+
+    @Test
     void shouldApplyAShorterJoinTimeoutToAMachineThatIsStarting() {
         pools.waiting = 1;
         pools.start("'max': 1, 'joinTimeoutSeconds': 600");

@@ -1,6 +1,7 @@
 package io.moorage.api.machine;
 
 import io.moorage.api.Experimental;
+import io.moorage.api.format.Compatible;
 import java.util.Objects;
 import java.util.regex.Pattern;
 
@@ -9,16 +10,27 @@ import java.util.regex.Pattern;
  *
  * @param id the ID that the cluster chose and never reuses: up to 63 lower-case letters, digits and inner hyphens
  * @param providerId the provider's own name for the machine, which is only shown; empty if it is not known yet
+ * @param reason why the provider has ended or stopped the machine, which is shown to operators; empty if unknown. Since 0.4.
  * @since 0.3
  */
 @Experimental(since = "0.3")
-public record Machine(String id, String providerId, State state) {
+public record Machine(
+        String id,
+        String providerId,
+        State state,
+        @Compatible("Only shown to operators.") String reason) {
     private static final Pattern ID = Pattern.compile("[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?");
 
     public Machine {
         requireId(id);
         Objects.requireNonNull(providerId);
         Objects.requireNonNull(state);
+        reason = reason == null ? "" : reason;
+    }
+
+    /** Creates a machine without a reason. */
+    public Machine(String id, String providerId, State state) {
+        this(id, providerId, state, "");
     }
 
     /** The state of the machine, whether or not its agent has joined. */

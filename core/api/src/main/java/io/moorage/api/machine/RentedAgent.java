@@ -11,10 +11,10 @@ import java.util.Optional;
 /**
  * An agent that has the attribute {@link MachineAttributes#MACHINE}.
  *
- * @param idleSince present if nothing runs there but tasks with {@link io.moorage.api.DrainConfig#LAST_LABEL}. It is never earlier than the
- *     agent's registration with this leader
+ * @param idleSince present if nothing runs there but revocable tasks and those with {@link io.moorage.api.DrainConfig#LAST_LABEL}. It is
+ *     never earlier than the agent's registration with this leader
  * @param keptBy why the machine must not be returned although it may be idle, such as "volume 'db' of role 'shop'"; empty if it may be
- * @param allocated the scalar resources of each role's tasks and executors, without revocable ones
+ * @param allocated the scalar resources of each role's tasks and executors, without those that use any revocable resource
  * @since 0.3
  */
 @Experimental(since = "0.3")
@@ -37,7 +37,7 @@ public record RentedAgent(
         ACTIVE,
         /** The master has no connection to the agent. It may have marked it unreachable. */
         DISCONNECTED,
-        /** An operator has deactivated or drained the agent, or taken it down for maintenance. */
+        /** An operator has deactivated or drained the agent, or taken it down for maintenance; or see {@link Retirement#WHEN_IDLE}. */
         DEACTIVATED,
         /** The agent will be marked gone when its tasks have ended. */
         RETIRING

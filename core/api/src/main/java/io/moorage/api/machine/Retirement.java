@@ -1,9 +1,10 @@
 package io.moorage.api.machine;
 
 import io.moorage.api.Experimental;
+import io.moorage.api.format.Compatible;
 
 /**
- * How a rented agent leaves the cluster. In each case it ends up marked gone.
+ * How a rented agent leaves the cluster. Unless that is cancelled, it ends up marked gone.
  *
  * @since 0.3
  */
@@ -14,5 +15,19 @@ public enum Retirement {
     /** Drains the agent, whatever runs there. */
     DRAIN,
     /** Marks the agent gone at once. Use it only if the machine no longer exists. */
-    GONE
+    GONE,
+    /**
+     * Deactivates the agent, and otherwise acts as {@link #IF_IDLE}. Repeat it after each survey, until the agent is retiring.
+     *
+     * @since 0.4
+     */
+    @Compatible("Only sent by plugins that are built for it.")
+    WHEN_IDLE,
+    /**
+     * Undoes {@link #WHEN_IDLE} by reactivating the agent, unless a drain has started.
+     *
+     * @since 0.4
+     */
+    @Compatible("Only sent by plugins that are built for it.")
+    CANCEL
 }

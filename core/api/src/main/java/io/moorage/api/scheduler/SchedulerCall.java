@@ -279,12 +279,26 @@ public sealed interface SchedulerCall {
      * Takes a rented agent out of the cluster. It is ignored for any other agent, and repeating it is safe. The next survey shows the result.
      *
      * @param maxGracePeriod limits the kill grace period of each task
+     * @param timeToMove how long plugins may move their tasks before the kills begin; since 0.4
      * @since 0.3
      */
     @TypeName("RetireAgent")
     @Compatible("Only sent by plugins that are built for this call.")
-    record RetireAgent(AgentId agentId, Retirement retirement, Optional<Duration> maxGracePeriod)
-            implements SchedulerCall {}
+    record RetireAgent(
+            AgentId agentId,
+            Retirement retirement,
+            Optional<Duration> maxGracePeriod,
+            @Compatible("An older master kills at once.") Optional<Duration> timeToMove)
+            implements SchedulerCall {
+        public RetireAgent {
+            timeToMove = timeToMove == null ? Optional.empty() : timeToMove;
+        }
+
+        /** Creates a retirement whose kills begin at once. */
+        public RetireAgent(AgentId agentId, Retirement retirement, Optional<Duration> maxGracePeriod) {
+            this(agentId, retirement, maxGracePeriod, Optional.empty());
+        }
+    }
 
     /**
      * Replaces this framework's notes on shortages. The master forgets them when the subscription ends.

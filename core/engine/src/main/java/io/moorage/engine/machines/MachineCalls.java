@@ -8,10 +8,12 @@ import io.moorage.api.machine.RentedAgent;
 import io.moorage.api.machine.Retirement;
 import io.moorage.api.scheduler.SchedulerCall;
 import io.moorage.api.scheduler.SchedulerEvent;
+import io.moorage.engine.change.DurableChange;
 import io.moorage.engine.change.GoneCause;
 import io.moorage.engine.command.Outbox;
 import io.moorage.engine.command.Result;
 import io.moorage.engine.command.View;
+import io.moorage.engine.command.agents.DeactivateAgentHandler;
 import io.moorage.engine.command.agents.DrainAgentHandler;
 import io.moorage.engine.command.agents.MarkAgentGoneHandler;
 import io.moorage.engine.effect.Effect;
@@ -47,6 +49,7 @@ public final class MachineCalls {
 
     public Result.Draft supply(FrameworkId caller, SchedulerCall.ReportSupply call) {
         sharing.supply(caller, call.notes());
+        rented.supply(caller, call.notes());
         return new Result.Draft();
     }
 
@@ -63,12 +66,24 @@ public final class MachineCalls {
             return draft.effect(new Effect.Note("%s marked agent '%s' gone, because its machine no longer exists."
                     .formatted(actor, call.agentId().value())));
         }
+        var admitted = view.decided().agent(call.agentId()).orElseThrow();
+        if (call.retirement() == Retirement.CANCEL) {
+            return admitted.deactivatedAt().isPresent() && admitted.drain().isEmpty()
+                    ? draft.change(new DurableChange.AgentReactivated(admitted.id()))
+                            .effect(new Effect.Note("%s reactivated agent '%s'."
+                                    .formatted(actor, admitted.id().value())))
+                    : draft;
+        }
+        if (call.retirement() == Retirement.WHEN_IDLE && !mayBeReturned(agent.get())) {
+            rented.close(admitted.id());
+            return draft.add(DeactivateAgentHandler.deactivate(view, admitted, actor, now));
+        }
         if (call.retirement() == Retirement.IF_IDLE && !mayBeReturned(agent.get())) {
             return draft;
         }
-        var admitted = view.decided().agent(call.agentId()).orElseThrow();
+        var timeToMove = call.timeToMove().map(MachineCalls::clamped).orElse(Duration.ZERO);
         var config = new DrainConfig(call.maxGracePeriod().map(MachineCalls::clamped), true);
-        return draft.add(DrainAgentHandler.drain(view, admitted, config, Duration.ZERO, actor, now));
+        return draft.add(DrainAgentHandler.drain(view, admitted, config, timeToMove, actor, now));
     }
 
     /** A disconnected agent's tasks are unknown. */

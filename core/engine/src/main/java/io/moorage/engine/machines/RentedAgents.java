@@ -8,7 +8,9 @@ import io.moorage.api.Role;
 import io.moorage.api.machine.KeptAgent;
 import io.moorage.api.machine.MachineLabels;
 import io.moorage.api.machine.RentedAgent;
+import io.moorage.api.machine.SupplyNote;
 import io.moorage.engine.change.Change;
+import io.moorage.engine.change.DurableChange;
 import io.moorage.engine.change.LiveChange;
 import io.moorage.engine.change.RentedMachine;
 import io.moorage.engine.command.View;
@@ -17,25 +19,57 @@ import io.moorage.engine.state.ClusterState;
 import io.moorage.engine.state.DecidedFramework;
 import io.moorage.engine.state.LiveAgent;
 import io.moorage.engine.state.LiveTask;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 
-/** The leader's record of rented agents: since when each is idle, and which frameworks keep it. */
+/** The leader's record of rented agents: since when each is idle, which frameworks keep it, and which await a new one. */
 public final class RentedAgents {
     private static final int REASON_LENGTH_MAX = 200;
+
+    /** Covers a pool's survey of the replacements that a drain causes. */
+    private static final Duration DECISION_TIME = Duration.ofSeconds(10);
 
     /** When each rented agent registered or its last work left. */
     private final Map<AgentId, Instant> lastUsed = new HashMap<>();
 
     private final Map<FrameworkId, Map<AgentId, String>> kept = new HashMap<>();
 
+    /** The agents that a plugin has deactivated to retire them. */
+    private final Set<AgentId> closed = new HashSet<>();
+
+    /** The frameworks for which each plugin is starting a machine. */
+    private final Map<FrameworkId, Set<FrameworkId>> supplied = new HashMap<>();
+
     private final PendingUploads uploads = new PendingUploads();
+
+    /** Returns whether a node pool exists. */
+    public static boolean anyPool(ClusterState state) {
+        return state.decided().frameworks().values().stream()
+                .filter(framework ->
+                        framework.plugin().isPresent() && framework.tornDownAt().isEmpty())
+                .anyMatch(framework -> MachineLabels.has(framework.info(), MachineLabels.RENTS));
+    }
+
+    /** Returns whether a new machine may take the tasks that a framework moves off a draining agent. */
+    public boolean machineExpected(View view, FrameworkId frameworkId, AgentId draining, Instant now) {
+        return view.decided()
+                .agent(draining)
+                .flatMap(AdmittedAgent::drain)
+                .filter(drain -> now.isBefore(drain.since().plus(DECISION_TIME))
+                        ? anyPool(view.state())
+                        : supplied.values().stream().anyMatch(frameworks -> frameworks.contains(frameworkId)))
+                .isPresent();
+    }
 
     /** Returns the agents whose return waits for the archive. */
     public PendingUploads uploads() {
@@ -51,15 +85,27 @@ public final class RentedAgents {
             when lastUsed.containsKey(c.agentId())
                     && before.agent(c.agentId())
                             .map(agent -> agent.tasks().get(c.task()))
-                            .filter(task -> !task.auxiliary())
+                            .filter(LiveTask::keepsMachine)
                             .isPresent() -> lastUsed.put(c.agentId(), now);
-            case LiveChange.ExecutorRemoved c -> lastUsed.replace(c.agentId(), now);
+            case LiveChange.ExecutorRemoved c
+            when lastUsed.containsKey(c.agentId())
+                    && before.agent(c.agentId())
+                            .map(agent -> agent.executors().get(c.executor()))
+                            .filter(executor -> !executor.info().resources().anyRevocable())
+                            .isPresent() -> lastUsed.put(c.agentId(), now);
+            case DurableChange.AgentReactivated c -> closed.remove(c.agentId());
+            case DurableChange.AgentMarkedGone c -> closed.remove(c.agentId());
             case LiveChange.AgentRemoved c -> lastUsed.remove(c.agentId());
-            case LiveChange.FrameworkConnected c -> kept.remove(c.frameworkId());
-            case LiveChange.FrameworkDropped c -> kept.remove(c.frameworkId());
-            case LiveChange.FrameworkRemoved c -> kept.remove(c.frameworkId());
+            case LiveChange.FrameworkConnected c -> forgetReports(c.frameworkId());
+            case LiveChange.FrameworkDropped c -> forgetReports(c.frameworkId());
+            case LiveChange.FrameworkRemoved c -> forgetReports(c.frameworkId());
             default -> {}
         }
+    }
+
+    private void forgetReports(FrameworkId frameworkId) {
+        kept.remove(frameworkId);
+        supplied.remove(frameworkId);
     }
 
     /** Restarts the idle times after a step of the clock. */
@@ -74,6 +120,19 @@ public final class RentedAgents {
             reasons.putIfAbsent(agent.agentId(), reason.substring(0, Math.min(reason.length(), REASON_LENGTH_MAX)));
         }
         kept.put(frameworkId, reasons);
+    }
+
+    void supply(FrameworkId plugin, List<SupplyNote> notes) {
+        supplied.put(
+                plugin,
+                notes.stream()
+                        .filter(SupplyNote::starting)
+                        .map(SupplyNote::frameworkId)
+                        .collect(Collectors.toSet()));
+    }
+
+    void close(AgentId id) {
+        closed.add(id);
     }
 
     List<RentedAgent> all(View view) {
@@ -113,12 +172,13 @@ public final class RentedAgents {
                         live.map(RentedAgents::allocated).orElse(List.of())));
     }
 
-    private static RentedAgent.State state(AdmittedAgent agent, boolean connected) {
+    private RentedAgent.State state(AdmittedAgent agent, boolean connected) {
         if (agent.drain().filter(drain -> drain.config().markGone()).isPresent()) {
             // A drain cannot finish without the agent.
             return connected ? RentedAgent.State.RETIRING : RentedAgent.State.DISCONNECTED;
         }
-        if (agent.withheld().isPresent()) {
+        // An operator's deactivation keeps even a lost machine, but a plugin's must not.
+        if (agent.withheld().isPresent() && (connected || !closed.contains(agent.id()))) {
             return RentedAgent.State.DEACTIVATED;
         }
         return connected ? RentedAgent.State.ACTIVE : RentedAgent.State.DISCONNECTED;
@@ -127,8 +187,9 @@ public final class RentedAgents {
     /** A terminal task counts until it is acknowledged, so that its framework can first keep the agent for the task's outputs. */
     private static boolean isIdle(LiveAgent agent) {
         var tasks = agent.tasks().values();
-        return tasks.stream().allMatch(LiveTask::auxiliary)
+        return tasks.stream().noneMatch(LiveTask::keepsMachine)
                 && agent.executors().values().stream()
+                        .filter(executor -> !executor.info().resources().anyRevocable())
                         .allMatch(executor -> tasks.stream()
                                 .anyMatch(task -> task.info()
                                         .executor()
@@ -164,9 +225,9 @@ public final class RentedAgents {
 
     private static List<RentedAgent.RoleAllocation> allocated(LiveAgent agent) {
         var byRole = new TreeMap<Role, Resources>(Role.BY_TREE);
-        agent.uses()
-                .forEach(use ->
-                        byRole.merge(use.role(), use.resources().nonRevocable().scalars(), Resources::plus));
+        agent.uses().stream()
+                .filter(use -> !use.resources().anyRevocable())
+                .forEach(use -> byRole.merge(use.role(), use.resources().scalars(), Resources::plus));
         return byRole.entrySet().stream()
                 .filter(entry -> !entry.getValue().isEmpty())
                 .map(entry -> new RentedAgent.RoleAllocation(entry.getKey(), entry.getValue()))

@@ -22,7 +22,7 @@ public record AgentPreference(Tier tier, double fullness) implements Comparable<
             return OWNED;
         }
         boolean idle =
-                agent.tasks().values().stream().allMatch(task -> task.latest().terminal() || task.auxiliary());
+                agent.tasks().values().stream().allMatch(task -> task.latest().terminal() || !task.keepsMachine());
         var total = agent.info().resources().scalars();
         var used = agent.used().scalars();
         double fullness = total.byName().keySet().stream()

@@ -29,4 +29,9 @@ public record LiveTask(
     public boolean auxiliary() {
         return "true".equals(info.labels().get(DrainConfig.LAST_LABEL));
     }
+
+    /** Returns whether the task is a reason to pay for a machine. No machine is rented for the others either. */
+    public boolean keepsMachine() {
+        return !auxiliary() && !info.resources().anyRevocable();
+    }
 }

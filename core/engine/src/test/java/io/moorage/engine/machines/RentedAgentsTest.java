@@ -197,4 +197,41 @@ class RentedAgentsTest {
         scene.submit(new Command.ArchiveProgress(after, Set.of()));
         assertThat(pools.isGone(agent)).isTrue();
     }
+
+    @Test
+    void shouldOfferASurplusAgentNoMoreAndReturnItOnceItIsIdle() {
+        var task = framework.runs("t", agent);
+        framework.call(new SchedulerCall.Revive(Set.of()));
+
+        pools.retire(agent, Retirement.WHEN_IDLE);
+        assertThat(framework.offers()).isEmpty();
+        assertThat(agent.heard(ToAgent.Drain.class)).isEmpty();
+        pools.retire(agent, Retirement.CANCEL);
+        assertThat(pools.agent(agent).state()).isEqualTo(RentedAgent.State.ACTIVE);
+
+        pools.retire(agent, Retirement.WHEN_IDLE);
+        end(task);
+        pools.retire(agent, Retirement.WHEN_IDLE);
+        assertThat(pools.isGone(agent)).isTrue();
+    }
+
+    @Test
+    void shouldShowThatASurplusAgentIsLost() {
+        framework.runs("t", agent);
+        pools.retire(agent, Retirement.WHEN_IDLE);
+
+        agent.closeLink();
+
+        assertThat(pools.agent(agent).state()).isEqualTo(RentedAgent.State.DISCONNECTED);
+    }
+
+    @Test
+    void shouldNotCancelADrain() {
+        framework.runs("t", agent);
+        pools.retire(agent, Retirement.DRAIN);
+
+        pools.retire(agent, Retirement.CANCEL);
+
+        assertThat(pools.agent(agent).state()).isEqualTo(RentedAgent.State.RETIRING);
+    }
 }

@@ -4,10 +4,10 @@ import io.moorage.api.AgentId;
 import io.moorage.api.DrainConfig;
 import io.moorage.api.Resources;
 import io.moorage.api.Value;
-import io.moorage.api.machine.MachineLabels;
 import io.moorage.codec.ResourceJsonWriter;
 import io.moorage.engine.command.Command;
 import io.moorage.engine.effect.Ticket;
+import io.moorage.engine.machines.RentedAgents;
 import io.moorage.engine.state.AdmittedAgent;
 import io.moorage.engine.state.ClusterState;
 import io.moorage.engine.state.LiveAgent;
@@ -67,10 +67,7 @@ final class AgentRoutes implements Feature {
         state.decided().agents().values().stream()
                 .sorted(Comparator.comparingInt(AdmittedAgent::slot))
                 .forEach(agent -> agents.add(json(state, agent, state.live().agent(agent), true)));
-        boolean renting = call.published().state().decided().frameworks().values().stream()
-                .filter(framework ->
-                        framework.plugin().isPresent() && framework.tornDownAt().isEmpty())
-                .anyMatch(framework -> MachineLabels.has(framework.info(), MachineLabels.RENTS));
+        boolean renting = RentedAgents.anyPool(call.published().state());
         Answers.json(call.context(), 200, new JsonObject().put("agents", agents).put("renting", renting));
     }
 

@@ -8,6 +8,7 @@ import io.moorage.api.demand.Demand;
 import io.moorage.api.machine.SupplyNote;
 import io.moorage.engine.EngineConfig;
 import io.moorage.engine.explain.Amounts;
+import io.moorage.engine.machines.RentedAgents;
 import io.moorage.engine.preemption.RolePriorities;
 import io.moorage.engine.sharing.FairShares;
 import io.moorage.engine.sharing.status.DemandKey;
@@ -153,6 +154,10 @@ public final class Remedies {
 
     /** Returns whether a machine is starting for the work, or why none will, if a node pool has reported that. */
     Optional<SupplyNote> supply(Reported work) {
+        if (work.demand().revocable() && RentedAgents.anyPool(state)) {
+            return Optional.of(new SupplyNote(
+                    work.frameworkId(), work.demand().id(), false, "Node pools rent no machine for revocable work."));
+        }
         return Optional.ofNullable(status.supply().get(work.key()));
     }
 

@@ -107,8 +107,11 @@ public final class NodeProviders implements AutoCloseable {
             return new IoEvent.ProviderResponded(
                     call.id(),
                     machines.stream()
-                            .map(machine ->
-                                    new Machine(machine.id(), filter.apply(machine.providerId()), machine.state()))
+                            .map(machine -> new Machine(
+                                    machine.id(),
+                                    filter.apply(machine.providerId()),
+                                    machine.state(),
+                                    filter.apply(machine.reason())))
                             .toList());
         } catch (ProviderException e) {
             return new IoEvent.ProviderFailed(call.id(), e.kind(), filter.apply(String.valueOf(e.getMessage())));

@@ -5,10 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.moorage.api.Resources;
 import io.moorage.api.Role;
+import io.moorage.api.demand.Demand;
+import io.moorage.api.demand.Shape;
+import io.moorage.api.machine.MachineLabels;
 import io.moorage.api.machine.SupplyNote;
 import io.moorage.api.scheduler.SchedulerCall;
 import io.moorage.engine.EngineConfig;
 import io.moorage.engine.explain.Question;
+import io.moorage.engine.scene.FakeFramework;
 import io.moorage.engine.scene.Pool;
 import io.moorage.engine.scene.Team;
 import io.moorage.engine.state.Sight;
@@ -172,6 +176,20 @@ class RemediesTest {
         assertThat(describe("new", TENANT).message()).isEqualTo("A machine is starting.");
         assertThat(describe("new", TENANT).fix()).isEmpty();
         assertThat(causes("new")).containsExactly("A machine is starting.");
+    }
+
+    @Test
+    void shouldSayThatPoolsDoNotRentForRevocableWork() {
+        var shape = Shape.of(Resources.of(1, 32, 0).asRevocable(), 1);
+        var demand = Demand.of("spare", new Role("web"), shape, pool.scene().now());
+        pool.team("web").framework().call(new SchedulerCall.ReportDemand(List.of(demand), List.of(), true));
+        assertThat(causes("spare")).isEmpty();
+
+        new FakeFramework(pool.scene(), "pools")
+                .labelled(MachineLabels.RENTS, "true")
+                .subscribe();
+
+        assertThat(causes("spare")).containsExactly("Node pools rent no machine for revocable work.");
     }
 
     private void supply(boolean starting, String message) {

@@ -134,8 +134,9 @@ class NodeProvidersTest {
                 .contains("IllegalStateException")
                 .doesNotContain("line");
 
-        listing = () -> List.of(new Machine("a", "second line", Machine.State.RUNNING));
-        assertThat(call(new ProviderCall.ListMachines()).toString()).contains("providerId=[hidden]");
+        listing = () -> List.of(new Machine("a", "second line", Machine.State.RUNNING, "second line"));
+        assertThat(call(new ProviderCall.ListMachines()).toString())
+                .contains("providerId=[hidden]", "reason=[hidden]");
     }
 
     @Test

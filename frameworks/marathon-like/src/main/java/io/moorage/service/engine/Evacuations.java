@@ -32,6 +32,8 @@ final class Evacuations {
     private final ServiceState state;
     private final LeavingAgents maintenance = new LeavingAgents();
     private final Map<AgentId, Instant> drains = new HashMap<>();
+    /** Until when the instances of each draining agent wait for a new machine. */
+    private final Map<AgentId, Instant> awaitMachineUntil = new HashMap<>();
     /** Whether each agent that the master asked about was being left when its apps were last planned. */
     private final Map<AgentId, Boolean> planned = new HashMap<>();
 
@@ -66,6 +68,7 @@ final class Evacuations {
         for (var offer : offers) {
             if (offer.drainDeadline().isPresent()) {
                 drains.put(offer.agentId(), offer.drainDeadline().get());
+                offer.awaitMachineUntil().ifPresent(until -> awaitMachineUntil.put(offer.agentId(), until));
                 // Declining lets the agent proceed, and limit the grace periods of the kills.
                 boolean done = state.tracker().on(offer.agentId()).stream()
                         .allMatch(one -> one.serving().killed() || stays(one));
@@ -90,6 +93,7 @@ final class Evacuations {
     void review(Instant now) {
         planned.keySet().retainAll(state.tracker().agents());
         drains.keySet().retainAll(planned.keySet());
+        awaitMachineUntil.keySet().retainAll(drains.keySet());
         planned.entrySet().stream()
                 .filter(agent -> agent.getValue() != leaving(agent.getKey(), now))
                 .map(Map.Entry::getKey)
@@ -122,8 +126,10 @@ final class Evacuations {
         var latest = drains.getOrDefault(instance.agentId(), Instant.MAX)
                 .minus(WITHDRAWAL)
                 .minusSeconds(instance.serving().shutdownDelaySeconds());
+        var earliest = awaitMachineUntil.getOrDefault(instance.agentId(), Instant.MIN);
         return unplacedSince
                 .map(since -> since.plus(PLACEMENT_WAIT))
+                .map(at -> at.isAfter(earliest) ? at : earliest)
                 .filter(latest::isAfter)
                 .orElse(latest);
     }

@@ -4,6 +4,8 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.moorage.api.Blob;
 import io.moorage.api.machine.ProviderCall;
 import io.moorage.api.machine.RentedAgent;
+import io.moorage.api.machine.Retirement;
+import io.moorage.api.scheduler.SchedulerCall;
 import io.moorage.pools.cost.CostLedger;
 import io.moorage.pools.model.PoolSpec;
 import io.moorage.workload.Turn;
@@ -113,6 +115,7 @@ public final class Fleet {
                 .isPresent();
         put(new Pool(spec, definition, Pool.Phase.ACTIVE, reached, old.flatMap(Pool::boot)));
         poolWatches.remove(spec.id());
+        old.ifPresent(pool -> rentals(pool).forEach(rental -> watch(rental).unserved.clear()));
         // A repeated create call must equal the first one.
         old.ifPresent(pool -> rentals(pool).stream()
                 .filter(rental -> rental.phase() == Rental.Phase.REQUESTED
@@ -171,6 +174,11 @@ public final class Fleet {
         rentals.remove(rental.id());
         machineWatches.remove(rental.id());
         rentalEnded = true;
+    }
+
+    /** Sends the retirement if the machine has an agent. */
+    void retire(Turn turn, Rental rental, Retirement how) {
+        agent(rental).ifPresent(agent -> turn.call(new SchedulerCall.RetireAgent(agent.id(), how, Optional.empty())));
     }
 
     MachineWatch watch(Rental rental) {

@@ -4,6 +4,7 @@ import io.moorage.api.machine.Machine;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 
 /** A provider's list of one pool's machines, by ID. It says nothing about events after {@code requestedAt}. */
@@ -28,6 +29,15 @@ record Listing(Instant requestedAt, Map<String, Machine> machines) {
 
     boolean showsAlive(String id) {
         return machines.containsKey(id) && !shows(id, Machine.State.TERMINATED);
+    }
+
+    /** Returns a sentence with the provider's reason for ending the machine, if it gave one. */
+    Optional<String> reason(String id) {
+        return Optional.ofNullable(machines.get(id)).flatMap(Listing::reason);
+    }
+
+    static Optional<String> reason(Machine machine) {
+        return Optional.of(machine.reason()).filter(text -> !text.isBlank()).map(" The provider reports: "::concat);
     }
 
     boolean notBefore(Instant time) {

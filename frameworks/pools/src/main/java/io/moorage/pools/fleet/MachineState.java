@@ -17,15 +17,15 @@ public enum MachineState {
         return switch (rental.phase()) {
             case REQUESTED, STARTING, FOUND -> STARTING;
             case TERMINATING, DELETED -> TERMINATING;
-            case JOINED -> agent.map(MachineState::of).orElse(DISCONNECTED);
+            case JOINED -> agent.map(known -> of(known, rental.surplus())).orElse(DISCONNECTED);
         };
     }
 
-    private static MachineState of(RentedAgent agent) {
+    private static MachineState of(RentedAgent agent, boolean surplus) {
         return switch (agent.state()) {
-            case ACTIVE -> agent.idleSince().isPresent() ? IDLE : BUSY;
+            case ACTIVE -> surplus ? DRAINING : agent.idleSince().isPresent() ? IDLE : BUSY;
             case DISCONNECTED -> DISCONNECTED;
-            case DEACTIVATED -> DEACTIVATED;
+            case DEACTIVATED -> surplus ? DRAINING : DEACTIVATED;
             case RETIRING -> DRAINING;
         };
     }

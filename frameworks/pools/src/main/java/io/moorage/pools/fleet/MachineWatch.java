@@ -4,6 +4,8 @@ import io.moorage.api.machine.RentedAgent;
 import io.moorage.pools.growth.DemandKey;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
@@ -31,6 +33,9 @@ final class MachineWatch {
     /** The demands for which the machine was rented, until it is used or returned. */
     Set<DemandKey> demands = Set.of();
 
+    /** Those of the demands that the machine has not helped yet, as they were before it joined. */
+    final Map<DemandKey, Backlog> unserved = new HashMap<>();
+
     void observe(Optional<RentedAgent> current, Instant now) {
         if (!current.map(RentedAgent::state).equals(agent.map(RentedAgent::state))) {
             stateSince = now;
@@ -51,6 +56,15 @@ final class MachineWatch {
 
     boolean hasBeen(RentedAgent.State state, Duration duration, Instant now) {
         return is(state) && !now.isBefore(stateSince.plus(duration));
+    }
+
+    /** Returns whether the machine has been idle for this long, nothing keeps it, and schedulers have had time to use it. */
+    boolean returnable(Duration idle, Instant now) {
+        return !kept()
+                && (used || hasBeen(RentedAgent.State.ACTIVE, Scaler.LAUNCH_TIME, now))
+                && agent.flatMap(RentedAgent::idleSince)
+                        .filter(since -> !now.isBefore(since.plus(idle)))
+                        .isPresent();
     }
 
     boolean kept() {

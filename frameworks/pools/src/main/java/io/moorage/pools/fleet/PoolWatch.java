@@ -14,6 +14,7 @@ public final class PoolWatch {
 
     final ProviderHealth health = new ProviderHealth();
     final Overhead overhead = new Overhead();
+    final Misfits misfits = new Misfits();
     Listing listing = Listing.NONE;
     boolean checked;
     Optional<Instant> firstCallAt = Optional.empty();

@@ -135,7 +135,8 @@ final class ProviderCalls {
                                 .failed(
                                         ProviderHealth.Step.JOIN,
                                         rental.type().orElse(""),
-                                        "'%s' ended at once.".formatted(rental.id()),
+                                        "'%s' ended at once.%s"
+                                                .formatted(rental.id(), Listing.reason(machine).orElse("")),
                                         now));
             }
         }
@@ -157,6 +158,11 @@ final class ProviderCalls {
                 if (failure.kind() == ProviderException.Kind.NO_CAPACITY) {
                     health.failed(ProviderHealth.Step.CAPACITY, create.type().name(), failure.message(), now);
                 } else {
+                    // The rejection may concern only this type's settings.
+                    if (failure.kind() == ProviderException.Kind.REJECTED
+                            && !health.delays(ProviderHealth.Step.CREATE, "", now)) {
+                        health.setBack(create.type().name(), now);
+                    }
                     health.failed(ProviderHealth.Step.CREATE, failure.message(), now);
                 }
                 fleet.rental(create.machineId())

@@ -3,9 +3,11 @@ package io.moorage.pools.fleet;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 
 /** The recent failures of one pool's provider. Each operation backs off on its own, so that a working list hides no failing create. */
 public final class ProviderHealth {
@@ -16,6 +18,9 @@ public final class ProviderHealth {
 
     private final Map<Key, Failure> failures =
             new TreeMap<>(Comparator.comparing(Key::step).thenComparing(Key::type));
+
+    /** By type. Unlike a delay, a setback lasts while the other types are tried. */
+    private final Map<String, Setback> setbacks = new HashMap<>();
 
     /** What failed. The last two concern one machine type. */
     enum Step {
@@ -41,6 +46,8 @@ public final class ProviderHealth {
 
     private record Failure(int count, Instant retryAt, String message) {}
 
+    private record Setback(int count, Instant last) {}
+
     ProviderHealth() {}
 
     void failed(Step step, String message, Instant now) {
@@ -60,11 +67,39 @@ public final class ProviderHealth {
                             type.isEmpty() ? "" : " of type '%s'".formatted(type),
                             message.substring(0, Math.min(message.length(), MESSAGE_LENGTH_MAX)));
             failures.put(key, new Failure(count, now.plusSeconds(seconds), text));
+            if (step == Step.JOIN) {
+                setBack(type, now);
+            }
         }
+    }
+
+    /** Notes that a type gave no agent, so that the other types are tried first. */
+    void setBack(String type, Instant now) {
+        setbacks.merge(type, new Setback(1, now), (old, first) -> new Setback(old.count() + 1, now));
+    }
+
+    Map<String, Integer> setbacks() {
+        return setbacks.entrySet().stream()
+                .collect(Collectors.toMap(
+                        Map.Entry::getKey, each -> each.getValue().count()));
+    }
+
+    /** Returns whether a setback is too recent to forget, given how long the attempt with the next type may take. */
+    boolean setBackRecently(Duration joinTimeout, Instant now) {
+        return setbacks.values().stream()
+                .anyMatch(setback ->
+                        now.isBefore(setback.last().plus(joinTimeout).plus(MEMORY)));
+    }
+
+    void forgetSetbacks() {
+        setbacks.clear();
     }
 
     void succeeded(Step step, String type) {
         failures.remove(new Key(step, type));
+        if (step == Step.JOIN) {
+            setbacks.remove(type);
+        }
     }
 
     boolean delays(Step step, String type, Instant now) {

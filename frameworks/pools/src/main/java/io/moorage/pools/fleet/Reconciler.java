@@ -30,12 +30,15 @@ record Reconciler(Fleet fleet, ProviderCalls calls, Turn turn, Pool pool) {
     private static final Duration INTERRUPTION_GRACE = Duration.ofSeconds(60);
     private static final Duration REMOVAL_GRACE = Duration.ofMinutes(10);
 
+    /** As for {@code moor drain}. */
+    private static final Duration REMOVAL_TIME_TO_MOVE = Duration.ofMinutes(5);
+
     /** The one step that cannot wait for a complete survey. The master ignores it until a restore is confirmed. */
     void drainInterrupted(List<RentedAgent> agents) {
         for (var agent : agents) {
             if (agent.state() == RentedAgent.State.ACTIVE
                     && listing().shows(agent.machineId(), Machine.State.INTERRUPTED)) {
-                turn.call(new SchedulerCall.RetireAgent(agent.id(), Retirement.DRAIN, Optional.of(INTERRUPTION_GRACE)));
+                drain(agent, INTERRUPTION_GRACE, pool.spec().timeToMove());
             }
         }
     }
@@ -62,7 +65,9 @@ record Reconciler(Fleet fleet, ProviderCalls calls, Turn turn, Pool pool) {
             fleet.watch(rental).observe(Optional.ofNullable(byMachine.get(rental.id())), turn.now());
             advance(compareWithList(rental));
         }
-        if (!pool.active()) {
+        if (pool.active()) {
+            new Surplus(fleet, turn, pool).enforceLimits();
+        } else {
             finishRemoval();
         }
     }
@@ -119,18 +124,17 @@ record Reconciler(Fleet fleet, ProviderCalls calls, Turn turn, Pool pool) {
             health.failed(
                     ProviderHealth.Step.CAPACITY,
                     type,
-                    "'%s' was interrupted while it started.".formatted(rental.id()),
+                    "'%s' was interrupted while it started.%s"
+                            .formatted(rental.id(), listing().reason(rental.id()).orElse("")),
                     now);
             enter(rental, Rental.Phase.TERMINATING);
         } else if (ended(rental) || rental.isOverdue(pool.spec(), now)) {
             if (rental.phase() == Rental.Phase.STARTING) {
                 var cause = ended(rental) ? "ended before it joined" : "did not join within 'joinTimeoutSeconds'";
-                health.failed(
-                        ProviderHealth.Step.JOIN,
-                        type,
-                        "'%s' %s. Check that the machines run the agent and can reach the masters."
-                                .formatted(rental.id(), cause),
-                        now);
+                var hint = listing()
+                        .reason(rental.id())
+                        .orElse(" Check that the machines run the agent and can reach the masters.");
+                health.failed(ProviderHealth.Step.JOIN, type, "'%s' %s.%s".formatted(rental.id(), cause, hint), now);
             }
             enter(rental, Rental.Phase.TERMINATING);
         } else if (rental.phase() == Rental.Phase.REQUESTED) {
@@ -147,11 +151,11 @@ record Reconciler(Fleet fleet, ProviderCalls calls, Turn turn, Pool pool) {
         if (watch.agent.isEmpty() || (stuck && expendable)) {
             enter(rental, Rental.Phase.TERMINATING);
         } else if (ended(rental)) {
-            retire(rental, Retirement.GONE, Optional.empty());
+            markGone(rental);
         } else if (listing().shows(rental.id(), Machine.State.INTERRUPTED)) {
-            drain(rental, INTERRUPTION_GRACE);
+            drain(rental, INTERRUPTION_GRACE, pool.spec().timeToMove());
         } else if (!pool.active() && expendable) {
-            drain(rental, REMOVAL_GRACE);
+            drain(rental, REMOVAL_GRACE, pool.phase() == Pool.Phase.PURGED ? Duration.ZERO : REMOVAL_TIME_TO_MOVE);
         }
     }
 
@@ -164,10 +168,10 @@ record Reconciler(Fleet fleet, ProviderCalls calls, Turn turn, Pool pool) {
             calls.delete(turn, pool, rental);
         } else {
             // The agent connected late. An earlier delete call may still take effect, so the machine cannot stay.
-            drain(rental, INTERRUPTION_GRACE);
+            drain(rental, INTERRUPTION_GRACE, Duration.ZERO);
         }
         if (ended(rental)) {
-            retire(rental, Retirement.GONE, Optional.empty());
+            markGone(rental);
         }
     }
 
@@ -179,7 +183,7 @@ record Reconciler(Fleet fleet, ProviderCalls calls, Turn turn, Pool pool) {
             }
         } else if (fleet.agent(rental).isPresent()) {
             if (ended(rental)) {
-                retire(rental, Retirement.GONE, Optional.empty());
+                markGone(rental);
             } else if (fleet.watch(rental).is(RentedAgent.State.ACTIVE)) {
                 enter(rental, Rental.Phase.TERMINATING);
             }
@@ -217,15 +221,20 @@ record Reconciler(Fleet fleet, ProviderCalls calls, Turn turn, Pool pool) {
         advance(fleet.put(rental.in(phase, turn.now())));
     }
 
-    private void drain(Rental rental, Duration grace) {
+    private void drain(Rental rental, Duration grace, Duration timeToMove) {
         var watch = fleet.watch(rental);
         if (watch.is(RentedAgent.State.ACTIVE) || watch.is(RentedAgent.State.DEACTIVATED)) {
-            retire(rental, Retirement.DRAIN, Optional.of(grace));
+            drain(watch.agent.orElseThrow(), grace, timeToMove);
         }
     }
 
-    private void retire(Rental rental, Retirement how, Optional<Duration> grace) {
-        fleet.agent(rental).ifPresent(agent -> turn.call(new SchedulerCall.RetireAgent(agent.id(), how, grace)));
+    private void drain(RentedAgent agent, Duration grace, Duration timeToMove) {
+        turn.call(new SchedulerCall.RetireAgent(
+                agent.id(), Retirement.DRAIN, Optional.of(grace), Optional.of(timeToMove)));
+    }
+
+    private void markGone(Rental rental) {
+        fleet.retire(turn, rental, Retirement.GONE);
     }
 
     private Listing listing() {

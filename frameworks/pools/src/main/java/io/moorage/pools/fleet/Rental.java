@@ -16,6 +16,7 @@ import java.util.Optional;
  * @param type empty for a machine that was found at the provider and whose ID names no type
  * @param sequence orders the requests of all pools
  * @param listed whether a list of the provider has included the machine
+ * @param surplus whether the pool has deactivated the machine's agent, because the machine exceeds the maximum or the budget
  */
 public record Rental(
         String id,
@@ -29,7 +30,8 @@ public record Rental(
         Phase phase,
         Instant phaseSince,
         Optional<String> providerId,
-        boolean listed) {
+        boolean listed,
+        boolean surplus) {
     /** The progress of a rental. */
     public enum Phase {
         /** The machine may or may not exist. */
@@ -57,6 +59,7 @@ public record Rental(
                 Phase.REQUESTED,
                 now,
                 Optional.empty(),
+                false,
                 false);
     }
 
@@ -77,6 +80,7 @@ public record Rental(
                 Phase.FOUND,
                 now,
                 Optional.empty(),
+                false,
                 false);
     }
 
@@ -99,13 +103,26 @@ public record Rental(
         return !now.isBefore(joinBy) || !now.isBefore(requestedAt.plus(spec.joinTimeout()));
     }
 
+    /** Returns whether the definition no longer has the machine's type with these resources. */
+    boolean isObsolete(PoolSpec spec) {
+        return !type.flatMap(spec::type).map(PoolType::resources).equals(Optional.of(resources));
+    }
+
     Rental in(Phase next, Instant now) {
-        return new Rental(
-                id, pool, type, resources, pricePerHour, sequence, requestedAt, joinBy, next, now, providerId, listed);
+        return with(next, now, providerId, listed, surplus);
+    }
+
+    Rental asSurplus(boolean beyondLimits) {
+        return with(phase, phaseSince, providerId, listed, beyondLimits);
     }
 
     /** Returns a copy for a machine that the provider has reported. */
     Rental reported(Machine machine, boolean inList) {
+        var next = phase == Phase.REQUESTED ? Phase.STARTING : phase;
+        return with(next, phaseSince, Optional.of(machine.providerId()), listed || inList, surplus);
+    }
+
+    private Rental with(Phase next, Instant since, Optional<String> knownAs, boolean inList, boolean beyondLimits) {
         return new Rental(
                 id,
                 pool,
@@ -115,9 +132,10 @@ public record Rental(
                 sequence,
                 requestedAt,
                 joinBy,
-                phase == Phase.REQUESTED ? Phase.STARTING : phase,
-                phaseSince,
-                Optional.of(machine.providerId()),
-                listed || inList);
+                next,
+                since,
+                knownAs,
+                inList,
+                beyondLimits);
     }
 }

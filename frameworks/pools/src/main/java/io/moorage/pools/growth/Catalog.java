@@ -30,6 +30,10 @@ final class Catalog {
             this.type = type;
             this.size = size;
         }
+
+        int setbacks() {
+            return supply.setbacks().getOrDefault(type.name(), 0);
+        }
     }
 
     /** Equal tasks of one demand. */

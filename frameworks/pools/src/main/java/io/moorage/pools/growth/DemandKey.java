@@ -5,7 +5,7 @@ import io.moorage.api.machine.Shortage;
 
 /** The identity of a demand among those of all frameworks. */
 public record DemandKey(FrameworkId frameworkId, String demandId) {
-    static DemandKey of(Shortage shortage) {
+    public static DemandKey of(Shortage shortage) {
         return new DemandKey(shortage.frameworkId(), shortage.demandId());
     }
 }

@@ -22,6 +22,7 @@ public final class Growth {
     private final Set<DemandKey> paused;
     private final Instant now;
     private final Set<String> gangRegions = new TreeSet<>();
+    private final Set<String> limitedPools = new TreeSet<>();
     private Packing packing;
 
     private record Need(Shortage shortage, List<List<Catalog.Item>> options) {}
@@ -62,7 +63,7 @@ public final class Growth {
                 .planned()
                 .map(bin -> new Plan.Order(bin.entry.supply.spec(), bin.entry.type, Set.copyOf(bin.demands)))
                 .toList();
-        return new Plan(orders, notes, growth.gangRegions);
+        return new Plan(orders, notes, growth.gangRegions, growth.limitedPools);
     }
 
     private List<SupplyNote> serve(List<Shortage> shortages) {
@@ -125,8 +126,9 @@ public final class Growth {
         }
         var best = attempts.stream()
                 .filter(Attempt::complete)
-                .min(Comparator.<Attempt>comparingDouble(
-                                attempt -> attempt.packing().plannedCost())
+                .min(Comparator.<Attempt>comparingInt(
+                                attempt -> attempt.packing().plannedSetbacks())
+                        .thenComparingDouble(attempt -> attempt.packing().plannedCost())
                         .thenComparingLong(
                                 attempt -> attempt.packing().planned().count()));
         if (best.isEmpty()) {
@@ -164,7 +166,12 @@ public final class Growth {
                         own,
                         goal);
                 if (type.isEmpty()) {
-                    item.entries.forEach(entry -> obstacle.apply(entry).ifPresent(obstacles::add));
+                    item.entries.forEach(entry -> obstacle.apply(entry).ifPresent(found -> {
+                        obstacles.add(found);
+                        if (found == Obstacle.MAXIMUM || found == Obstacle.BUDGET) {
+                            limitedPools.add(entry.supply.spec().id());
+                        }
+                    }));
                     if (item.entries.isEmpty()) {
                         obstacles.add(Obstacle.NO_TYPE);
                     }
@@ -182,6 +189,14 @@ public final class Growth {
         if (paused.contains(item.demand)) {
             return Optional.of(Obstacle.UNUSED);
         }
+        var misfit = entry.supply.misfits().get(item.demand);
+        // If the type is now known to be too small, that explains the misfit and the other types are worth a try.
+        if (misfit != null
+                && catalog.find(entry.supply, misfit.type())
+                        .filter(item.entries::contains)
+                        .isPresent()) {
+            return Optional.of(misfit.certain() ? Obstacle.MISFIT : Obstacle.JOINED);
+        }
         var boot = entry.supply.boot();
         // The expected start is that of the first task. A long queue of short tasks always has one that starts soon.
         boolean holdsForAll = shortage.together()
@@ -193,11 +208,15 @@ public final class Growth {
     }
 
     private void reachMinimum(Supply supply) {
+        if (limitedPools.contains(supply.spec().id()) && supply.machines() > supply.staying()) {
+            return; // The waiting work needs the budget that the leaving machines will free.
+        }
         while (supply.staying() + packing.plannedIn(supply) < supply.spec().min()) {
             var cheapest = supply.spec().types().stream()
                     .flatMap(type -> catalog.find(supply, type.name()).stream())
                     .filter(entry -> packing.obstacle(entry).isEmpty())
-                    .min(Comparator.comparingDouble(entry -> entry.type.pricePerHour()));
+                    .min(Comparator.comparingInt(Catalog.Entry::setbacks)
+                            .thenComparingDouble(entry -> entry.type.pricePerHour()));
             if (cheapest.isEmpty()) {
                 return;
             }

@@ -9,8 +9,6 @@ import java.util.stream.Stream;
 
 /** The tasks that are assigned to starting and planned machines, first fit in the order of the requests. */
 final class Packing {
-    private static final double ROUNDING = 1e-9;
-
     private final List<Bin> bins;
     private final Map<String, Use> added;
 
@@ -88,10 +86,7 @@ final class Packing {
         if (supply.machines() + use.machines() >= supply.spec().max()) {
             return Optional.of(Obstacle.MAXIMUM);
         }
-        return supply.spec()
-                .budgetPerHour()
-                .filter(budget -> cost > budget + ROUNDING)
-                .map(budget -> Obstacle.BUDGET);
+        return supply.spec().affords(cost) ? Optional.empty() : Optional.of(Obstacle.BUDGET);
     }
 
     int plannedIn(Supply supply) {
@@ -100,6 +95,10 @@ final class Packing {
 
     double plannedCost() {
         return planned().mapToDouble(bin -> bin.entry.type.pricePerHour()).sum();
+    }
+
+    int plannedSetbacks() {
+        return planned().mapToInt(bin -> bin.entry.setbacks()).sum();
     }
 
     Stream<Bin> planned() {

@@ -3,6 +3,7 @@ package io.moorage.pools.growth;
 import io.moorage.pools.model.PoolSpec;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 
 /**
@@ -13,6 +14,8 @@ import java.util.Set;
  * @param costPerHour the sum of the prices of the machines
  * @param starting the machines that have not joined yet
  * @param failing the names of the types that cannot be rented now
+ * @param setbacks how often in a row each type has recently failed to start, if at all
+ * @param misfits the demands that a machine of this pool has not taken
  * @param boot the expected time from a request until the agent joins
  */
 public record Supply(
@@ -22,7 +25,21 @@ public record Supply(
         double costPerHour,
         List<Starting> starting,
         Set<String> failing,
+        Map<String, Integer> setbacks,
+        Map<DemandKey, Misfit> misfits,
         Duration boot) {
     /** A machine that has not joined yet. The sequence number orders the requests of all pools. */
     public record Starting(String type, long sequence) {}
+
+    /**
+     * The type of a machine that has joined for a demand without reducing its shortage.
+     *
+     * @param certain whether the scheduler has had enough time
+     */
+    public record Misfit(String type, boolean certain) {}
+
+    /** Returns the supply as it would be with only this many machines, at this cost. */
+    public Supply with(int count, double cost) {
+        return new Supply(spec, count, count, cost, starting, failing, setbacks, misfits, boot);
+    }
 }

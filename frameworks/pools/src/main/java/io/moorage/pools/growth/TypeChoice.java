@@ -44,7 +44,10 @@ record TypeChoice(Catalog catalog, Collection<Waiting> later) {
                             goal == Goal.COST ? work + fill(entry, free, later) : work,
                             catalog.weight(entry.size));
                 })
-                .min(order.thenComparingDouble(Rated::size))
+                // Every type gets an attempt before one that has failed gets another.
+                .min(Comparator.<Rated>comparingInt(rated -> rated.entry().setbacks())
+                        .thenComparing(order)
+                        .thenComparingDouble(Rated::size))
                 .map(Rated::entry);
     }
 

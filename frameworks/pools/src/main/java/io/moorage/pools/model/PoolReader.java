@@ -46,6 +46,9 @@ public final class PoolReader {
                 Duration.ofSeconds(pool.integer("joinTimeoutSeconds", 600, 10, 24 * 3600)),
                 pool.has("budgetPerHour")
                         ? Optional.of(pool.number("budgetPerHour", 0, 0, PRICE_MAX))
+                        : Optional.empty(),
+                pool.has("noticeSeconds")
+                        ? Optional.of(Duration.ofSeconds(pool.integer("noticeSeconds", 0, 0, 3600)))
                         : Optional.empty());
         if (!pool.has("max")) {
             pool.invalidAt("max", "Is required. Set the largest number of machines that the pool may rent.");

@@ -27,13 +27,27 @@ public record PoolSpec(
         int max,
         Duration idle,
         Duration joinTimeout,
-        Optional<Double> budgetPerHour) {
+        Optional<Double> budgetPerHour,
+        Optional<Duration> notice) {
     static final List<String> RUNTIMES = List.of(RuntimeStatus.PROCESS, RuntimeStatus.DOCKER);
 
     private static final Value DEFAULT_PORTS = Value.Ranges.of(31_000, 32_000);
     private static final int ID_PREFIX_LENGTH_MAX = 24;
     private static final int ID_SUFFIX_LENGTH = 12;
     private static final int RADIX = 36;
+    private static final double ROUNDING = 1e-9;
+
+    /** EC2's. */
+    private static final Duration DEFAULT_NOTICE = Duration.ofMinutes(2);
+
+    public PoolSpec {
+        notice = notice == null ? Optional.empty() : notice;
+    }
+
+    /** Returns how long services may move after an interruption notice. The last quarter of the notice is left for the kills. */
+    public Duration timeToMove() {
+        return notice.orElse(DEFAULT_NOTICE).multipliedBy(3).dividedBy(4);
+    }
 
     public String id() {
         return account.pool();
@@ -44,6 +58,15 @@ public record PoolSpec(
         return domain.map(FaultDomain::region).orElse("");
     }
 
+    public boolean affords(double costPerHour) {
+        return budgetPerHour.filter(budget -> costPerHour > budget + ROUNDING).isEmpty();
+    }
+
+    /** Returns whether these machines are within the maximum and the budget. */
+    public boolean allows(int machines, double costPerHour) {
+        return machines <= max && affords(costPerHour);
+    }
+
     public Optional<PoolType> type(String name) {
         return types.stream().filter(type -> type.name().equals(name)).findFirst();
     }
@@ -51,7 +74,8 @@ public record PoolSpec(
     /** Returns a copy whose types have only what is left after these amounts. */
     public PoolSpec less(Resources taken) {
         var smaller = types.stream().map(type -> type.less(taken)).toList();
-        return new PoolSpec(account, smaller, attributes, domain, runtimes, min, max, idle, joinTimeout, budgetPerHour);
+        return new PoolSpec(
+                account, smaller, attributes, domain, runtimes, min, max, idle, joinTimeout, budgetPerHour, notice);
     }
 
     public String templateId(String type) {

@@ -144,8 +144,10 @@ final class GrowthTest {
                 max,
                 Duration.ZERO,
                 Duration.ZERO,
-                budget);
-        return new Supply(spec, starting.size(), starting.size(), 0, starting, Set.of(), Duration.ofMinutes(2));
+                budget,
+                Optional.empty());
+        return new Supply(
+                spec, starting.size(), starting.size(), 0, starting, Set.of(), Map.of(), Map.of(), Duration.ofMinutes(2));
     }
 
     private static Shortage.Tasks tasks(int count, int perAgentMax, String... templates) {

@@ -65,6 +65,10 @@ final class Account {
         return problems;
     }
 
+    String region() {
+        return get(REGION);
+    }
+
     /** Returns the values that no message may contain. */
     List<String> credentials() {
         return CREDENTIALS.stream()

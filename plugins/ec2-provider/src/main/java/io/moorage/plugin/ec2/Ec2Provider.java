@@ -27,6 +27,8 @@ public final class Ec2Provider implements NodeProvider {
     /** The error of a second attempt would hide that the first may have had its effect, so only the pool repeats changes. */
     private static final int CHANGE_ATTEMPTS = 1;
 
+    private final LaunchPace pace = new LaunchPace();
+
     @Override
     public String name() {
         return "ec2";
@@ -44,6 +46,13 @@ public final class Ec2Provider implements NodeProvider {
         var action = "start machine '%s'".formatted(request.id());
         Failures.rejectIfAny(action, check(context, List.of(request.type())));
         var run = Requests.run(context, request);
+        try {
+            Thread.sleep(pace.reserve(new Account(context.settings()).region(), System.nanoTime()));
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new ProviderException(
+                    ProviderException.Kind.THROTTLED, "Cannot %s: the call was interrupted.".formatted(action), e);
+        }
         // The client token alone is not enough: it expires, and with a subnet it holds only in that subnet's zone.
         return call(
                 context,

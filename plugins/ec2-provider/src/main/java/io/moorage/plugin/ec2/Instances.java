@@ -3,6 +3,7 @@ package io.moorage.plugin.ec2;
 import io.moorage.api.machine.Machine;
 import io.moorage.api.machine.Machine.State;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
@@ -32,7 +33,7 @@ final class Instances {
             var state = exists(instance) && interrupted.contains(instance.instanceId())
                     ? State.INTERRUPTED
                     : state(instance);
-            byId.merge(id, new Machine(id, instance.instanceId(), state), Instances::merge);
+            byId.merge(id, new Machine(id, instance.instanceId(), state, reason(instance)), Instances::merge);
         }
         return List.copyOf(byId.values());
     }
@@ -45,6 +46,12 @@ final class Instances {
             case STOPPING, STOPPED -> State.INTERRUPTED;
             case SHUTTING_DOWN, TERMINATED -> State.TERMINATED;
         };
+    }
+
+    /** EC2 can accept a launch and then end the instance, for example if it may not use the key of a disk. */
+    private static String reason(Instance instance) {
+        var reason = instance.stateReason();
+        return reason == null ? "" : Objects.toString(reason.message(), Objects.toString(reason.code(), ""));
     }
 
     static boolean exists(Instance instance) {

@@ -37,6 +37,16 @@ class InstancesTest {
     }
 
     @Test
+    void shouldReportWhyAnInstanceEnded() {
+        var ended = instance("i-1", "m", "terminated").toBuilder()
+                .stateReason(reason -> reason.code("Client.InternalError").message("Client error on launch"))
+                .build();
+
+        assertThat(Instances.machines(List.of(ended), List.of()))
+                .containsExactly(new Machine("m", "i-1", State.TERMINATED, "Client error on launch"));
+    }
+
+    @Test
     void shouldReportDuplicatesAsOneMachineWhileAnyExists() {
         var instances = List.of(
                 instance("i-1", "m", "terminated"),

@@ -65,6 +65,11 @@ public record Causes(List<JsonNode> all) {
         return has(Set.of("quota", "agent"));
     }
 
+    /** Returns whether one cause is the scheduler's own message. */
+    public boolean hasStatus() {
+        return has(Set.of("status"));
+    }
+
     /** Returns the message and the fix of each cause. */
     public List<String> lines() {
         return all.stream()

@@ -188,9 +188,9 @@ public class WorkloadReport implements Workload {
 
     /** Returns the summary and the causes, or the message if there are none. */
     String progress(Causes causes) {
-        return causes.all().isEmpty()
-                ? progress()
-                : summary() + ": " + String.join(" ", causes.before(List.of(message())));
+        // A status is a later reading of the message, which the message could contradict.
+        var sentences = causes.hasStatus() ? List.<String>of() : List.of(message());
+        return causes.all().isEmpty() ? progress() : summary() + ": " + String.join(" ", causes.before(sentences));
     }
 
     /** Returns a line on who can connect, and one for each endpoint and hint. */

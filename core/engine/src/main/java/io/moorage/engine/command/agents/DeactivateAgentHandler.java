@@ -15,10 +15,12 @@ import java.time.Instant;
 public final class DeactivateAgentHandler implements Handler<DeactivateAgent> {
     @Override
     public Result handle(View view, DeactivateAgent command, Instant now) {
-        return NamedAgent.handle(view, command.agentId(), "deactivate", agent -> deactivate(view, agent, now));
+        return NamedAgent.handle(
+                view, command.agentId(), "deactivate", agent -> deactivate(view, agent, "An operator", now));
     }
 
-    private static Result deactivate(View view, AdmittedAgent agent, Instant now) {
+    /** Deactivates the agent. The log names the actor as the one who ordered it. */
+    public static Result.Outcome deactivate(View view, AdmittedAgent agent, String actor, Instant now) {
         if (agent.deactivatedAt().isPresent()) {
             return Result.Outcome.NOTHING;
         }
@@ -26,7 +28,7 @@ public final class DeactivateAgentHandler implements Handler<DeactivateAgent> {
         draft.change(new AgentDeactivated(agent.id(), now));
         view.agent(agent.id()).ifPresent(live -> Rescinds.offersOf(view, draft, live, Cause.AGENT_WITHHELD));
         draft.effect(new Note(
-                "An operator deactivated agent '%s'.".formatted(agent.id().value())));
+                "%s deactivated agent '%s'.".formatted(actor, agent.id().value())));
         return draft.build();
     }
 }

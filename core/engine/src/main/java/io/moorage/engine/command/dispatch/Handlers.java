@@ -146,6 +146,7 @@ public final class Handlers {
     private final Handler<Preempt> preempt;
     private final Handler<Explain> explain;
     private final Sharing sharing;
+    private final RentedAgents rented;
     private final PendingUploads uploads;
 
     public Handlers(
@@ -157,6 +158,7 @@ public final class Handlers {
             AddressFeed addresses,
             RentedAgents rented) {
         this.sharing = sharing;
+        this.rented = rented;
         uploads = rented.uploads();
         schedulerCall = new SchedulerCallHandler(sharing, addresses, rented);
         this.offerCycle = offerCycle;
@@ -261,7 +263,9 @@ public final class Handlers {
     /** Likewise: who is to be asked to leave these agents may have changed. */
     public void settleInverseOffers(Parts parts, List<AgentId> agents, Instant now) {
         if (!agents.isEmpty()) {
-            parts.accept(InverseOfferRound.of(parts.view(), agents, now));
+            var view = parts.view();
+            parts.accept(InverseOfferRound.of(
+                    view, agents, (framework, agent) -> rented.machineExpected(view, framework, agent, now), now));
         }
     }
 

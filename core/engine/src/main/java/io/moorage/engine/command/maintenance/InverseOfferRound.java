@@ -17,6 +17,7 @@ import io.moorage.engine.effect.Effect.SendToFramework;
 import io.moorage.engine.state.InverseStanding;
 import io.moorage.engine.state.LiveAgent;
 import io.moorage.engine.state.LiveFramework;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -24,6 +25,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BiPredicate;
 
 /**
  * Makes inverse offers what the state asks for: each connected framework with a task that is not over, on an agent that is here and has
@@ -31,21 +33,27 @@ import java.util.Optional;
  * nothing: their offer tells of the window itself.
  */
 public final class InverseOfferRound {
+    /** Longer than the interval at which plugins have a drain's inverse offer repeated. */
+    private static final Duration MACHINE_WAIT = Duration.ofSeconds(5);
+
     private final View view;
+    private final BiPredicate<FrameworkId, AgentId> machineExpected;
     private final Instant now;
     private final Result.Draft draft = new Result.Draft();
     private final Map<FrameworkId, List<InverseOffer>> made = new LinkedHashMap<>();
     private long number;
 
-    private InverseOfferRound(View view, Instant now) {
+    private InverseOfferRound(View view, BiPredicate<FrameworkId, AgentId> machineExpected, Instant now) {
         this.view = view;
+        this.machineExpected = machineExpected;
         this.now = now;
         number = view.live().inverseOffers().nextNumber();
     }
 
     /** For agents of which something has changed that matters here. */
-    public static Result.Outcome of(View view, Collection<AgentId> agents, Instant now) {
-        var round = new InverseOfferRound(view, now);
+    public static Result.Outcome of(
+            View view, Collection<AgentId> agents, BiPredicate<FrameworkId, AgentId> machineExpected, Instant now) {
+        var round = new InverseOfferRound(view, machineExpected, now);
         agents.forEach(round::look);
         round.made.forEach((framework, offers) ->
                 Outbox.send(view, round.draft, framework, new SchedulerEvent.InverseOffers(offers)));
@@ -129,6 +137,7 @@ public final class InverseOfferRound {
                         framework,
                         agentId,
                         window,
-                        DrainMoves.window(view, agentId).map(Unavailability::start)));
+                        DrainMoves.window(view, agentId).map(Unavailability::start),
+                        Optional.of(now.plus(MACHINE_WAIT)).filter(until -> machineExpected.test(framework, agentId))));
     }
 }
