@@ -70,4 +70,11 @@ class SettingsTest {
     private static List<String> check(ProviderContext pool, MachineType type) {
         return new Ec2Provider().check(pool, List.of(type));
     }
+
+    @Test
+    void shouldIncludeTheModuleWithWhichTheDefaultCredentialsAssumeARole() {
+        var factory = "/software/amazon/awssdk/services/sts/internal/StsWebIdentityCredentialsProviderFactory.class";
+
+        assertThat(Account.class.getResource(factory)).isNotNull();
+    }
 }
