@@ -32,6 +32,14 @@ public final class SharingLabels {
      */
     public static final String ELASTIC_BY_DEFAULT = "moorage.tasks.elasticByDefault";
 
+    /**
+     * A task label. Tasks of one framework and role with the same value are lost together, so the master preempts one of them only
+     * if nothing cheaper makes room.
+     *
+     * @since 0.4
+     */
+    public static final String GANG = "moorage.tasks.gang";
+
     public static final Duration HOLD_MAX = Duration.ofMinutes(2);
 
     private SharingLabels() {}

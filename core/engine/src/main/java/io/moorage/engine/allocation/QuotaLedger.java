@@ -1,5 +1,6 @@
 package io.moorage.engine.allocation;
 
+import java.util.List;
 import io.moorage.engine.change.MadeOffer;
 import io.moorage.engine.state.Holdings;
 import java.util.Arrays;
@@ -62,6 +63,33 @@ class QuotaLedger {
         }
         promises = anyOwed();
         free = promises ? index.agents().freeInAll() : new long[width];
+    }
+
+    /** Creates a ledger in which nothing is consumed or free. It knows no claimants, so {@link #of} cannot be used. */
+    QuotaLedger(RoleQuotas quotas, List<String> names) {
+        this.quotas = quotas;
+        width = names.size();
+        numbers = new int[0];
+        rows = quotas.rows(width, names::get).clone();
+        owedInAll = new long[width];
+        free = new long[width];
+        for (int number = quotas.size() - 1; number >= 0; number--) {
+            for (int dimension = 0; dimension < width; dimension++) {
+                int row = row(number, dimension);
+                rows[row + OWED] = owedNow(row);
+                addOwed(quotas.above(number), dimension, rows[row + OWED]);
+            }
+        }
+    }
+
+    QuotaLedger(QuotaLedger original) {
+        quotas = original.quotas;
+        width = original.width;
+        numbers = original.numbers;
+        rows = original.rows.clone();
+        owedInAll = original.owedInAll.clone();
+        free = original.free.clone();
+        promises = original.promises;
     }
 
     /** After so much was given back that somebody may be owed something now who was not before. */
@@ -145,6 +173,11 @@ class QuotaLedger {
 
     /** What a claimant below that role may take at most. */
     long bound(int number, int dimension) {
+        return bound(number, dimension, promises);
+    }
+
+    /** The same; without {@code inCluster}, only limits and the guarantees below them count. */
+    long bound(int number, int dimension, boolean inCluster) {
         long bound = Long.MAX_VALUE;
         long own = 0;
         for (int at = number; at != NONE; at = quotas.above(at)) {
@@ -155,7 +188,7 @@ class QuotaLedger {
             }
             own += own(at, dimension);
         }
-        return promises ? Math.min(bound, Math.max(0, free[dimension] - owedInAll[dimension]) + own) : bound;
+        return inCluster ? Math.min(bound, Math.max(0, free[dimension] - owedInAll[dimension]) + own) : bound;
     }
 
     /** What a claimant below that role may take because it is owed to it or to a role above it. */
@@ -169,6 +202,12 @@ class QuotaLedger {
 
     long consumed(int number, int dimension) {
         return rows[row(number, dimension) + CONSUMED];
+    }
+
+    /** Returns what the role has consumed beyond its guarantee; negative if it has less. */
+    long surplus(int number, int dimension) {
+        int row = row(number, dimension);
+        return rows[row + CONSUMED] - rows[row + GUARANTEE];
     }
 
     /** What is kept of a role's room for those below it; of the cluster's for number -1. */

@@ -1,5 +1,6 @@
 package io.moorage.engine.allocation;
 
+import java.util.function.IntFunction;
 import io.moorage.api.Quota;
 import io.moorage.api.Role;
 import io.moorage.engine.state.DecidedRole;
@@ -72,15 +73,16 @@ final class RoleQuotas {
      * {@link Long#MAX_VALUE} where there is none, and room for the ledger. Not to be changed.
      */
     long[] rows(Dimensions dimensions) {
-        if (width == dimensions.count()) {
-            return rows;
-        }
-        width = dimensions.count();
+        return width == dimensions.count() ? rows : rows(dimensions.count(), dimensions::name);
+    }
+
+    long[] rows(int count, IntFunction<String> names) {
+        width = count;
         rows = new long[size() * width * QuotaLedger.ROW];
         for (int number = 0; number < size(); number++) {
             for (int dimension = 0; dimension < width; dimension++) {
                 int row = (number * width + dimension) * QuotaLedger.ROW;
-                var name = dimensions.name(dimension);
+                var name = names.apply(dimension);
                 rows[row + QuotaLedger.GUARANTEE] = quotas.get(number).guarantee(name);
                 rows[row + QuotaLedger.LIMIT] = quotas.get(number).limit(name);
             }

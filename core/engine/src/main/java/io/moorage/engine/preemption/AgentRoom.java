@@ -27,19 +27,4 @@ public record AgentRoom(
     AgentRoom(AgentId agentId, int slot, Resources free, List<Candidate> candidates) {
         this(agentId, slot, free, candidates, gone -> Devices.NONE);
     }
-
-    /** The rest, once those are ended and so much of it is used. */
-    AgentRoom without(Victims victims, Resources used) {
-        var rest = candidates.stream()
-                .filter(candidate -> !victims.tasks().contains(candidate))
-                .toList();
-        return new AgentRoom(
-                agentId,
-                slot,
-                free.plus(victims.frees()).minusUpTo(used),
-                rest,
-                gone -> devices.apply(Stream.concat(victims.tasks().stream(), gone.stream())
-                                .toList())
-                        .after(used));
-    }
 }

@@ -1,5 +1,6 @@
 package io.moorage.engine.preemption;
 
+import java.util.stream.Stream;
 import io.moorage.api.Resources;
 import io.moorage.api.Value.Scalar;
 import java.util.ArrayList;
@@ -9,11 +10,10 @@ import java.util.Optional;
 import java.util.function.UnaryOperator;
 
 /**
- * Which tasks of an agent are ended for so much room. All that may be ended are gone through from the most to the least important, and
- * each is spared without which the others still make enough room: so no victim could be spared, and none of a higher priority dies where
- * those of lower ones do. Of equal priority once the larger and once the smaller are spared first, and the better of the two is taken:
- * the first frees little beyond the need, the second ends few tasks. The way of sparing is that of Kubernetes' scheduler, "Pod Priority
- * and Preemption".
+ * Chooses the tasks to stop on one agent. It assumes that all candidates stop, and then spares each one, from the most important to
+ * the least, if the others still make enough room. So no victim is needless, and none has a higher priority than necessary. It
+ * tries several orders among equal priorities and takes the cheapest result. The method is that of Kubernetes' scheduler ("Pod
+ * Priority and Preemption").
  */
 public final class VictimSearch {
     private final UnaryOperator<List<Candidate>> together;
@@ -23,16 +23,23 @@ public final class VictimSearch {
         this.together = together;
     }
 
-    /** The best of the agent; empty if all together do not make enough room. */
+    /** Returns the cheapest victims; empty if all candidates together do not make enough room. */
     public Optional<Victims> on(AgentRoom agent, Resources need) {
         var larger = Comparator.<Candidate>comparingDouble(candidate -> -part(candidate.frees(), need));
-        return Optional.of(List.of(larger, larger.reversed()))
-                .flatMap(orders -> orders.stream()
-                        .map(order -> Comparator.comparingInt((Candidate candidate) -> -candidate.priority())
-                                .thenComparing(order)
-                                .thenComparing(candidate -> candidate.task().toString()))
-                        .flatMap(importantFirst -> spare(agent, need, importantFirst).stream())
-                        .min(Victims.BEST_FIRST));
+        var orders = new ArrayList<>(List.of(larger, larger.reversed()));
+        if (agent.candidates().stream().anyMatch(candidate -> candidate.group().size() > 1)) {
+            // With the members of each group side by side, the victims come from as few groups as possible.
+            var byGroup = Comparator.<Candidate>comparingInt(candidate -> candidate.group().size());
+            Stream.of(byGroup, byGroup.reversed())
+                    .map(order -> order.thenComparing(candidate -> candidate.group().getFirst().toString()))
+                    .forEach(order -> orders.add(order.thenComparing(larger)));
+        }
+        return orders.stream()
+                .map(order -> Comparator.comparingInt((Candidate candidate) -> -candidate.priority())
+                        .thenComparing(order)
+                        .thenComparing(candidate -> candidate.task().toString()))
+                .flatMap(importantFirst -> spare(agent, need, importantFirst).stream())
+                .min(Victims.BEST_FIRST);
     }
 
     private Optional<Victims> spare(AgentRoom agent, Resources need, Comparator<Candidate> importantFirst) {
@@ -72,7 +79,7 @@ public final class VictimSearch {
     }
 
     /** As much of the need as the agent can make room for. */
-    Resources most(AgentRoom agent, Resources need) {
+    public Resources most(AgentRoom agent, Resources need) {
         var order = Comparator.comparingInt((Candidate candidate) -> -candidate.priority())
                 .thenComparing(candidate -> candidate.task().toString());
         var allowed = allowed(agent, order);
@@ -85,7 +92,7 @@ public final class VictimSearch {
     }
 
     /** How many times the need it is, over all resources that are needed. */
-    static double part(Resources some, Resources need) {
+    public static double part(Resources some, Resources need) {
         double sum = 0;
         for (var entry : need.byName().entrySet()) {
             sum += some.thousandths(entry.getKey()) / (double) ((Scalar) entry.getValue()).thousandths();

@@ -1,20 +1,21 @@
 package io.moorage.engine.preemption;
 
-import io.moorage.api.AgentId;
-import io.moorage.api.Resources;
-import java.util.Comparator;
+import io.moorage.api.TaskKey;
 import java.util.List;
+import java.util.HashSet;
+import java.util.Comparator;
+import io.moorage.api.AgentId;
 
 /**
- * Tasks of one agent that are ended so that there is as much room as is needed.
+ * The tasks of one agent that are stopped to make room.
  *
- * @param tasks none if there is as much without that
- * @param excess how many times what is needed there is then, summed over its resources
+ * @param tasks empty if there is room already
+ * @param excess the resulting room as a multiple of the need, summed over its resources
  */
 public record Victims(AgentId agentId, int slot, List<Candidate> tasks, double excess) {
-    /** The better comes first: whose most important task is the least important, with fewer tasks, with less beyond the need. */
+    /** The cheapest come first: by their highest priority, then by the number of lost tasks, then by the room that is wasted. */
     public static final Comparator<Victims> BEST_FIRST = Comparator.comparingInt(Victims::highestPriority)
-            .thenComparing(victims -> victims.tasks().size())
+            .thenComparing(Victims::lostTasks)
             .thenComparing(Victims::excess)
             .thenComparing(Victims::slot);
 
@@ -26,7 +27,13 @@ public record Victims(AgentId agentId, int slot, List<Candidate> tasks, double e
         return tasks.stream().mapToInt(Candidate::priority).max().orElse(Integer.MIN_VALUE);
     }
 
-    Resources frees() {
-        return tasks.stream().map(Candidate::frees).reduce(Resources.NONE, Resources::plus);
+    /** A member of a gang costs the whole gang, and further members cost nothing. */
+    private int lostTasks() {
+        var counted = new HashSet<TaskKey>();
+        return tasks.stream()
+                .map(Candidate::group)
+                .filter(group -> counted.add(group.getFirst()))
+                .mapToInt(List::size)
+                .sum();
     }
 }

@@ -63,6 +63,10 @@ final class Axes {
     }
 
     Resources resources(long[] vector) {
+        return resources(names, vector);
+    }
+
+    static Resources resources(List<String> names, long[] vector) {
         var amounts = new TreeMap<String, Scalar>();
         for (int i = 0; i < vector.length; i++) {
             if (vector[i] > 0) {

@@ -15,22 +15,22 @@ final class Competition {
     private static final Set<Remedy.Kind> HOPELESS =
             Set.of(Remedy.Kind.TOO_LARGE, Remedy.Kind.OVER_QUOTA, Remedy.Kind.BLOCKED);
 
-    private final Cluster cluster;
+    private final ClusterSnapshot cluster;
     private final Set<Role> waiting = new HashSet<>();
     /** Claimants that want offers but report no demand, so the planner cannot serve them. */
     private final List<Claimant> withoutDemand = new ArrayList<>();
 
-    Competition(Cluster cluster, Memory memory, Map<Role, ArrayDeque<Waiting>> lines) {
+    Competition(ClusterSnapshot cluster, PlannerState state, Map<Role, ArrayDeque<Waiting>> lines) {
         this.cluster = cluster;
         lines.forEach((role, line) -> {
             if (line.stream()
-                    .map(one -> memory.remedies.get(one.key))
+                    .map(one -> state.remedies.get(one.key))
                     .anyMatch(last -> last == null || !HOPELESS.contains(last.kind()))) {
                 waiting.add(role);
             }
         });
         for (var framework : cluster.view.live().frameworks().values()) {
-            if (!memory.demands.reports(framework.id())) {
+            if (!state.demands.reports(framework.id())) {
                 framework.info().roles().stream()
                         .map(role -> new Claimant(framework.id(), role))
                         .filter(claimant -> DirectOffers.wantsOffers(cluster.view, claimant))

@@ -1,5 +1,6 @@
 package io.moorage.engine.sharing;
 
+import java.util.stream.Collectors;
 import io.moorage.api.Devices;
 import java.time.Duration;
 import java.time.Instant;
@@ -17,7 +18,7 @@ final class HoldSearch {
     /** A promised start can slip by this much, because tasks start and stop a little late. */
     private static final Duration SLIP = Duration.ofMinutes(1);
 
-    private final Cluster cluster;
+    private final ClusterSnapshot cluster;
     private final Work work;
     private final List<Running> spare;
     private final boolean lenderWaits;
@@ -32,7 +33,7 @@ final class HoldSearch {
      * @param spare elastic tasks that will be asked to leave once the finite ones have ended
      * @param lenderWaits whether a framework that gave up tasks for a running turn is still below its share
      */
-    HoldSearch(Cluster cluster, Work work, List<Running> spare, boolean lenderWaits) {
+    HoldSearch(ClusterSnapshot cluster, Work work, List<Running> spare, boolean lenderWaits) {
         this.lenderWaits = lenderWaits;
         this.spare = spare;
         this.cluster = cluster;
@@ -81,8 +82,10 @@ final class HoldSearch {
     }
 
     private List<Running> usable() {
-        var outlasted = work.waiting.outlasted;
-        outlasted.removeIf(key -> cluster.view.task(key).isEmpty());
+        var outlasted = work.history.outlasted.stream()
+                .filter(key -> cluster.view.task(key).isPresent())
+                .collect(Collectors.toSet());
+        work.history.outlasted = outlasted;
         // Otherwise two roles could pass a turn back and forth, and keep the lender below its share.
         Predicate<Running> followsTurn = task ->
                 lenderWaits && task.onTurn && work.finite() && cluster.shares().aboveWith(work.claimant, work.unit);
@@ -168,7 +171,7 @@ final class HoldSearch {
 
     private Function<AgentSpace, Devices> devicesAfter(List<Running> ended) {
         boolean matters = work.pieces.stream().anyMatch(piece -> !piece.units().isEmpty());
-        return Cluster.devicesWithout(
+        return ClusterSnapshot.devicesWithout(
                 matters
                         ? Stream.concat(cluster.leaving().stream(), ended.stream())
                                 .toList()

@@ -1,5 +1,8 @@
 package io.moorage.engine.sharing;
 
+import io.moorage.engine.allocation.QuotaBounds;
+import io.moorage.api.DevicePool;
+import io.moorage.api.Value;
 import io.moorage.api.Devices;
 import io.moorage.api.Resources;
 import io.moorage.api.Role;
@@ -14,9 +17,9 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-/** Works out which machines could serve the work that a {@link Survey} leaves. Each demand counts against the quotas of later ones. */
+/** Works out which machines could serve the work that a {@link ShortageForecast} leaves. Each demand counts against the quotas of later ones. */
 final class MachineNeeds {
-    private final Cluster cluster;
+    private final ClusterSnapshot cluster;
     private final List<MachineTemplate> templates;
     /** Unlike the cluster's axes, these include resources that only templates have. */
     private final Axes axes;
@@ -27,14 +30,14 @@ final class MachineNeeds {
     /** One option of a gang, and the free resources that it counts on. */
     private record GangOption(Shortage.Option option, Placement onFree) {}
 
-    MachineNeeds(Cluster cluster, List<MachineTemplate> templates) {
+    MachineNeeds(ClusterSnapshot cluster, List<MachineTemplate> templates) {
         this.cluster = cluster;
         this.templates = templates;
         axes = new Axes(Stream.concat(
                 cluster.spaces.stream().map(space -> space.agent.info()),
                 templates.stream().map(MachineTemplate::agent)));
         var free = cluster.spaces.stream().map(space -> space.free).reduce(cluster.axes.zero(), Vectors::plus);
-        quota = new QuotaBounds(cluster.view.state(), axes, widened(free));
+        quota = new QuotaBounds(cluster.view.state(), axes.names(), widened(free));
         cluster.gained().forEach((claimant, amounts) -> charge(claimant.role(), widened(amounts)));
     }
 
@@ -102,7 +105,7 @@ final class MachineNeeds {
         var pieces = work.pieces.stream()
                 .sorted(Comparator.comparing(piece -> !inRegion.apply(piece).isEmpty()))
                 .toList();
-        var onFree = new Placement(work, Cluster.devicesWithout(List.of()));
+        var onFree = new Placement(work, ClusterSnapshot.devicesWithout(List.of()));
         var tasks = new ArrayList<Shortage.Tasks>();
         for (var piece : pieces) {
             long placed = cluster.axes.knows(each(work, piece))
@@ -121,10 +124,24 @@ final class MachineNeeds {
 
     private static Shortage.Tasks tasks(Work work, Work.Piece piece, int count, List<MachineTemplate> usable) {
         return new Shortage.Tasks(
-                each(work, piece),
+                withWholeShares(each(work, piece), usable),
                 count,
                 piece.perAgentMax(),
                 usable.stream().map(MachineTemplate::id).toList());
+    }
+
+    /** Pools add up amounts, and a share cannot span devices. So 0.4 of a GPU counts as 0.5, and 0.6 as a whole one. */
+    private static Resources withWholeShares(Resources each, List<MachineTemplate> usable) {
+        var rounded = each;
+        for (var name : each.byName().keySet()) {
+            long share = each.thousandths(name);
+            if (share > 0
+                    && share < DevicePool.UNIT
+                    && usable.stream().allMatch(template -> Devices.of(template.agent()).pools().containsKey(name))) {
+                rounded = rounded.with(name, new Value.Scalar(DevicePool.UNIT / (DevicePool.UNIT / share)));
+            }
+        }
+        return rounded;
     }
 
     private static Resources each(Work work, Work.Piece piece) {
@@ -153,22 +170,6 @@ final class MachineNeeds {
 
     private List<MachineTemplate> suitable(Work work, Work.Piece piece) {
         var shape = work.waiting.demand.shapes().get(piece.shape());
-        return suitable.computeIfAbsent(List.of(work.claimant, shape.resources(), shape.agents()), key -> {
-            var tests = cluster.rules.tests(work.framework(), work.role());
-            var need = shape.resources().flattened();
-            return templates.stream()
-                    .filter(template -> {
-                        var agent = template.agent();
-                        return agent.resources()
-                                        .allocatableTo(work.role())
-                                        .nonRevocable()
-                                        .flattened()
-                                        .contains(need)
-                                && Devices.of(agent).fits(piece.units())
-                                && work.waiting.acceptsNew(piece.shape(), agent)
-                                && tests.stream().allMatch(test -> test.passes(agent));
-                    })
-                    .toList();
-        });
+        return suitable.computeIfAbsent(List.of(work.claimant, shape.resources(), shape.agents()), key -> templates.stream().filter(template -> work.fitsNew(piece, template.agent())).toList());
     }
 }

@@ -86,11 +86,11 @@ final class Placement {
     }
 
     /** Returns whether one unit would fit if the agents were empty. */
-    static boolean possible(Work work, Cluster cluster) {
+    static boolean possible(Work work, ClusterSnapshot cluster) {
         return work.scopes(cluster.spaces).stream().anyMatch(scope -> possible(work, cluster, scope));
     }
 
-    private static boolean possible(Work work, Cluster cluster, List<AgentSpace> spaces) {
+    private static boolean possible(Work work, ClusterSnapshot cluster, List<AgentSpace> spaces) {
         var placement = new Placement(work, space -> Devices.of(space.agent.info()));
         for (var piece : work.pieces) {
             long left = piece.count();

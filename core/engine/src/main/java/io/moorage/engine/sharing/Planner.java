@@ -1,5 +1,7 @@
 package io.moorage.engine.sharing;
 
+import io.moorage.api.machine.Shortage;
+import io.moorage.api.machine.MachineTemplate;
 import io.moorage.api.Resources;
 import io.moorage.api.Role;
 import io.moorage.engine.sharing.status.Remedy;
@@ -22,41 +24,58 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One pass over all demand. Each demand gets the cheapest remedy that works: free resources, then room from other frameworks, then a
- * hold. Work behind a hold is backfilled at the end.
+ * One pass over all demand. It reads a snapshot and the {@link PlannerState}, and writes only to its {@link Plan}. Each demand gets
+ * the cheapest remedy that works: free resources, then room from other frameworks, then a hold. Work behind a hold is backfilled at
+ * the end.
  */
 final class Planner {
     /** Direct offers are for work that the allocator cannot serve, so few are needed at once. */
     private static final int DIRECT_DEMANDS_MAX = 64;
 
-    private final Cluster cluster;
-    private final Memory memory;
-    private final Decisions decisions;
+    private final ClusterSnapshot cluster;
+    private final PlannerState state;
+    private final Plan plan;
     private final DirectOffers offers;
     private final Map<Role, ArrayDeque<Waiting>> lines;
     private final Competition competition;
-    private final HandOver handOver;
-    private final HoldTurns turns;
+    private final ElasticRequests elastic;
+    private final RoomPlanner room;
+    private final HoldPlanner turns;
     private final Map<List<?>, Boolean> possible = new HashMap<>();
     private final Set<Waiting> done = new HashSet<>();
     private final Map<Role, List<Work>> behind = new LinkedHashMap<>();
     private final Map<Waiting, Work> partlyServed = new HashMap<>();
     private int direct;
 
-    Planner(
-            Cluster cluster,
-            Memory memory,
-            Decisions decisions,
-            DirectOffers offers,
-            Map<Role, ArrayDeque<Waiting>> lines) {
+    /** Takes each role's demands that are ready to be served, in order. */
+    Planner(ClusterSnapshot cluster, PlannerState state, Plan plan, DirectOffers offers, Map<Role, ArrayDeque<Waiting>> lines) {
         this.cluster = cluster;
-        this.memory = memory;
-        this.decisions = decisions;
+        this.state = state;
+        this.plan = plan;
         this.offers = offers;
         this.lines = lines;
-        competition = new Competition(cluster, memory, lines);
-        handOver = new HandOver(cluster, memory, decisions);
-        turns = new HoldTurns(cluster, memory, decisions, competition, handOver::spareFor);
+        competition = new Competition(cluster, state, lines);
+        elastic = new ElasticRequests(cluster, state, plan);
+        room = new RoomPlanner(cluster, state, plan, elastic);
+        turns = new HoldPlanner(cluster, state, plan, competition, elastic::spareFor);
+    }
+
+    /** Plans, and returns what remains of the {@code waiting} demands for new machines. They may include some that are not ready. */
+    List<Shortage> shortages(Map<Role, ArrayDeque<Waiting>> waiting, List<MachineTemplate> templates) {
+        var order = furthestBehindFirst(cluster, waiting.keySet()).stream()
+                .flatMap(role -> Objects.requireNonNull(waiting.get(role)).stream())
+                .sorted(Comparator.comparing(one -> one.claim == null))
+                .toList();
+        run();
+        var planned = plan.works.stream().collect(Collectors.toMap(work -> work.waiting, work -> work));
+        var queue = order.stream().map(one -> planned.containsKey(one) ? planned.get(one) : workOf(one)).toList();
+        return new ShortageForecast(cluster, plan, room).run(queue, templates);
+    }
+
+    private Work workOf(Waiting waiting) {
+        var work = Work.unplaced(cluster, state, waiting);
+        plan.works.add(work);
+        return work;
     }
 
     void run() {
@@ -72,9 +91,9 @@ final class Planner {
         var promised = claimed.stream()
                 .filter(one -> Objects.requireNonNull(one.claim).stopsTasks())
                 .toList();
-        var room = new PromisedRoom(cluster, memory.withholding, promised);
+        var promisedRoom = new PromisedRoom(cluster, state.withholding, promised);
         for (var waiting : promised) {
-            room.release(waiting);
+            promisedRoom.release(waiting);
             keepPromise(waiting);
         }
         roles.forEach(role ->
@@ -82,10 +101,11 @@ final class Planner {
         claimed.forEach(holder -> serveWhile(holder.demand.role(), next -> !done.contains(holder)));
         roles.forEach(role -> serveWhile(role, next -> true));
         roles.forEach(role -> backfill(behind.getOrDefault(role, List.of())));
-        handOver.finish();
+        elastic.finish();
+        offers.finish();
     }
 
-    static List<Role> furthestBehindFirst(Cluster cluster, Set<Role> waiting) {
+    private static List<Role> furthestBehindFirst(ClusterSnapshot cluster, Set<Role> waiting) {
         var roles = new ArrayList<>(waiting);
         if (roles.size() > 1) {
             var ratios = roles.stream().collect(Collectors.toMap(role -> role, cluster.shares()::ratio));
@@ -103,14 +123,15 @@ final class Planner {
 
     /** Serves only the units for which tasks were stopped. Further ones could take the room that was made for a later demand. */
     private void keepPromise(Waiting waiting) {
-        var work = Work.unplaced(cluster, memory, waiting);
+        var work = workOf(waiting);
         int promised =
                 Math.min(work.units, Objects.requireNonNull(waiting.claim).units());
         int further = work.units - promised;
         work.units = promised;
         serve(work);
-        if (further > 0 && work.units < promised) {
-            work.units += further;
+        boolean anyServed = work.units < promised;
+        work.units += further;
+        if (further > 0 && anyServed) {
             partlyServed.put(waiting, work);
         } else {
             done.add(waiting);
@@ -123,11 +144,11 @@ final class Planner {
         }
         var rest = partlyServed.get(waiting);
         if (rest == null) {
-            serve(Work.unplaced(cluster, memory, waiting));
-        } else if (!decisions.isPaused(rest)) {
+            serve(workOf(waiting));
+        } else if (!plan.isPaused(rest)) {
             cluster.assign(rest, cluster.placeNow(rest, rest.units));
             if (rest.units > 0) {
-                handOver.makeRoom(rest, 0);
+                room.makeRoom(rest, 0);
             }
         }
     }
@@ -138,30 +159,30 @@ final class Planner {
         int promised = claim != null && claim.stopsTasks() ? claim.units() : 0;
         int before = work.units;
         if (work.units == 0) {
-            decisions.note(waiting, Remedy.Kind.FITS);
+            plan.note(waiting, Remedy.Kind.FITS);
             return;
         }
         if (!work.known()) {
-            decisions.note(waiting, Remedy.Kind.TOO_LARGE);
+            plan.note(waiting, Remedy.Kind.TOO_LARGE);
             return;
         }
-        if (promised == 0 && (turns.isHolding(work.role()) || decisions.isPaused(work))) {
+        if (promised == 0 && (turns.isHolding(work.role()) || plan.isPaused(work))) {
             behind.computeIfAbsent(work.role(), role -> new ArrayList<>()).add(work);
-            if (!handOver.enabled() || cluster.placeNow(work, 1).units() > 0) {
-                waiting.wasBlocked = true;
+            if (!room.enabled() || cluster.placeNow(work, 1).units() > 0) {
+                work.history.wasBlocked = true;
                 return;
             }
         } else {
             useFree(work, claim);
         }
         boolean someFit = work.units < before;
-        waiting.wasBlocked |= !someFit;
+        work.history.wasBlocked |= !someFit;
         if (work.units == 0) {
             return;
         }
         if (!someFit && !isPossible(work)) {
-            decisions.note(waiting, Remedy.Kind.TOO_LARGE);
-        } else if (!(handOver.enabled() && handOver.makeRoom(work, Math.max(0, promised - (before - work.units))))
+            plan.note(waiting, Remedy.Kind.TOO_LARGE);
+        } else if (!(room.enabled() && room.makeRoom(work, Math.max(0, promised - (before - work.units))))
                 && !someFit) {
             turns.consider(work);
         }
@@ -178,24 +199,24 @@ final class Planner {
         var waiting = work.waiting;
         var fitting = cluster.placeNow(work, work.units);
         if (fitting.units() == 0) {
-            waiting.fitsSince = null;
+            work.history.fitsSince = null;
             return;
         }
-        waiting.fitsSince = Objects.requireNonNullElse(waiting.fitsSince, cluster.now);
-        decisions.note(waiting, Remedy.Kind.FITS);
+        work.history.fitsSince = Objects.requireNonNullElse(work.history.fitsSince, cluster.now);
+        plan.note(waiting, Remedy.Kind.FITS);
         boolean alone = competition.isAlone(work.role());
         if (claim != null) {
             offerHeld(work, cluster.placeNow(work, Math.min(claim.units(), fitting.units())), claim);
-        } else if (memory.withholding.anyPlanned() && cluster.quota.owes(work.role(), work.unit)) {
+        } else if (state.withholding.anyPlanned() && cluster.quota.owes(work.role(), work.unit)) {
             // The allocator cannot see what a hold withholds, and a guarantee goes first.
             var first = cluster.placeNow(work, 1);
             offer(work, first, false);
             cluster.assign(work, first);
         } else if (work.gang()
-                ? alone || decisions.reached(waiting.fitsSince.plus(Times.SETTLE))
+                ? alone || plan.reached(work.history.fitsSince.plus(Times.SETTLE))
                 : alone
-                        && waiting.wasBlocked
-                        && decisions.reached(waiting.demand.since().plus(Times.HOLD_AFTER))) {
+                        && work.history.wasBlocked
+                        && plan.reached(waiting.demand.since().plus(Times.HOLD_AFTER))) {
             var first = cluster.placeNow(work, 1);
             offer(work, first, false);
             cluster.assign(work, first);
@@ -208,21 +229,21 @@ final class Planner {
     private void offerHeld(Work work, Placement placement, Waiting.Claim claim) {
         var waiting = work.waiting;
         var readySince = claim.readySince().orElse(cluster.now);
-        if (offer(work, placement, waiting.stoppedTasks)) {
-            memory.heldOffers += placement.parts().size();
+        if (offer(work, placement, work.history.stoppedTasks)) {
+            plan.heldOffers += placement.parts().size();
             turns.served(work, claim);
         } else if (readySince.plus(Times.READY_MAX).isAfter(cluster.now)) {
             // With the ports withheld too, no new ordinary offer gets in the way.
             placement
                     .parts()
-                    .forEach((space, part) -> decisions.hold(
+                    .forEach((space, part) -> plan.hold(
                             work,
                             space,
                             work.resources(part)
                                     .with(Resources.PORTS, space.agent.unused().ports()),
                             List.of()));
-            cluster.quota.nearestLimit(work.role()).ifPresent(role -> decisions.pause(role, Instant.MIN));
-            decisions.claims.put(
+            cluster.quota.nearestLimit(work.role()).ifPresent(role -> plan.pause(role, Instant.MIN));
+            plan.claims.put(
                     waiting,
                     new Waiting.Claim(
                             placement.units(),
@@ -232,20 +253,20 @@ final class Planner {
                             claim.start(),
                             List.of(),
                             Optional.of(readySince)));
-            decisions.wakeAt(cluster.now.plus(Times.RETRY));
+            plan.wakeAt(cluster.now.plus(Times.RETRY));
         } else {
-            waiting.giveUp(cluster.now);
+            work.history.giveUp(cluster.now);
         }
         cluster.assign(work, placement);
     }
 
     /** Starts work behind a hold, largest first: on held resources if it ends in time, and otherwise on those that no hold needs. */
     private void backfill(List<Work> line) {
-        var room = cluster.spaces.stream()
+        var unused = cluster.spaces.stream()
                 .map(space -> Vectors.plus(space.free, space.gap))
                 .reduce(cluster.axes.zero(), Vectors::plus);
         var candidates = line.stream()
-                .filter(work -> work.units > 0 && Vectors.covers(room, work.unit) && !decisions.isPaused(work))
+                .filter(work -> work.units > 0 && Vectors.covers(unused, work.unit) && !plan.isPaused(work))
                 .sorted(Comparator.comparingDouble(work -> -cluster.axes.dominant(work.unit)
                         * work.waiting
                                 .demand
@@ -265,14 +286,14 @@ final class Planner {
             boolean usesGap = placement.parts().entrySet().stream()
                     .anyMatch(entry -> Vectors.overlap(
                             gap.apply(entry.getKey()), entry.getValue().plain()));
-            boolean paused = decisions.paused.keySet().stream().anyMatch(work.role()::within);
+            boolean paused = plan.paused.keySet().stream().anyMatch(work.role()::within);
             if (placement.units() == 0 || !(usesGap || paused)) {
                 useFree(work, null);
                 continue;
             }
-            decisions.note(work.waiting, Remedy.Kind.FITS);
+            plan.note(work.waiting, Remedy.Kind.FITS);
             if (offer(work, placement, false)) {
-                memory.backfillOffers += placement.parts().size();
+                plan.backfillOffers += placement.parts().size();
             }
             placement.parts().forEach((space, part) -> {
                 var fromGap = Vectors.min(gap.apply(space), part.plain());
@@ -295,9 +316,9 @@ final class Planner {
                 ? offers.offer(work.claimant, Optional.of(work.waiting.key.id()), rows)
                 : DirectOffers.Outcome.WAIT;
         if (outcome == DirectOffers.Outcome.MADE) {
-            memory.openOffers.add(offers.lastMade(), work.claimant, Optional.of(work.waiting), rows, stoppedTasks);
+            plan.offers.add(new Plan.MadeOffers(work, offers.lastMade(), rows, stoppedTasks));
         } else if (outcome == DirectOffers.Outcome.WAIT) {
-            decisions.wakeAt(cluster.now.plus(Times.RETRY));
+            plan.wakeAt(cluster.now.plus(Times.RETRY));
         }
         return outcome == DirectOffers.Outcome.MADE;
     }

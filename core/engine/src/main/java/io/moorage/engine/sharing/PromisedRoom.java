@@ -11,7 +11,7 @@ import java.util.stream.Collectors;
 final class PromisedRoom {
     private final Map<DemandKey, List<Runnable>> releases = new HashMap<>();
 
-    PromisedRoom(Cluster cluster, Withholding withholding, List<Waiting> promised) {
+    PromisedRoom(ClusterSnapshot cluster, Withholding withholding, List<Waiting> promised) {
         if (promised.size() < 2) {
             return;
         }

@@ -1,5 +1,7 @@
 package io.moorage.engine.sharing;
 
+import io.moorage.api.Resources;
+import java.util.LinkedHashSet;
 import io.moorage.api.Devices;
 import io.moorage.api.Role;
 import io.moorage.api.RolePriority;
@@ -35,15 +37,18 @@ final class RoomSearch {
     /** Ranks all elastic tasks below the lowest role priority. */
     private static final int ELASTIC = RolePriority.MIN - ElasticTasks.TASKS_MAX - 1;
 
-    private final Cluster cluster;
+    private final ClusterSnapshot cluster;
     private final Work work;
     private final Rights rights;
-    private final Map<TaskKey, Releases.Elastic> elastic;
-    private final Predicate<TaskKey> mayAsk;
     private final RolePriorities priorities;
     private final Map<TaskKey, Running> byKey = new HashMap<>();
     private final Map<AgentSpace, List<Running>> candidates = new LinkedHashMap<>();
     private final List<Running> leaving;
+    private final Map<TaskKey, List<TaskKey>> groupKeys = new HashMap<>();
+
+    /** The tasks to stop for the current unit, and all that are lost with them. */
+    private final List<Running> victims = new ArrayList<>();
+
     private final List<Running> chosen = new ArrayList<>();
     private final boolean quotaShort;
     private boolean owed;
@@ -51,22 +56,25 @@ final class RoomSearch {
     /** What the demand has waited long enough for. */
     record Rights(boolean ask, boolean preemptForGuarantee, boolean preemptForShare) {}
 
-    /** The place of one unit, and the tasks that must stop. */
-    record Found(Placement placement, List<Running> victims) {}
+    /**
+     * The place of one unit.
+     *
+     * @param victims the tasks that must be stopped
+     * @param lost those, and the other members of their gangs, which their frameworks will stop
+     */
+    record Found(Placement placement, List<Running> victims, List<Running> lost) {
+        /** Returns the victims that are killed rather than asked to stop. */
+        List<Running> preempted() {
+            return victims.stream().filter(task -> !task.asked).toList();
+        }
+    }
 
     private record Option(AgentSpace space, Victims victims) {}
 
-    RoomSearch(
-            Cluster cluster,
-            Work work,
-            Rights rights,
-            Map<TaskKey, Releases.Elastic> elastic,
-            Predicate<TaskKey> mayAsk) {
+    RoomSearch(ClusterSnapshot cluster, Work work, Rights rights) {
         this.cluster = cluster;
         this.work = work;
         this.rights = rights;
-        this.elastic = elastic;
-        this.mayAsk = mayAsk;
         priorities = new RolePriorities(cluster.view.decided().roles());
         leaving = new ArrayList<>(cluster.leaving());
         owed = cluster.quota.owes(work.role(), work.unit);
@@ -85,9 +93,9 @@ final class RoomSearch {
         }
     }
 
-    boolean isElastic(Running task) {
-        var entry = elastic.get(task.task.key());
-        return entry != null && entry.group().spare > 0 && mayAsk.test(task.task.key());
+    /** A guarantee of frameworks without demand does not wait for requests, because nothing could tell when they were met. */
+    private boolean isElastic(Running task) {
+        return work.guaranteeOn.isEmpty() && cluster.isElastic(task);
     }
 
     /** Returns whether a guarantee, rather than fair share, is the reason to stop the task. */
@@ -152,6 +160,7 @@ final class RoomSearch {
     private Optional<Found> next(List<AgentSpace> scope) {
         owed = cluster.quota.owes(work.role(), work.unit);
         chosen.clear();
+        victims.clear();
         var placement = new Placement(work, space -> devices(space, List.of()));
         boolean fits = work.pieces.stream().allMatch(piece -> place(piece, placement, scope));
         var all = Stream.concat(leaving.stream(), chosen.stream()).toList();
@@ -160,7 +169,33 @@ final class RoomSearch {
             return Optional.empty();
         }
         leaving.addAll(chosen);
-        return Optional.of(new Found(placement, List.copyOf(chosen)));
+        return Optional.of(new Found(placement, List.copyOf(victims), List.copyOf(chosen)));
+    }
+
+    /** Takes back the result of the last call of {@link #next}. */
+    void undo(Found found) {
+        found.lost().forEach(task -> stop(task, false));
+        leaving.subList(leaving.size() - found.lost().size(), leaving.size()).clear();
+    }
+
+    /** Returns the largest part of one task's resources for which one agent could make room. */
+    Resources largestPart() {
+        var piece = work.pieces.getFirst();
+        var need = cluster.axes.resources(piece.size());
+        var placement = new Placement(work, space -> devices(space, List.of()));
+        return cluster.spaces.stream()
+                .filter(space -> work.mayUse(piece, space))
+                .map(space -> new VictimSearch(this::allowed).most(agentRoom(piece, space, placement, stoppable(space)), need))
+                .max(Comparator.comparingDouble(part -> VictimSearch.part(part, need)))
+                .orElse(Resources.NONE);
+    }
+
+    /** Returns the number of tasks that the work has the right to stop on the agents that suit it. */
+    int candidateCount() {
+        return candidates.entrySet().stream()
+                .filter(entry -> work.suits(work.pieces.getFirst(), entry.getKey()))
+                .mapToInt(entry -> entry.getValue().size())
+                .sum();
     }
 
     private boolean place(Work.Piece piece, Placement placement, List<AgentSpace> scope) {
@@ -185,8 +220,11 @@ final class RoomSearch {
             if (current.isPresent() && current.get().equals(best)) {
                 for (var victim : best.victims().tasks()) {
                     var task = Objects.requireNonNull(byKey.get(victim.task()));
-                    chosen.add(task);
-                    stop(task, true);
+                    victims.add(task);
+                    for (var member : lostWith(task)) {
+                        chosen.add(member);
+                        stop(member, true);
+                    }
                 }
                 long placed = fill(piece, best.space(), placement, left);
                 left -= placed;
@@ -212,26 +250,36 @@ final class RoomSearch {
 
     private Optional<Option> option(Work.Piece piece, AgentSpace space, Placement placement) {
         var room = placement.left(space, room(space));
-        var tasks = candidates.getOrDefault(space, List.of()).stream()
-                .filter(this::mayStop)
-                .toList();
+        var tasks = stoppable(space);
         var most = tasks.stream().map(task -> task.frees).reduce(room, Vectors::plus);
         if (placement.slots(piece, space) <= 0 || !Vectors.covers(most, piece.size())) {
             return Optional.empty();
         }
-        var agent = new AgentRoom(
-                space.agent.id(),
-                space.agent.slot(),
-                cluster.axes.resources(room),
-                tasks.stream().map(this::candidate).toList(),
-                victims -> piece.units().isEmpty() ? Devices.NONE : placement.beside(space, devices(space, victims)));
         return new VictimSearch(this::allowed)
-                .on(agent, cluster.axes.resources(piece.size()))
-                .map(victims -> new Option(space, victims));
+                .on(agentRoom(piece, space, placement, tasks), cluster.axes.resources(piece.size()))
+                .map(found -> new Option(space, found));
     }
 
-    private Devices devices(AgentSpace space, List<Candidate> victims) {
-        var gone = victims.stream().map(Candidate::task).collect(Collectors.toCollection(HashSet::new));
+    private List<Running> stoppable(AgentSpace space) {
+        return candidates.getOrDefault(space, List.of()).stream().filter(this::mayStop).toList();
+    }
+
+    private AgentRoom agentRoom(Work.Piece piece, AgentSpace space, Placement placement, List<Running> tasks) {
+        return new AgentRoom(
+                space.agent.id(),
+                space.agent.slot(),
+                cluster.axes.resources(placement.left(space, room(space))),
+                tasks.stream().map(this::candidate).toList(),
+                gone -> piece.units().isEmpty() ? Devices.NONE : placement.beside(space, devices(space, gone)));
+    }
+
+    /** Returns the tasks that are not leaving yet and would be lost with this one. */
+    private List<Running> lostWith(Running task) {
+        return (isElastic(task) ? List.of(task) : task.group).stream().filter(member -> !member.leaving).toList();
+    }
+
+    private Devices devices(AgentSpace space, List<Candidate> stopped) {
+        var gone = stopped.stream().map(Candidate::task).collect(Collectors.toCollection(HashSet::new));
         Stream.concat(leaving.stream(), chosen.stream()).forEach(task -> gone.add(task.task.key()));
         return space.devices(task -> gone.contains(task.key()));
     }
@@ -239,24 +287,37 @@ final class RoomSearch {
     private Candidate candidate(Running task) {
         var key = task.task.key();
         int rank = isElastic(task)
-                ? ELASTIC + Objects.requireNonNull(elastic.get(key)).rank()
+                ? ELASTIC + Objects.requireNonNull(cluster.elastic().get(key)).rank()
                 : priority(task.task.role());
-        return new Candidate(key, task.task.role(), rank, cluster.axes.resources(task.frees));
+        var group = isElastic(task) || task.group.size() == 1
+                ? List.of(key)
+                : groupKeys.computeIfAbsent(
+                        task.group.getFirst().task.key(),
+                        first -> task.group.stream().map(member -> member.task.key()).toList());
+        return new Candidate(key, task.task.role(), rank, cluster.axes.resources(task.frees), group);
     }
 
     /** Returns as many of the tasks as can be stopped together, preferring earlier ones. */
     private List<Candidate> allowed(List<Candidate> some) {
-        var surplus = cluster.quota.surplus(
-                work.role(), Stream.concat(leaving.stream(), chosen.stream()).toList());
+        var quota = cluster.quotaHeld.without(Stream.concat(leaving.stream(), chosen.stream()).toList());
+        var stopped = new LinkedHashSet<Running>();
         var allowed = new ArrayList<Candidate>();
-        for (var candidate : surplus.allowed(some)) {
+        for (var candidate : some) {
             var task = Objects.requireNonNull(byKey.get(candidate.task()));
-            if (mayStop(task) && isElastic(task) == (candidate.priority() < RolePriority.MIN)) {
-                stop(task, true);
+            if (mayStop(task)
+                    && isElastic(task) == (candidate.priority() < RolePriority.MIN)
+                    && quota.tryRelease(lostWith(task), work.role())) {
+                for (var member : lostWith(task)) {
+                    stop(member, true);
+                    stopped.add(member);
+                }
+            }
+            if (stopped.contains(task)) {
                 allowed.add(candidate);
             }
         }
-        allowed.forEach(candidate -> stop(Objects.requireNonNull(byKey.get(candidate.task())), false));
+        // Each victim lowers its owner's share, which decides about the next one. This call must leave the shares as they were.
+        stopped.forEach(task -> stop(task, false));
         return allowed;
     }
 
@@ -270,7 +331,7 @@ final class RoomSearch {
         task.leaving = stops;
         task.space.soon =
                 stops ? Vectors.plus(task.space.soon, task.frees) : Vectors.minus(task.space.soon, task.frees);
-        var entry = elastic.get(task.task.key());
+        var entry = cluster.elastic().get(task.task.key());
         if (entry != null) {
             entry.group().spare += stops ? -1 : 1;
         }

@@ -1,5 +1,9 @@
 package io.moorage.engine.sharing;
 
+import io.moorage.api.Role;
+import io.moorage.engine.allocation.QuotaBounds;
+import java.util.Optional;
+import java.util.List;
 import io.moorage.api.FrameworkInfo;
 import io.moorage.api.TaskStatus;
 import io.moorage.api.demand.SharingLabels;
@@ -9,7 +13,7 @@ import java.time.Duration;
 import java.time.Instant;
 
 /** An active task during a pass of the planner. */
-final class Running {
+final class Running implements QuotaBounds.Holder {
     final LiveTask task;
     final Claimant owner;
     final AgentSpace space;
@@ -23,10 +27,13 @@ final class Running {
     boolean leaving;
     /** Whether this pass stops it by a request rather than by preemption. */
     boolean asked;
-    /** Whether it is in {@link Memory#onTurn}. */
+    /** Whether it is in {@link PlannerState#onTurn}. */
     boolean onTurn;
     /** Whether a hold already counts on its resources. */
     boolean awaited;
+
+    /** The tasks that are lost with it, itself included. The members of a gang or task group share one list. */
+    List<Running> group = List.of(this);
 
     Running(LiveTask task, FrameworkInfo framework, AgentSpace space, long[] frees, Instant now) {
         this.task = task;
@@ -42,5 +49,25 @@ final class Running {
 
     boolean timed() {
         return end.isBefore(Instant.MAX);
+    }
+
+    @Override
+    public Role role() {
+        return task.role();
+    }
+
+    @Override
+    public long[] amounts() {
+        return frees;
+    }
+
+    /** Returns a value that is equal for the members of one gang or task group; empty for other tasks. */
+    static Optional<List<?>> groupOf(LiveTask task) {
+        var gang = task.info().labels().get(SharingLabels.GANG);
+        if (gang != null) {
+            return Optional.of(List.of(task.key().frameworkId(), task.role(), gang));
+        }
+        var members = task.info().group();
+        return members.size() < 2 ? Optional.empty() : Optional.of(List.of(task.key().frameworkId(), members.getFirst()));
     }
 }

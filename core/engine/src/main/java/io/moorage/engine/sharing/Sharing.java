@@ -1,5 +1,7 @@
 package io.moorage.engine.sharing;
 
+import io.moorage.api.Role;
+import io.moorage.engine.sharing.status.NextStep;
 import io.moorage.api.AgentId;
 import io.moorage.api.Filters;
 import io.moorage.api.FrameworkId;
@@ -57,10 +59,9 @@ public final class Sharing implements Handler<Command.Share> {
     /** Ordinary offers wait for a pass that is due within this time, if a start has been promised. */
     private static final Duration OFFER_DELAY_MAX = Duration.ofMillis(50);
 
-    private final Memory memory = new Memory();
+    private final PlannerState state = new PlannerState();
     private final Function<ClusterState, QuotaGate> gates;
     private final Predicate<AgentId> nominated;
-    private Set<Waiting> holders = Set.of();
     private Instant nextPass = Instant.MAX;
     private Instant earliestPass = Instant.MIN;
     private final PassCost cost = new PassCost();
@@ -70,7 +71,6 @@ public final class Sharing implements Handler<Command.Share> {
     private boolean promisedStart;
     private boolean offersOwed;
     private @Nullable SharingStatus status;
-    private @Nullable Map<DemandKey, SupplyNote> supply;
 
     /** @param nominated whether an agent is kept for a role whose frameworks report no demand */
     public Sharing(Function<ClusterState, QuotaGate> gates, Predicate<AgentId> nominated) {
@@ -80,18 +80,18 @@ public final class Sharing implements Handler<Command.Share> {
 
     /** Returns what an allocator should place first for the claimant. */
     public List<Shape> waiting(Claimant claimant, Instant now) {
-        return memory.demands.first(claimant, now);
+        return state.demands.first(claimant, now);
     }
 
     public boolean reportsDemand(FrameworkId frameworkId) {
-        return memory.demands.reports(frameworkId);
+        return state.demands.reports(frameworkId);
     }
 
     public void report(FrameworkId frameworkId, SchedulerCall.ReportDemand call, Instant now) {
-        memory.demands.report(frameworkId, call, now, memory.replacements::taskChanged);
+        state.demands.report(frameworkId, call, now, state.replacements::taskChanged);
         status = null;
         for (var demand : call.changed()) {
-            memory.demands
+            state.demands
                     .find(new DemandKey(frameworkId, demand.id()))
                     .filter(waiting -> !demand.revocable())
                     .ifPresent(waiting -> schedule(Times.later(
@@ -103,34 +103,52 @@ public final class Sharing implements Handler<Command.Share> {
     }
 
     public void report(FrameworkId frameworkId, ElasticTasks workload, Instant now) {
-        memory.releases.report(frameworkId, workload);
+        state.releases.report(frameworkId, workload);
         changed(now);
     }
 
-    /** Returns the work that only new machines can serve. It changes nothing. */
-    public List<Shortage> shortages(View view, List<MachineTemplate> templates, Instant now) {
+    /** Returns the work that only new machines can serve, from a plan that is then discarded. It remembers only the templates. */
+    public List<Shortage> shortages(View view, FrameworkId caller, List<MachineTemplate> templates, Instant now) {
+        state.templates.put(caller, templates);
         var wants = new HashMap<Claimant, Boolean>();
-        var lines = memory.demands.lines(waiting -> !waiting.demand.revocable()
+        Predicate<Waiting> waits = waiting -> !waiting.demand.revocable()
                 && !waiting.seenAt.isAfter(now)
-                && !memory.demands.staleUntil(waiting.key.frameworkId()).isAfter(now)
-                && wants.computeIfAbsent(waiting.claimant(), claimant -> DirectOffers.wantsOffers(view, claimant)));
-        if (lines.isEmpty()) {
+                && !state.demands.staleUntil(waiting.key.frameworkId()).isAfter(now)
+                && wants.computeIfAbsent(waiting.claimant(), claimant -> DirectOffers.wantsOffers(view, claimant));
+        var all = state.demands.lines(waits);
+        if (all.isEmpty()) {
             return List.of();
         }
-        var cluster = new Cluster(view, memory, memory.asked, agent -> unavailable(view, agent), now);
-        return new Survey(cluster, memory).run(lines, templates);
+        var plan = new Plan(state, now);
+        var ready = state.demands.lines(waits.and(waiting -> isReady(waiting, plan, now)));
+        return planner(view, plan, ready, snapshot(view, agent -> unavailable(view, agent), now)).shortages(all, templates);
+    }
+
+    /** Takes what cannot be assigned on each agent. */
+    ClusterSnapshot snapshot(View view, Function<LiveAgent, Resources> unavailable, Instant now) {
+        return new ClusterSnapshot(view, state, state.asked, unavailable, now);
+    }
+
+    Plan emptyPlan(Instant now) {
+        return new Plan(state, now);
+    }
+
+    private Planner planner(View view, Plan plan, Map<Role, ArrayDeque<Waiting>> lines, ClusterSnapshot cluster) {
+        return new Planner(cluster, state, plan, directOffers(view, plan.draft, cluster.now), lines);
     }
 
     /** Replaces a plugin's notes on shortages. */
-    public void supply(FrameworkId frameworkId, List<SupplyNote> notes) {
-        memory.supply.put(frameworkId, notes.subList(0, Math.min(notes.size(), CapacitySurvey.SHORTAGES_MAX)));
-        supply = null;
+    public void supply(FrameworkId frameworkId, List<SupplyNote> notes, Instant now) {
+        state.supply(frameworkId, notes.subList(0, Math.min(notes.size(), CapacitySurvey.SHORTAGES_MAX)));
         status = null;
+        if (state.due.values().stream().anyMatch(NextStep::forMachine)) {
+            changed(now);
+        }
     }
 
     /** Records an answer to release requests. The filters are present if the framework declined. */
     public void answer(FrameworkId frameworkId, List<OfferId> ids, Optional<Filters> declined, Instant now) {
-        if (memory.releases.answer(frameworkId, ids, declined, now)) {
+        if (state.releases.answer(frameworkId, ids, declined, now)) {
             changed(now);
         }
     }
@@ -140,30 +158,30 @@ public final class Sharing implements Handler<Command.Share> {
         switch (change) {
             case LiveChange.TaskUpdated c -> taskUpdated(before, c, now);
             case LiveChange.TaskForgotten c -> {
-                memory.replacements.taskChanged(c.task());
-                memory.withholding.tasksChanged(c.agentId());
+                state.replacements.taskChanged(c.task());
+                state.withholding.tasksChanged(c.agentId());
                 changed(now);
             }
             case LiveChange.TasksLaunched c -> {
-                if (memory.openOffers.launched(c.frameworkId(), c.agentId())) {
+                if (state.openOffers.launched(c.frameworkId(), c.agentId())) {
                     c.tasks()
-                            .forEach(task -> memory.onTurn.put(
+                            .forEach(task -> state.onTurn.put(
                                     new TaskKey(c.frameworkId(), task.taskId()), now.plus(Times.TURN_PROTECTED)));
                 }
-                memory.replacements.launched(c);
-                memory.demands.launched(c.frameworkId(), now);
+                state.replacements.launched(c);
+                state.demands.launched(c.frameworkId(), now);
                 changed(now);
             }
-            case LiveChange.OfferEnded c -> memory.openOffers.ended(c.offerId());
+            case LiveChange.OfferEnded c -> state.openOffers.ended(c.offerId());
             case LiveChange.FrameworkConnected c -> forget(c.frameworkId(), now);
             case LiveChange.FrameworkDropped c -> forget(c.frameworkId(), now);
             case LiveChange.FrameworkRemoved c -> forget(c.frameworkId(), now);
             case LiveChange.AgentRemoved c -> {
-                memory.withholding.agentRemoved(c.agentId());
+                state.withholding.agentRemoved(c.agentId());
                 recheck(now);
             }
             case LiveChange.AgentConnected c -> {
-                memory.withholding.recount(c.agentId());
+                state.withholding.recount(c.agentId());
                 changed(now);
             }
             case LiveChange.AgentDisconnected c -> recheck(now);
@@ -182,27 +200,24 @@ public final class Sharing implements Handler<Command.Share> {
         if (change.latest().terminal()) {
             before.agent(change.agentId())
                     .map(agent -> agent.tasks().get(change.task()))
-                    .filter(task -> !task.latest().terminal() && !memory.releases.isHandingOver(task.key()))
+                    .filter(task -> !task.latest().terminal() && !state.releases.isHandingOver(task.key()))
                     // An init container that succeeded is not replaced.
                     .filter(task -> change.latest() != TaskState.TASK_FINISHED
                             || GroupMemberKind.of(task.info()) != GroupMemberKind.INIT)
-                    .ifPresent(task -> memory.replacements.taskEnded(before, task, now));
-            memory.withholding.tasksChanged(change.agentId());
+                    .ifPresent(task -> state.replacements.taskEnded(before, task, now));
+            state.withholding.tasksChanged(change.agentId());
         }
         changed(now);
     }
 
     private void forget(FrameworkId frameworkId, Instant now) {
-        memory.demands.forget(frameworkId);
-        memory.releases.forget(frameworkId);
-        memory.supply.remove(frameworkId);
-        supply = null;
+        state.forget(frameworkId);
         status = null;
         recheck(now);
     }
 
     private void recheck(Instant now) {
-        memory.replacements.checkAll();
+        state.replacements.checkAll();
         changed(now);
     }
 
@@ -217,7 +232,7 @@ public final class Sharing implements Handler<Command.Share> {
     }
 
     public void clockStepped(Duration step, Instant now) {
-        memory.clockStepped(step, now);
+        state.clockStepped(step, now);
         status = null;
         earliestPass = Instant.MIN;
         nextPass = now;
@@ -233,7 +248,7 @@ public final class Sharing implements Handler<Command.Share> {
 
     /** Returns when {@link Command.Share} is next to be handled. */
     public Optional<Instant> nextPass() {
-        var next = Times.earlier(nextPass, memory.replacements.nextWakeUp().orElse(Instant.MAX));
+        var next = Times.earlier(nextPass, state.replacements.nextWakeUp().orElse(Instant.MAX));
         return next.equals(Instant.MAX) ? Optional.empty() : Optional.of(next);
     }
 
@@ -252,141 +267,110 @@ public final class Sharing implements Handler<Command.Share> {
         if (nextPass.isAfter(now)) {
             return Result.Outcome.NOTHING;
         }
-        var draft = new Result.Draft();
-        var decisions = new Decisions(draft, now);
+        var plan = new Plan(state, now);
         cost.began(now);
-        memory.forgetExpired(now);
-        memory.onTurn
+        state.onTurn
                 .entrySet()
-                .removeIf(turn -> view.task(turn.getKey()).isEmpty() || decisions.reached(turn.getValue()));
-        memory.asked = memory.releases.refresh(view, draft, now);
+                .removeIf(turn -> view.task(turn.getKey()).isEmpty() || plan.reached(turn.getValue()));
+        state.asked = state.releases.refresh(view, plan.draft, now);
         engaged = false;
         var wants = new HashMap<Claimant, Boolean>();
-        var lines = memory.demands.lines(waiting -> isReady(waiting, decisions, now)
+        var lines = state.demands.lines(waiting -> isReady(waiting, plan, now)
                 && wants.computeIfAbsent(waiting.claimant(), claimant -> DirectOffers.wantsOffers(view, claimant)));
-        engaged = !wants.isEmpty() || memory.releases.anyOpen();
-        long items = memory.demands.size();
+        engaged = !wants.isEmpty() || state.releases.anyOpen();
+        long items = state.demands.size();
         boolean flowing = lines.values().stream()
                         .flatMap(ArrayDeque::stream)
                         .filter(waiting -> waiting.isFlowing(now))
                         .count()
                 == items;
-        if (lines.isEmpty()) {
-            memory.belowSince = Map.of();
-            memory.owedSince = Map.of();
-        } else {
-            var cluster = new Cluster(view, memory, memory.asked, agent -> unavailable(view, agent), now);
-            var offers = directOffers(view, draft, now);
-            new Planner(cluster, memory, decisions, offers, lines).run();
-            offers.finish();
+        if (!lines.isEmpty()) {
+            var cluster = snapshot(view, agent -> unavailable(view, agent), now);
+            planner(view, plan, lines, cluster).run();
             items += cluster.spaces.size() + cluster.running.size();
         }
-        memory.releases.nextExpiry().ifPresent(decisions::wakeAt);
-        remember(decisions);
-        var outcome = draft.build();
+        state.apply(view, plan, now);
+        state.releases.nextExpiry().ifPresent(plan::wakeAt);
+        promisedStart = plan.claims.values().stream().anyMatch(claim -> claim.start().isPresent());
+        offersOwed = true;
+        status = null;
+        var outcome = plan.draft.build();
         // While ordinary offers serve all demand, every launch and exit would cause a pass that decides nothing. New
         // demand waits for SETTLE in any case.
         boolean idle = flowing
                 && !lines.isEmpty()
                 && outcome.changes().isEmpty()
                 && outcome.effects().isEmpty()
-                && holders.isEmpty()
-                && !memory.releases.anyOpen();
+                && state.holders.isEmpty()
+                && !state.releases.anyOpen();
         earliestPass = now.plus(
                 Collections.max(List.of(idle ? Times.SETTLE : INTERVAL_MIN, INTERVAL_PER_ITEM.multipliedBy(items))));
         nextPass = Instant.MAX;
-        schedule(decisions.wakeAt());
+        schedule(plan.wakeAt());
         return outcome;
     }
 
-    private static boolean isReady(Waiting waiting, Decisions decisions, Instant now) {
-        waiting.nextAgentRetry(now).ifPresent(decisions::wakeAt);
+    private static boolean isReady(Waiting waiting, Plan plan, Instant now) {
+        waiting.nextAgentRetry(now).ifPresent(plan::wakeAt);
         return !waiting.demand.revocable()
-                && decisions.reached(waiting.seenAt)
-                && decisions.reached(waiting.seenAt.plus(Times.SETTLE))
-                && decisions.reached(waiting.retryAt);
+                && plan.reached(waiting.seenAt)
+                && plan.reached(waiting.seenAt.plus(Times.SETTLE))
+                && plan.reached(waiting.history.retryAt);
     }
 
     private Resources unavailable(View view, LiveAgent agent) {
         if (nominated.test(agent.id())) {
             return agent.unused();
         }
-        var taken = memory.replacements.withheld(agent.id());
+        var taken = state.replacements.withheld(agent.id());
         for (var offer : view.allocation().offersOf(agent.id())) {
-            taken = memory.openOffers.contains(offer.id())
+            taken = state.openOffers.contains(offer.id())
                     ? taken.plus(offer.resources().exclusive())
                     : taken;
         }
         return taken;
     }
 
-    private void remember(Decisions decisions) {
-        for (var waiting : holders) {
-            waiting.claim = null;
-            waiting.stoppedTasks &= decisions.claims.containsKey(waiting);
-        }
-        decisions.claims.forEach((waiting, claim) -> waiting.claim = claim);
-        holders = decisions.claims.keySet();
-        promisedStart = decisions.claims.values().stream()
-                .anyMatch(claim -> claim.start().isPresent());
-        offersOwed = true;
-        memory.remedies = Collections.unmodifiableMap(decisions.remedies);
-        memory.withholding.plan(decisions.draft, decisions.holds, decisions.paused.keySet());
-        status = null;
-    }
-
     private DirectOffers directOffers(View view, Result.Draft draft, Instant now) {
-        return new DirectOffers(view, draft, () -> gates.apply(view.state()), memory.openOffers::contains, now);
+        return new DirectOffers(view, draft, () -> gates.apply(view.state()), state.openOffers::contains, now);
     }
 
     /** Ends a turn: serves replacement holds, and brings the withheld amounts up to date. */
     public Result.Outcome settle(Supplier<View> views, Instant now) {
-        memory.openOffers.settle(now, (id, used) -> {
-            memory.replacements.offerEnded(id, used);
+        state.openOffers.settle(now, (id, used) -> {
+            state.replacements.offerEnded(id, used);
             changed(now);
         });
-        boolean due = memory.replacements.due(now);
-        if (!due && !memory.withholding.anyChanged()) {
+        boolean due = state.replacements.due(now);
+        if (!due && !state.withholding.anyChanged()) {
             return Result.Outcome.NOTHING;
         }
         var view = views.get();
         var draft = new Result.Draft();
         var offers = directOffers(view, draft, now);
-        memory.replacements.settle(view, offers, nominated, now);
+        state.replacements.settle(view, offers, nominated, now);
         offers.finish();
-        if (memory.replacements.takeEnded()) {
+        if (state.replacements.takeEnded()) {
             changed(now);
         }
-        memory.withholding.settle(view, draft, memory.replacements::withheld);
+        state.withholding.settle(view, draft, state.replacements::withheld);
         status = null;
         return draft.build();
     }
 
     public SharingStatus status() {
         if (status == null) {
-            var holds = Stream.concat(memory.withholding.planned(), memory.replacements.holds())
+            var holds = Stream.concat(state.withholding.planned(), state.replacements.holds())
                     .toList();
             status = new SharingStatus(
-                    memory.demands.published(),
-                    memory.remedies,
+                    state.demands.published(),
+                    state.remedies,
                     holds,
                     new SharingStatus.Counts(
-                            memory.heldOffers, memory.backfillOffers, memory.releases.asked(), memory.preempted),
-                    supplyNotes());
+                            state.heldOffers, state.backfillOffers, state.releases.asked(), state.preempted),
+                    state.supplyNotes(),
+                    state.due);
         }
         return status;
-    }
-
-    /** If several plugins rent machines, a starting machine matters more than another plugin's reason for starting none. */
-    private Map<DemandKey, SupplyNote> supplyNotes() {
-        if (supply == null) {
-            supply = memory.supply.values().stream()
-                    .flatMap(List::stream)
-                    .collect(Collectors.toUnmodifiableMap(
-                            note -> new DemandKey(note.frameworkId(), note.demandId()),
-                            note -> note,
-                            (one, other) -> other.starting() && !one.starting() ? other : one));
-        }
-        return supply;
     }
 }

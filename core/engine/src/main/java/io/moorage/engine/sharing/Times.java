@@ -35,6 +35,15 @@ final class Times {
     /** How long a claimant that lost a task may not hold resources to get above its share again. */
     static final Duration YIELD_REMEMBERED = Duration.ofMinutes(10);
 
+    /** How long nothing is stopped for a demand after tasks were stopped in vain. It does not describe all that its tasks need. */
+    static final Duration DISTRUSTED = Duration.ofMinutes(10);
+
+    /** How long a preemption waits for a node pool to report whether it rents a machine instead. */
+    static final Duration RENTAL_DECIDED_WITHIN = Duration.ofSeconds(15);
+
+    /** How long it waits for a machine that is starting. */
+    static final Duration RENTAL_AWAITED = Duration.ofMinutes(3);
+
     static final Duration RETRY = Duration.ofMillis(20);
 
     private Times() {}

@@ -30,9 +30,6 @@ final class Waiting {
     private static final Duration DECLINED_AGENT_AVOIDED = Duration.ofMinutes(1);
     private static final Duration FIRST_RETRY = Duration.ofMillis(250);
     private static final int RETRY_DOUBLINGS_MAX = 8;
-    /** Tasks were stopped in vain, so the demand does not describe everything that its tasks need. */
-    private static final Duration DISTRUSTED = Duration.ofMinutes(10);
-
     final DemandKey key;
 
     /** The order of first reports, which decides between demands that have waited equally long. */
@@ -46,33 +43,13 @@ final class Waiting {
     /** When this leader first saw it ready. Unlike {@link Demand#since}, launches do not move it. */
     Instant seenAt;
 
-    Instant retryAt = Instant.MIN;
-    Instant stopsNothingUntil = Instant.MIN;
-    Instant searchAt = Instant.MIN;
     /** The tasks in its outstanding direct offers. */
     int offeredTasks;
 
-    /** Whether its last held offers take it above its share. */
-    boolean onTurn;
-
-    boolean wasBlocked;
-    /** Whether tasks have been stopped for it since it last held nothing. */
-    boolean stoppedTasks;
-
-    @Nullable
-    Instant fitsSince;
-
-    @Nullable
-    Instant atShareSince;
-
-    /** Since when it would not have fitted even if every finite task had ended. */
-    @Nullable
-    Instant shutOutSince;
+    WaitHistory history = new WaitHistory();
 
     @Nullable
     Claim claim;
-    /** Tasks without a time limit that were still running when a hold for this demand expired. */
-    final Set<TaskKey> outlasted = new HashSet<>();
 
     /**
      * What the last pass held.
@@ -119,8 +96,8 @@ final class Waiting {
         }
         if (!each(next, Shape::resources).equals(each(demand, Shape::resources))) {
             avoided.clear();
-            retryAt = Instant.MIN;
-            stopsNothingUntil = Instant.MIN;
+            history.retryAt = Instant.MIN;
+            history.stopsNothingUntil = Instant.MIN;
         }
         if (!each(next, Shape::agents).equals(each(demand, Shape::agents))) {
             choices = compile(next);
@@ -129,12 +106,8 @@ final class Waiting {
     }
 
     private void started(long tasks) {
-        wasBlocked = false;
-        fitsSince = null;
-        atShareSince = null;
-        shutOutSince = null;
+        history.started();
         declines = 0;
-        outlasted.clear();
         if (claim != null && !claim.stopsTasks() && tasks >= claim.units()) {
             claim = null;
         }
@@ -143,19 +116,13 @@ final class Waiting {
     void declined(AgentId agentId, boolean stoppedTasks, Instant now) {
         avoided.values().removeIf(until -> !until.isAfter(now));
         // A gang's offers are declined together, and count once.
-        declines += retryAt.isAfter(now) ? 0 : 1;
+        declines += history.retryAt.isAfter(now) ? 0 : 1;
         long factor = 1L << Math.clamp(declines - 1, 0, RETRY_DOUBLINGS_MAX);
         avoided.put(agentId, now.plus(DECLINED_AGENT_AVOIDED.multipliedBy(factor)));
-        retryAt = now.plus(FIRST_RETRY.multipliedBy(factor));
+        history.retryAt = now.plus(FIRST_RETRY.multipliedBy(factor));
         if (stoppedTasks) {
-            stopsNothingUntil = now.plus(DISTRUSTED);
+            history.stopsNothingUntil = now.plus(Times.DISTRUSTED);
         }
-    }
-
-    /** Sets the demand aside, because what was held for it could not be offered. */
-    void giveUp(Instant now) {
-        retryAt = now.plus(Times.REST_MIN);
-        stopsNothingUntil = stoppedTasks ? now.plus(DISTRUSTED) : stopsNothingUntil;
     }
 
     /** Returns when the next avoided agent can be tried again. */

@@ -1,5 +1,11 @@
 package io.moorage.engine.sharing;
 
+import java.util.function.Predicate;
+import java.util.Optional;
+import io.moorage.engine.state.LiveAgent;
+import java.util.LinkedHashMap;
+import io.moorage.api.Devices;
+import io.moorage.api.AgentInfo;
 import io.moorage.api.FrameworkInfo;
 import io.moorage.api.Resources;
 import io.moorage.api.Role;
@@ -18,6 +24,15 @@ import java.util.TreeMap;
 final class Work {
     final Waiting waiting;
     final Claimant claimant;
+
+    /** This pass's copy. */
+    final WaitHistory history;
+
+    /** The free resources that a hold of this pass keeps for the work. */
+    final Map<AgentSpace, long[]> held = new LinkedHashMap<>();
+
+    /** Replaces the demand's own conditions if it stands for a role's guarantee, which has counted the role's reservations. */
+    Optional<Predicate<LiveAgent>> guaranteeOn = Optional.empty();
     /** The largest tasks come first. */
     final List<Piece> pieces = new ArrayList<>();
     /** The resources of one unit. */
@@ -31,7 +46,7 @@ final class Work {
     /** Whether agents that the framework has declined count as usable. */
     boolean retriesDeclined;
 
-    private final Cluster cluster;
+    private final ClusterSnapshot cluster;
     private final Map<AgentSpace, Integer> assigned = new HashMap<>();
 
     /**
@@ -45,10 +60,11 @@ final class Work {
     record Piece(int shape, long[] size, int count, int perAgentMax, Resources ports, Resources units) {}
 
     /** @param served the tasks that already have a place */
-    Work(Cluster cluster, Waiting waiting, int served) {
+    Work(ClusterSnapshot cluster, Waiting waiting, int served) {
         this.cluster = cluster;
         this.waiting = waiting;
         claimant = waiting.claimant();
+        history = waiting.history.copy();
         var demand = waiting.demand;
         var sum = cluster.axes.zero();
         for (var shape : demand.shapes()) {
@@ -67,14 +83,14 @@ final class Work {
         pieces.sort(Comparator.comparingDouble(piece -> -cluster.axes.dominant(piece.size())));
         unit = sum;
         overdue = served == 0
-                && waiting.shutOutSince != null
-                && !waiting.shutOutSince.plus(Times.TURN_AFTER).isAfter(cluster.now);
+                && history.shutOutSince != null
+                && !history.shutOutSince.plus(Times.TURN_AFTER).isAfter(cluster.now);
         units = demand.together() ? (served > 0 ? 0 : 1) : (int) Math.max(0, demand.count() - served);
     }
 
     /** Returns the tasks that have neither a direct offer nor the place of a terminated task. */
-    static Work unplaced(Cluster cluster, Memory memory, Waiting waiting) {
-        return new Work(cluster, waiting, waiting.offeredTasks + memory.replacements.placesFor(waiting));
+    static Work unplaced(ClusterSnapshot cluster, PlannerState state, Waiting waiting) {
+        return new Work(cluster, waiting, waiting.offeredTasks + state.replacements.placesFor(waiting));
     }
 
     private static Resources units(Resources plain) {
@@ -110,8 +126,8 @@ final class Work {
 
     /** Work that fits somewhere and still does not start needs something that it has not reported. */
     boolean isTrusted() {
-        return waiting.fitsSince == null
-                || waiting.fitsSince.plus(Times.ASK_BUSY_AFTER).isAfter(cluster.now);
+        return history.fitsSince == null
+                || history.fitsSince.plus(Times.ASK_BUSY_AFTER).isAfter(cluster.now);
     }
 
     /** Returns whether the cluster has every kind of resource that the work needs. */
@@ -143,9 +159,26 @@ final class Work {
 
     /** Returns whether the agent suits the tasks, whatever is running there. */
     boolean suits(Piece piece, AgentSpace space) {
-        return !space.maintenanceSoon
-                && waiting.accepts(piece.shape(), space.agent)
-                && cluster.rules.mayBeOffered(framework(), role(), space.agent.info());
+        var agent = space.agent;
+        return guaranteeOn.isPresent()
+                ? guaranteeOn.get().test(agent)
+                : !space.maintenanceSoon && waiting.accepts(piece.shape(), agent) && mayBeOffered(agent.info());
+    }
+
+    /** Returns whether one of the tasks could run on an agent that does not exist yet. */
+    boolean fitsNew(Piece piece, AgentInfo agent) {
+        var need = waiting.demand.shapes().get(piece.shape()).resources().flattened();
+        return fitsEmpty(agent, role(), need) && waiting.acceptsNew(piece.shape(), agent) && mayBeOffered(agent);
+    }
+
+    static boolean fitsEmpty(AgentInfo agent, Role role, Resources need) {
+        return agent.resources().allocatableTo(role).nonRevocable().flattened().contains(need)
+                && Devices.of(agent).fits(units(need));
+    }
+
+    /** Applies the allocator's own rules. */
+    private boolean mayBeOffered(AgentInfo agent) {
+        return cluster.rules.mayBeOffered(framework(), role(), agent);
     }
 
     boolean mayUse(Piece piece, AgentSpace space) {
@@ -155,7 +188,7 @@ final class Work {
     }
 
     long[] reserved(AgentSpace space) {
-        return cluster.axes.regular(space.reservedFor(role()));
+        return guaranteeOn.isPresent() ? cluster.axes.zero() : cluster.axes.regular(space.reservedFor(role()));
     }
 
     int assigned(AgentSpace space) {

@@ -29,8 +29,8 @@ import io.moorage.engine.offer.Allocators;
 import io.moorage.engine.offer.OfferCycle;
 import io.moorage.engine.offer.OutsidePlans;
 import io.moorage.engine.offer.PlanMadeHandler;
-import io.moorage.engine.preemption.PreemptHandler;
-import io.moorage.engine.preemption.StarvedRoles;
+import io.moorage.engine.sharing.PreemptHandler;
+import io.moorage.engine.sharing.StarvedRoles;
 import io.moorage.engine.sharing.Sharing;
 import io.moorage.engine.sharing.status.SharingStatus;
 import io.moorage.engine.state.ClusterAppliers;
@@ -75,7 +75,7 @@ final class Engine {
         handlers = new Handlers(
                 new OfferCycle(allocators, outside, allocation, sharing::waiting),
                 new PlanMadeHandler(outside, allocation),
-                new PreemptHandler(starved, sharing::reportsDemand),
+                new PreemptHandler(starved, sharing),
                 new ExplainHandler(new Explainer(now -> planner(allocators, now), allocation, recent, starved::note)),
                 sharing,
                 addresses,

@@ -223,7 +223,7 @@ class ShortagesTest {
     void shouldNotReportWorkThatWillPreemptOnceItsDelayHasPassed() {
         var shared = new Pool(1, EngineConfig.DEFAULT.sharingFairlyAfter(Duration.ofSeconds(60)));
         var surveyor = new Surveyor(shared.scene());
-        shared.team("spark").submit("workers", 1, 4);
+        shared.team("spark").withoutDemand().submit("workers", 1, 4); // No pool would rent for the victim.
         shared.run(1);
         shared.team("web").submit("job", 1, 1);
         shared.run(1);

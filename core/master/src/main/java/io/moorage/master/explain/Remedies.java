@@ -1,5 +1,6 @@
 package io.moorage.master.explain;
 
+import io.moorage.engine.explain.Plural;
 import io.moorage.api.AgentId;
 import io.moorage.api.FrameworkId;
 import io.moorage.api.Resources;
@@ -139,6 +140,9 @@ public final class Remedies {
     /** Returns the cause of a wait that other work is responsible for, once it has lasted long enough to mention. */
     Optional<Cause> cause(Reported work) {
         var demand = work.demand();
+        if (status.preemptionsDue().containsKey(work.key())) {
+            return Optional.of(explain(work));
+        }
         if (!ListEntry.overdue(demand.since(), now) || demand.revocable()) {
             return Optional.empty();
         }
@@ -176,6 +180,22 @@ public final class Remedies {
     }
 
     private Cause explain(Reported work) {
+        var current = explainRemedy(work);
+        var next = status.preemptionsDue().get(work.key());
+        if (next == null) {
+            return current;
+        }
+        var tasks = Plural.of(next.tasks(), "task");
+        return cause(
+                current.message() + " "
+                        + (next.forMachine()
+                                ? "A node pool may rent a machine for it. Otherwise %s will be preempted, at %s or later."
+                                : "If it still waits, %s will be preempted for it at %s.")
+                                .formatted(tasks, seconds(next.at())),
+                "");
+    }
+
+    private Cause explainRemedy(Reported work) {
         var demand = work.demand();
         var remedy = remedy(work);
         if (remedy.isEmpty() || (remedy.get().kind() == Remedy.Kind.BLOCKED && fitsForeignHold(work))) {

@@ -1,5 +1,7 @@
 package io.moorage.batch.engine;
 
+import java.util.TreeMap;
+import io.moorage.api.demand.SharingLabels;
 import io.moorage.api.Offer;
 import io.moorage.api.TaskInfo;
 import io.moorage.batch.model.JobDefinition;
@@ -85,10 +87,11 @@ final class GangLaunches implements GangLauncher {
         var launches = new Launches(state, turn);
         var tasks = new ArrayList<TaskInfo>();
         for (var member : members) {
-            tasks.add(launches.launch(job, member.rank(), member.agentId(), member.location(), variables -> {
+            var task = launches.launch(job, member.rank(), member.agentId(), member.location(), variables -> {
                 variables.putAll(GangVariables.of(member, members));
                 return member.task(variables);
-            }));
+            });
+            tasks.add(task.toBuilder().labels(new TreeMap<>(Map.of(SharingLabels.GANG, job.id()))).build());
         }
         launchedChars += tasks.stream().mapToLong(TaskSize::of).sum();
         return tasks;

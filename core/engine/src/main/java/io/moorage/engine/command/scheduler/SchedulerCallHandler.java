@@ -122,7 +122,7 @@ public final class SchedulerCallHandler {
             }
             case SchedulerCall.SurveyCapacity c -> ofPlugin(caller, id -> machines.survey(view, frameworkId, c, now));
             case SchedulerCall.RetireAgent c -> ofPlugin(caller, id -> machines.retire(view, id, c, now));
-            case SchedulerCall.ReportSupply c -> ofPlugin(caller, id -> machines.supply(frameworkId, c));
+            case SchedulerCall.ReportSupply c -> ofPlugin(caller, id -> machines.supply(frameworkId, c, now));
             case SchedulerCall.KeepAgents c -> ofPlugin(caller, id -> machines.keep(frameworkId, c));
             case SchedulerCall.PublishAddresses c ->
                 ofPlugin(caller, id -> draft().add(addresses.publish(view, frameworkId, c)));

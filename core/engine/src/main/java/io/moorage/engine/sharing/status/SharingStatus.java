@@ -20,9 +20,20 @@ public record SharingStatus(
         Map<DemandKey, Remedy> remedies,
         List<Hold> holds,
         Counts counts,
-        Map<DemandKey, SupplyNote> supply) {
+        Map<DemandKey, SupplyNote> supply,
+        Map<DemandKey, NextStep> preemptionsDue) {
     public static final SharingStatus EMPTY =
             new SharingStatus(HashTreePMap.empty(), Map.of(), List.of(), new Counts(0, 0, 0, 0), Map.of());
+
+    /** Creates a status in which no preemption is due. */
+    public SharingStatus(
+            PMap<FrameworkId, PMap<String, Demand>> demands,
+            Map<DemandKey, Remedy> remedies,
+            List<Hold> holds,
+            Counts counts,
+            Map<DemandKey, SupplyNote> supply) {
+        this(demands, remedies, holds, counts, supply, Map.of());
+    }
 
     /** Totals since this master became the leader. */
     public record Counts(long heldOffers, long backfillOffers, long tasksAskedToRelease, long tasksPreempted) {}

@@ -17,32 +17,32 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Gives the first blocked demand of each role its turn during one pass, by holding what running tasks will free. */
-final class HoldTurns {
+final class HoldPlanner {
     /** Each search goes through all finite tasks. */
     private static final int FAILED_SEARCHES_MAX = 32;
 
-    private final Cluster cluster;
-    private final Memory memory;
-    private final Decisions decisions;
+    private final ClusterSnapshot cluster;
+    private final PlannerState state;
+    private final Plan plan;
     private final Competition competition;
     private final Function<Work, List<Running>> spare;
     private final Set<Role> decided = new HashSet<>();
     private final Set<Role> holding = new HashSet<>();
     private final Map<Role, Map<List<?>, Remedy.Kind>> failed = new HashMap<>();
 
-    private final List<Waiting> failedWork = new ArrayList<>();
+    private final List<Work> failedWork = new ArrayList<>();
 
     /** @param spare the elastic tasks that could leave for the work */
-    HoldTurns(
-            Cluster cluster,
-            Memory memory,
-            Decisions decisions,
+    HoldPlanner(
+            ClusterSnapshot cluster,
+            PlannerState state,
+            Plan plan,
             Competition competition,
             Function<Work, List<Running>> spare) {
         this.spare = spare;
         this.cluster = cluster;
-        this.memory = memory;
-        this.decisions = decisions;
+        this.state = state;
+        this.plan = plan;
         this.competition = competition;
     }
 
@@ -55,40 +55,40 @@ final class HoldTurns {
         var waiting = work.waiting;
         var claim = waiting.claim;
         if (decided.contains(work.role())
-                || (claim == null && !decisions.reached(waiting.demand.since().plus(Times.HOLD_AFTER)))) {
+                || (claim == null && !plan.reached(waiting.demand.since().plus(Times.HOLD_AFTER)))) {
             return;
         }
         if (claim == null && wouldUndoHandOver(work)) {
-            memory.yieldedAt.put(work.claimant, cluster.now);
-            decisions.note(waiting, Remedy.Kind.AT_FAIR_SHARE);
+            plan.delays.yieldedAt.put(work.claimant, cluster.now);
+            plan.note(waiting, Remedy.Kind.AT_FAIR_SHARE);
             return;
         }
         var failures = failed.computeIfAbsent(work.role(), role -> new HashMap<>());
-        var shape = List.of(waiting.key.frameworkId(), work.gang(), waiting.demand.shapes(), waiting.outlasted.size());
+        var shape = List.of(waiting.key.frameworkId(), work.gang(), waiting.demand.shapes(), work.history.outlasted.size());
         if (failures.containsKey(shape)) {
-            decisions.note(waiting, failures.get(shape));
+            plan.note(waiting, failures.get(shape));
             return;
         }
-        if (failures.size() >= FAILED_SEARCHES_MAX || waiting.searchAt.isAfter(cluster.now)) {
+        if (failures.size() >= FAILED_SEARCHES_MAX || work.history.searchAt.isAfter(cluster.now)) {
             // The demands that have just failed sit out the next pass, so that later ones are reached.
-            Optional.ofNullable(memory.remedies.get(waiting.key))
-                    .ifPresent(last -> decisions.note(waiting, last.kind()));
-            decisions.wakeAt(cluster.now.plus(Times.ASK_BUSY_AFTER));
+            Optional.ofNullable(state.remedies.get(waiting.key))
+                    .ifPresent(last -> plan.note(waiting, last.kind()));
+            plan.wakeAt(cluster.now.plus(Times.ASK_BUSY_AFTER));
             return;
         }
         search(work).ifPresent(reason -> {
-            decisions.note(waiting, reason);
+            plan.note(waiting, reason);
             failures.put(shape, reason);
-            failedWork.add(waiting);
+            failedWork.add(work);
             if (failures.size() == FAILED_SEARCHES_MAX) {
-                failedWork.forEach(one -> one.searchAt = cluster.now.plus(Times.REST_MIN));
+                failedWork.forEach(one -> one.history.searchAt = cluster.now.plus(Times.REST_MIN));
             }
         });
     }
 
     /** A large worker that was handed over leaves its owner below its share. If a hold brought it back, it would be stopped again. */
     private boolean wouldUndoHandOver(Work work) {
-        return memory.yieldedAt.containsKey(work.claimant)
+        return plan.delays.yieldedAt.containsKey(work.claimant)
                 && !work.finite()
                 && !cluster.quota.owes(work.role(), work.unit)
                 && cluster.shares().aboveWith(work.claimant, work.unit);
@@ -130,9 +130,12 @@ final class HoldTurns {
             if (work.overdue && claim != null && !claim.stopsTasks()) {
                 // The turn did not come about, so the held resources go back to work until the next one.
                 work.overdue = false;
-                waiting.shutOutSince = null;
+                work.history.shutOutSince = null;
             }
-            waiting.outlasted.addAll(claim == null ? List.of() : claim.untimed());
+            if (claim != null) {
+                work.history.outlasted = Stream.concat(work.history.outlasted.stream(), claim.untimed().stream())
+                        .collect(Collectors.toSet());
+            }
             expiry = Times.later(
                     now.plus(Times.HOLD_MIN),
                     now.plus(Duration.between(Times.later(waiting.seenAt, waiting.demand.since()), now)));
@@ -142,47 +145,46 @@ final class HoldTurns {
         if (found.isEmpty()) {
             countTimeShutOut(work, search);
             return Optional.of(
-                    waiting.shutOutSince != null
+                    work.history.shutOutSince != null
                             ? Remedy.Kind.AWAITING_TURN
                             : search.quotaAllows() ? Remedy.Kind.BLOCKED : Remedy.Kind.OVER_QUOTA);
         }
         decided.add(work.role());
         if (claim != null || work.overdue || mayStart(work)) {
-            waiting.atShareSince = null;
+            work.history.atShareSince = null;
             var kept = keep(owed, found.get().placement());
             kept.forEach((space, amounts) -> space.free = Vectors.minus(space.free, amounts));
             hold(work, found.get(), expiry, kept.keySet());
             kept.forEach((space, amounts) -> space.free = Vectors.plus(space.free, amounts));
         } else {
-            decisions.note(waiting, Remedy.Kind.AT_FAIR_SHARE);
+            plan.note(waiting, Remedy.Kind.AT_FAIR_SHARE);
         }
         return Optional.empty();
     }
 
     /** Fair shares alone would keep out a job that is larger than its role's share. A role gets one such turn at a time. */
     private void countTimeShutOut(Work work, HoldSearch search) {
-        var waiting = work.waiting;
         var elastic = work.finite() ? spare.apply(work) : List.<Running>of();
         if (!elastic.isEmpty()
                 && finiteTasks(work.role()).noneMatch(task -> task.onTurn)
                 && !search.fitsAfterAllFiniteAnd(List.of())
                 && search.fitsAfterAllFiniteAnd(elastic)) {
-            waiting.shutOutSince = Objects.requireNonNullElse(waiting.shutOutSince, cluster.now);
-            decisions.reached(waiting.shutOutSince.plus(Times.TURN_AFTER));
+            work.history.shutOutSince = Objects.requireNonNullElse(work.history.shutOutSince, cluster.now);
+            plan.reached(work.history.shutOutSince.plus(Times.TURN_AFTER));
         } else {
-            waiting.shutOutSince = null;
+            work.history.shutOutSince = null;
         }
     }
 
     /** Also keeps such a framework in memory for as long as the turn lasts. */
     private boolean lenderWaits() {
-        if (memory.onTurn.isEmpty()) {
+        if (state.onTurn.isEmpty()) {
             return false;
         }
-        var lenders = memory.yieldedAt.keySet().stream()
+        var lenders = plan.delays.yieldedAt.keySet().stream()
                 .filter(claimant -> cluster.shares().below(claimant))
                 .toList();
-        lenders.forEach(claimant -> memory.yieldedAt.put(claimant, cluster.now));
+        lenders.forEach(claimant -> plan.delays.yieldedAt.put(claimant, cluster.now));
         return !lenders.isEmpty();
     }
 
@@ -202,7 +204,7 @@ final class HoldTurns {
         if (cluster.quota.owes(role, work.unit)) {
             return true;
         }
-        if (!decisions.reached(memory.restsUntil.getOrDefault(role, Instant.MIN))) {
+        if (!plan.reached(plan.delays.restsUntil.getOrDefault(role, Instant.MIN))) {
             return false;
         }
         if (!competition.otherRoleWaits(role) || cluster.shares().below(role)) {
@@ -210,11 +212,10 @@ final class HoldTurns {
         }
         // Later, smaller work could keep the role at its share forever. Without offers it falls below, and may then
         // hold.
-        var waiting = work.waiting;
-        waiting.atShareSince = Objects.requireNonNullElse(waiting.atShareSince, cluster.now);
+        work.history.atShareSince = Objects.requireNonNullElse(work.history.atShareSince, cluster.now);
 
-        if (decisions.reached(waiting.atShareSince.plus(Times.OVERTAKEN_MAX)) && isBelowWithoutFinite(role)) {
-            decisions.pause(role, Instant.MIN);
+        if (plan.reached(work.history.atShareSince.plus(Times.OVERTAKEN_MAX)) && isBelowWithoutFinite(role)) {
+            plan.pause(role, Instant.MIN);
         }
         return false;
     }
@@ -224,7 +225,7 @@ final class HoldTurns {
         var placement = found.placement();
         var gapEnd = found.start().orElse(Instant.MIN);
         boolean quotaShort = !Vectors.covers(cluster.quota.bound(work.role(), List.of()), placement.plain());
-        cluster.quota.shortLimit(work.role(), placement.plain()).ifPresent(role -> decisions.pause(role, gapEnd));
+        cluster.quota.shortLimit(work.role(), placement.plain()).ifPresent(role -> plan.pause(role, gapEnd));
         var awaited = found.ended().stream()
                 .filter(task -> placement.parts().containsKey(task.space))
                 .toList();
@@ -246,11 +247,12 @@ final class HoldTurns {
                     : part.plain();
             var idle = space.assign(tasks.stream().map(task -> task.frees).reduce(held, Vectors::minus));
             cluster.quota.setAside(idle, 1);
+            work.held.put(space, idle);
             if (found.start().isPresent()) {
                 space.gap = Vectors.plus(space.gap, idle);
                 space.gapEnd = Times.earlier(space.gapEnd, gapEnd);
             }
-            decisions.hold(
+            plan.hold(
                     work,
                     space,
                     cluster.axes.resources(held).plus(part.ports()),
@@ -263,7 +265,7 @@ final class HoldTurns {
                         .map(task -> task.task.key())
                         .toList();
         var before = work.waiting.claim;
-        decisions.claims.put(
+        plan.claims.put(
                 work.waiting,
                 new Waiting.Claim(
                         1,
@@ -273,14 +275,14 @@ final class HoldTurns {
                         found.start(),
                         untimed,
                         Optional.empty()));
-        decisions.remedies.put(
+        plan.remedies.put(
                 work.waiting.key,
                 new Remedy(
                         Remedy.Kind.HOLDING,
                         found.start().filter(cluster.now::isBefore),
-                        Decisions.agents(placement.parts().keySet())));
+                        Plan.agents(placement.parts().keySet())));
         if (found.start().isEmpty()) {
-            decisions.wakeAt(expiry);
+            plan.wakeAt(expiry);
         }
         holding.add(work.role());
     }
@@ -299,13 +301,13 @@ final class HoldTurns {
 
     /** Ends a role's turn. The allocator then serves poorer frameworks that report no demand for at least as long. */
     void served(Work work, Waiting.Claim claim) {
-        work.waiting.onTurn = work.finite()
+        work.history.onTurn = work.finite()
                 && (work.overdue
                         || (cluster.view.config().fairShareAfter().isPresent()
                                 && cluster.shares().aboveWith(work.claimant, work.unit)));
         if (!claim.stopsTasks() && competition.poorerWithoutDemand(work.claimant)) {
             var rest = cluster.now.plus(Duration.between(claim.since(), cluster.now));
-            memory.restsUntil.put(work.role(), Times.later(rest, cluster.now.plus(Times.REST_MIN)));
+            plan.delays.restsUntil.put(work.role(), Times.later(rest, cluster.now.plus(Times.REST_MIN)));
         }
     }
 }

@@ -1,4 +1,4 @@
-package io.moorage.engine.preemption;
+package io.moorage.engine.sharing;
 
 import io.moorage.api.AgentId;
 import io.moorage.api.Role;

@@ -1,5 +1,12 @@
 package io.moorage.engine.sharing;
 
+import io.moorage.link.ToAgent;
+import io.moorage.engine.change.Preemption;
+import io.moorage.api.OfferId;
+import io.moorage.engine.sharing.status.NextStep;
+import io.moorage.engine.state.LiveTask;
+import io.moorage.engine.effect.Effect;
+import io.moorage.engine.change.DurableChange;
 import io.moorage.api.AgentId;
 import io.moorage.api.Resources;
 import io.moorage.api.Role;
@@ -17,9 +24,27 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** What one pass has decided so far: holds, paused roles, each demand's remedy, and when to plan again. */
-final class Decisions {
-    final Result.Draft draft;
+/**
+ * The result of one pass of the {@link Planner}. Nothing in it takes effect until {@link PlannerState#apply} and the engine carry it
+ * out, so a plan can also be computed and discarded.
+ */
+final class Plan {
+    /** Direct offers, the offers that they rescind, and kills. */
+    final Result.Draft draft = new Result.Draft();
+
+    /** Every demand that the pass has considered, with its new history and the units that remain. */
+    final List<Work> works = new ArrayList<>();
+
+    final ClaimantDelays delays;
+    final List<MadeOffers> offers = new ArrayList<>();
+
+    /** The elastic tasks to ask for on behalf of each unit, with the time at which each can be preempted instead. */
+    final List<Map<LiveTask, Instant>> releases = new ArrayList<>();
+
+    /** The elastic tasks that are asked to stop if they have no work. */
+    final List<LiveTask> idleReleases = new ArrayList<>();
+
+    final Map<DemandKey, NextStep> due = new HashMap<>();
     final List<Hold> holds = new ArrayList<>();
     final Map<DemandKey, Remedy> remedies = new HashMap<>();
     final Map<Waiting, Waiting.Claim> claims = new HashMap<>();
@@ -29,9 +54,25 @@ final class Decisions {
     private final Instant now;
     private Instant wakeAt = Instant.MAX;
 
-    Decisions(Result.Draft draft, Instant now) {
-        this.draft = draft;
+    int heldOffers;
+    int backfillOffers;
+    int preempted;
+
+    /** The direct offers for one demand, one for each row. */
+    record MadeOffers(Work work, List<OfferId> ids, List<DirectOffers.Row> rows, boolean stoppedTasks) {}
+
+    Plan(PlannerState state, Instant now) {
+        delays = state.delays.next(now);
         this.now = now;
+    }
+
+    void preempt(Running victim, Preemption cause) {
+        var key = victim.task.key();
+        var agent = victim.space.agent;
+        draft.change(new DurableChange.KillIntended(key, Optional.of(agent.id()), Optional.empty(), Optional.of(cause)))
+                .effect(new Effect.SendToAgent(
+                        agent.session(), new ToAgent.Kill(key.frameworkId(), key.taskId(), Optional.empty())));
+        preempted++;
     }
 
     /** Returns whether the time has come. If not, there will be a pass at that time. */
@@ -98,7 +139,7 @@ final class Decisions {
                         Optional.empty(),
                         List.of(),
                         Optional.empty()));
-        work.waiting.stoppedTasks |= stoppedTasks;
+        work.history.stoppedTasks |= stoppedTasks;
         remedies.put(work.waiting.key, new Remedy(kind, Optional.empty(), agents(amounts.keySet())));
     }
 

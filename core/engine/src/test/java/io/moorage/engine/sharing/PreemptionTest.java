@@ -1,5 +1,6 @@
-package io.moorage.engine.preemption;
+package io.moorage.engine.sharing;
 
+import io.moorage.engine.preemption.RolePriorities;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.moorage.api.Offer;

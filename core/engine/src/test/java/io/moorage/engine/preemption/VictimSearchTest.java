@@ -1,5 +1,6 @@
 package io.moorage.engine.preemption;
 
+import java.util.stream.Stream;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.moorage.api.AgentId;
@@ -29,8 +30,7 @@ import org.junit.jupiter.api.Test;
 
 /** Which tasks are ended for so much room, by example and against a model that tries every set of tasks. */
 @Tag("simulation")
-class PreemptionPlanTest {
-    private static final Role STARVED = new Role("prod/web");
+class VictimSearchTest {
     private static final Role BATCH = new Role("batch");
     private static final Role OWED = new Role("owed");
     private static final int SEEDS = TestTier.seeds(500, 3_000);
@@ -51,15 +51,6 @@ class PreemptionPlanTest {
                 Resources.of(cpus, cpus * 100, 0));
     }
 
-    private Surplus surplus() {
-        var guarantees = new Guarantees(decided.roles());
-        var held = new HashMap<Role, Resources>();
-        for (var role : decided.roles().keySet()) {
-            held.put(role, held(role, all()));
-        }
-        return new Surplus(guarantees, STARVED, held);
-    }
-
     private static Resources held(Role role, Collection<Candidate> by) {
         return by.stream()
                 .filter(candidate -> candidate.role().within(role))
@@ -76,20 +67,17 @@ class PreemptionPlanTest {
         decided = DecidedAppliers.apply(decided, new RoleQuotaSet(role, quota));
     }
 
-    private List<String> victims(Need need) {
-        return PreemptionPlan.of(need, agents, surplus()).stream()
-                .flatMap(victims -> victims.tasks().stream())
-                .map(victim -> victim.task().taskId().value())
-                .sorted()
-                .toList();
+    private List<Candidate> cheapest(Resources need) {
+        var search = new VictimSearch(leastFirst -> losable(leastFirst.reversed()).reversed());
+        return agents.stream()
+                .flatMap(agent -> search.on(agent, need).stream())
+                .min(Victims.BEST_FIRST)
+                .map(Victims::tasks)
+                .orElse(List.of());
     }
 
-    private static Need whole(double cpus) {
-        return new Need(Resources.of(cpus, 0, 0), Optional.empty());
-    }
-
-    private static Need pieces(double cpus, double size) {
-        return new Need(Resources.of(cpus, 0, 0), Optional.of(Resources.of(size, 0, 0)));
+    private List<String> victims(double cpus) {
+        return cheapest(Resources.of(cpus, 0, 0)).stream().map(victim -> victim.task().taskId().value()).sorted().toList();
     }
 
     @Test
@@ -98,10 +86,10 @@ class PreemptionPlanTest {
         agent(Resources.NONE, task(BATCH, 5, 1), task(BATCH, 0, 1), task(BATCH, 0, 1), task(BATCH, 0, 4));
 
         // then
-        assertThat(victims(whole(1))).containsExactly("t2");
-        assertThat(victims(whole(2))).containsExactly("t3");
-        assertThat(victims(whole(5))).containsExactly("t2", "t3");
-        assertThat(victims(whole(7))).containsExactly("t0", "t1", "t2", "t3");
+        assertThat(victims(1)).containsExactly("t2");
+        assertThat(victims(2)).containsExactly("t3");
+        assertThat(victims(5)).containsExactly("t2", "t3");
+        assertThat(victims(7)).containsExactly("t0", "t1", "t2", "t3");
     }
 
     @Test
@@ -112,65 +100,19 @@ class PreemptionPlanTest {
         agent(Resources.of(1, 0, 0), task(BATCH, 1, 3));
 
         // then
-        assertThat(victims(whole(2))).containsExactly("t3");
-        assertThat(victims(whole(1))).as("which its frameworks do not take").isEmpty();
+        assertThat(victims(2)).containsExactly("t3");
+        assertThat(victims(1)).as("which its frameworks do not take").isEmpty();
     }
 
     @Test
-    void shouldGoOnWithTheNextAgentWhereNoneHasRoomForAll() {
-        // given
-        agent(Resources.NONE, task(BATCH, 0, 1));
-        agent(Resources.of(1, 0, 0), task(BATCH, 0, 2), task(BATCH, 0, 1));
+    void shouldCountAMemberAsItsWholeGang() {
+        var members = List.of(task(BATCH, 0, 1), task(BATCH, 0, 1), task(BATCH, 0, 1));
+        var keys = members.stream().map(Candidate::task).toList();
+        var gang = members.stream().map(one -> new Candidate(one.task(), one.role(), 0, one.frees(), keys));
+        agent(Resources.NONE, Stream.concat(gang, Stream.of(task(BATCH, 0, 1), task(BATCH, 0, 1))).toArray(Candidate[]::new));
 
-        // then
-        assertThat(victims(whole(5))).containsExactly("t0", "t1", "t2");
-        assertThat(victims(whole(9))).as("all there is").containsExactly("t0", "t1", "t2");
-    }
-
-    @Test
-    void shouldMakeRoomPieceByPiece() {
-        // given
-        agent(Resources.of(1, 0, 0), task(BATCH, 0, 1));
-        agent(Resources.of(3, 0, 0), task(BATCH, 0, 0.5), task(BATCH, 0, 0.5));
-
-        // then
-        assertThat(victims(pieces(2, 2))).as("there is a piece").isEmpty();
-        assertThat(victims(pieces(4, 2))).containsExactly("t0");
-        assertThat(victims(pieces(6, 2))).containsExactly("t0", "t1", "t2");
-        assertThat(victims(pieces(8, 4))).containsExactly("t1", "t2");
-    }
-
-    @Test
-    void shouldLeaveRolesTheirGuarantees() {
-        // given
-        agent(Resources.NONE, task(OWED, -5, 1), task(OWED, -6, 1), task(OWED, -5, 1), task(BATCH, 0, 1));
-        guarantee(OWED, 2);
-
-        // then
-        assertThat(victims(whole(1))).containsExactly("t1");
-        assertThat(victims(whole(2))).containsExactly("t1", "t3");
-        assertThat(victims(whole(3))).as("no more than that").containsExactly("t1", "t3");
-    }
-
-    @Test
-    void shouldMoveWithinAGuaranteeThatHoldsForBoth() {
-        // given
-        agent(Resources.NONE, task(new Role("prod/batch"), 0, 1));
-        guarantee(new Role("prod"), 1);
-
-        // then
-        assertThat(victims(whole(1))).containsExactly("t0");
-    }
-
-    @Test
-    void shouldEndNoMoreThanABoundAtOnce() {
-        // given
-        for (int i = 0; i < 150; i++) {
-            agent(Resources.NONE, task(BATCH, 0, 1));
-        }
-
-        // then
-        assertThat(victims(whole(149))).hasSize(PreemptionPlan.VICTIMS_MAX);
+        assertThat(victims(2)).containsExactly("t3", "t4");
+        assertThat(victims(3)).as("the gang is lost in any case").containsExactly("t0", "t1", "t2");
     }
 
     @Test
@@ -188,13 +130,11 @@ class PreemptionPlanTest {
             var need = Resources.of(1 + random.nextInt(4), 100 * random.nextInt(4), 0);
 
             // when
-            var chosen = PreemptionPlan.of(new Need(need, Optional.empty()), agents, surplus());
+            var victims = cheapest(need);
             var expected = tryAll(need);
 
             // then
             if (expected.isPresent()) {
-                var victims =
-                        chosen.stream().flatMap(one -> one.tasks().stream()).toList();
                 assertThat(victims).as("seed %d", seed).containsExactlyInAnyOrderElementsOf(expected.get());
                 some += victims.isEmpty() ? 0 : 1;
             }

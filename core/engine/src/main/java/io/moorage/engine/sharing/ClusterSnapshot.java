@@ -1,5 +1,9 @@
 package io.moorage.engine.sharing;
 
+import io.moorage.api.Role;
+import io.moorage.engine.allocation.QuotaBounds;
+import java.util.HashMap;
+import java.util.stream.Collectors;
 import io.moorage.api.AgentInfo;
 import io.moorage.api.Devices;
 import io.moorage.api.FaultDomain;
@@ -23,7 +27,7 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** The agents, tasks, quotas and shares as one pass of the planner sees them. The costly parts are built on first use. */
-final class Cluster {
+final class ClusterSnapshot {
     final View view;
     final Instant now;
     final Axes axes;
@@ -40,26 +44,39 @@ final class Cluster {
     /** Unlike {@link #quota}, it counts no work that waits for stopping tasks. A guarantee stays owed until its work can start. */
     final QuotaBounds quotaNow;
 
+    /** Counts only what runs. A role keeps its guarantee by that, and not by what it has been promised. */
+    final QuotaBounds quotaHeld;
+
     private final long[] mostFree;
     private final DemandTable demands;
     private final Releases releases;
     private final Set<TaskKey> onTurn;
     private final Set<TaskKey> asked;
+    private final Map<List<?>, List<Running>> groups = new HashMap<>();
+
+    /** The gangs and task groups of which a member has been preempted. */
+    private final Set<List<?>> brokenGroups;
+
     private final Map<Claimant, long[]> gained = new LinkedHashMap<>();
     private @Nullable FairShares shares;
+    private @Nullable Map<TaskKey, Releases.Elastic> elastic;
     private @Nullable List<Running> finite;
 
     /**
      * @param asked the tasks that are expected to stop on request
      * @param unavailable what the planner cannot assign on each agent
      */
-    Cluster(View view, Memory memory, Set<TaskKey> asked, Function<LiveAgent, Resources> unavailable, Instant now) {
+    ClusterSnapshot(View view, PlannerState state, Set<TaskKey> asked, Function<LiveAgent, Resources> unavailable, Instant now) {
         this.view = view;
-        demands = memory.demands;
-        releases = memory.releases;
-        onTurn = memory.onTurn.keySet();
+        demands = state.demands;
+        releases = state.releases;
+        onTurn = state.onTurn.keySet();
         this.asked = asked;
         this.now = now;
+        brokenGroups = view.decided().killIntents().values().stream()
+                .filter(kill -> kill.preemption().isPresent())
+                .flatMap(kill -> view.task(kill.task()).flatMap(Running::groupOf).stream())
+                .collect(Collectors.toSet());
         rules = OfferRules.of(view.config().allocation());
         var agents = view.state().offerableAgents();
         axes = new Axes(agents);
@@ -94,14 +111,15 @@ final class Cluster {
                 .sorted(Comparator.comparing(region -> !region.equals(home)))
                 .toList();
         // Direct offers are about to become tasks.
-        var offered = memory.openOffers.ids().stream()
+        var offered = state.openOffers.ids().stream()
                 .flatMap(id -> view.live().offers().find(id).stream())
                 .toList();
         quota = new QuotaBounds(
                 view.state(),
-                axes,
+                axes.names(),
                 offered.stream().map(offer -> axes.plain(offer.resources())).reduce(free, Vectors::plus));
         quotaNow = new QuotaBounds(quota);
+        quotaHeld = new QuotaBounds(quota);
         offered.forEach(
                 offer -> charge(new Claimant(offer.frameworkId(), offer.role()), axes.plain(offer.resources())));
     }
@@ -133,10 +151,31 @@ final class Cluster {
             space.soon = Vectors.plus(space.soon, one.frees);
         }
         running.add(one);
+        if (!one.leaving) {
+            Running.groupOf(task).ifPresent(key -> {
+                one.group = groups.computeIfAbsent(key, same -> new ArrayList<>());
+                one.group.add(one);
+            });
+        }
     }
 
     boolean isLeaving(LiveTask task) {
-        return Releases.isStopping(view, task) || asked.contains(task.key());
+        return Releases.isStopping(view, task) || asked.contains(task.key())
+                || (!brokenGroups.isEmpty() && Running.groupOf(task).filter(brokenGroups::contains).isPresent());
+    }
+
+    /** Returns the tasks that their frameworks would stop on request. A search lowers the spare counts of their groups. */
+    Map<TaskKey, Releases.Elastic> elastic() {
+        if (elastic == null) {
+            elastic = releases.elastic(view, this::isLeaving);
+        }
+        return elastic;
+    }
+
+    /** Returns whether the task's framework would stop it on request now. */
+    boolean isElastic(Running task) {
+        var entry = elastic().get(task.task.key());
+        return entry != null && entry.group().spare > 0 && releases.mayAsk(task.task.key());
     }
 
     /** Returns false if no agent has enough free for one of the tasks. It spares a full cluster a search for each demand. */
@@ -158,6 +197,13 @@ final class Cluster {
 
     List<Running> leaving() {
         return running.stream().filter(task -> task.leaving).toList();
+    }
+
+    /** Returns whether a task that was preempted for the role is still running. */
+    static boolean isPreemptingFor(View view, Role role) {
+        return view.decided().killIntents().values().stream()
+                .filter(kill -> kill.preemption().filter(cause -> cause.role().equals(role)).isPresent())
+                .anyMatch(kill -> view.task(kill.task()).filter(task -> !task.latest().terminal()).isPresent());
     }
 
     /** Returns the tasks that end by themselves: the earliest time limit first, and those without one last. */

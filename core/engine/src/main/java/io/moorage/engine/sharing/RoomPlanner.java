@@ -1,0 +1,221 @@
+package io.moorage.engine.sharing;
+
+import java.util.stream.Stream;
+import io.moorage.api.demand.Shape;
+import java.util.Set;
+import io.moorage.engine.sharing.status.Remedy;
+import io.moorage.engine.change.Preemption;
+import java.util.function.Predicate;
+import java.util.Optional;
+import java.util.Objects;
+import io.moorage.engine.sharing.status.NextStep;
+import java.util.Map;
+import io.moorage.engine.state.LiveTask;
+import java.util.List;
+import java.util.LinkedHashMap;
+import java.time.Instant;
+import java.util.HashSet;
+import java.util.HashMap;
+import io.moorage.engine.effect.Effect;
+import java.util.ArrayList;
+import io.moorage.engine.change.Claimant;
+
+/**
+ * Makes room for work that fits nowhere. From the cheapest, the means are tasks that are already stopping, elastic tasks, a new
+ * machine if the victims of a preemption would need one anyway, and preemption.
+ */
+final class RoomPlanner {
+    /** After this many victims, the rest waits for the next pass. */
+    static final int VICTIMS_MAX = 100;
+
+    /** Each search goes through all tasks. */
+    private static final int FAILED_SEARCHES_MAX = 16;
+
+    private final ClusterSnapshot cluster;
+    private final PlannerState state;
+    private final Plan plan;
+    private final ElasticRequests elastic;
+    private final RentalChoice rental;
+    private final Map<Claimant, Set<List<Shape>>> failed = new HashMap<>();
+    private final Map<Claimant, Set<List<Shape>>> failedLater = new HashMap<>();
+    private int victims;
+
+    RoomPlanner(ClusterSnapshot cluster, PlannerState state, Plan plan, ElasticRequests elastic) {
+        this.cluster = cluster;
+        this.state = state;
+        this.plan = plan;
+        this.elastic = elastic;
+        rental = new RentalChoice(cluster, state);
+    }
+
+    /** Returns whether any task could ever be stopped for other work. */
+    boolean enabled() {
+        var config = cluster.view.config();
+        return elastic.anyElastic || config.preemptAfter().isPresent() || config.fairShareAfter().isPresent();
+    }
+
+    /**
+     * Returns whether room is being made for any of the work.
+     *
+     * @param promised the units for which earlier passes stopped tasks
+     */
+    boolean makeRoom(Work work, int promised) {
+        var delays = delays(work);
+        if (promised == 0 && hasFailed(failed, work)) {
+            return false;
+        }
+        elastic.askIdle(work);
+        int made = promised > 0 || work.isEntitled() ? stopTasks(work, delays.rightsAt(cluster.now), promised) : 0;
+        if (made == 0) {
+            fail(failed, work);
+            announce(work, delays);
+        }
+        return made > 0;
+    }
+
+    /** Serves the work with the room that will be made once its delays have passed. It adds no action to the plan. */
+    void assumeRoom(Work work) {
+        if (hasFailed(failedLater, work) || !work.isEntitled()) {
+            return;
+        }
+        var search = new RoomSearch(cluster, work, delays(work).rightsAt(Instant.MAX));
+        while (work.units > 0 && work.isEntitled()) {
+            var found = search.next();
+            boolean rents = found.flatMap(room -> rental.awaitedUntil(work, room)).isPresent();
+            if (found.isEmpty() || rents) {
+                found.ifPresent(search::undo);
+                fail(failedLater, work);
+                return;
+            }
+            cluster.assignWhenStopped(work, found.get().placement());
+        }
+    }
+
+    private static boolean hasFailed(Map<Claimant, Set<List<Shape>>> failures, Work work) {
+        var own = failures.getOrDefault(work.claimant, Set.of());
+        return own.size() >= FAILED_SEARCHES_MAX || own.contains(work.waiting.demand.shapes());
+    }
+
+    private static void fail(Map<Claimant, Set<List<Shape>>> failures, Work work) {
+        failures.computeIfAbsent(work.claimant, key -> new HashSet<>()).add(work.waiting.demand.shapes());
+    }
+
+    /** From when the work may ask for tasks, and preempt for each reason; empty if it has no such right. */
+    private record Delays(Optional<Instant> ask, Optional<Instant> forGuarantee, Optional<Instant> forShare) {
+        RoomSearch.Rights rightsAt(Instant time) {
+            Predicate<Optional<Instant>> passed = from -> from.filter(at -> !at.isAfter(time)).isPresent();
+            boolean asks = passed.test(ask);
+            return new RoomSearch.Rights(asks, asks && passed.test(forGuarantee), asks && passed.test(forShare));
+        }
+    }
+
+    private Delays delays(Work work) {
+        var config = cluster.view.config();
+        var forShare = config.fairShareAfter()
+                .filter(delay -> cluster.shares().below(work.claimant))
+                .map(delay -> since(work, state.delays.belowSince, plan.delays.belowSince).plus(delay));
+        var forGuarantee = config.preemptAfter()
+                .filter(delay -> cluster.quota.owes(work.role(), work.unit))
+                .map(delay -> since(work, state.delays.owedSince, plan.delays.owedSince).plus(delay));
+        var ask = Optional.of(Times.later(
+                        work.waiting.seenAt.plus(Times.ASK_BUSY_AFTER), state.demands.staleUntil(work.claimant.frameworkId())))
+                .filter(at -> work.isTrusted() && plan.reached(work.history.stopsNothingUntil));
+        Stream.of(ask, forGuarantee, forShare).flatMap(Optional::stream).forEach(plan::reached);
+        return new Delays(ask, forGuarantee, forShare);
+    }
+
+    /** Returns since when a condition that holds now has held for the claimant. */
+    private Instant since(Work work, Map<Claimant, Instant> before, Map<Claimant, Instant> after) {
+        return after.computeIfAbsent(work.claimant, key -> before.getOrDefault(key, cluster.now));
+    }
+
+    /** Records the preemption that follows if the work still waits when one of its delays ends. */
+    private void announce(Work work, Delays delays) {
+        var times = Stream.of(delays.forGuarantee(), delays.forShare())
+                .flatMap(Optional::stream)
+                .flatMap(at -> delays.ask().map(ask -> Times.later(at, ask)).stream())
+                .filter(cluster.now::isBefore)
+                .sorted()
+                .toList();
+        for (var at : times) {
+            var search = new RoomSearch(cluster, work, delays.rightsAt(at));
+            var found = search.next();
+            found.ifPresent(search::undo);
+            if (found.filter(room -> !room.preempted().isEmpty()).isPresent()) {
+                boolean rents = rental.awaitedUntil(work, found.get()).isPresent();
+                plan.due.putIfAbsent(work.waiting.key, new NextStep(at, found.get().lost().size(), rents));
+                return;
+            }
+        }
+    }
+
+    /** Returns the number of units for which there will be room. */
+    private int stopTasks(Work work, RoomSearch.Rights rights, int promised) {
+        var search = new RoomSearch(cluster, work, rights);
+        var limit = cluster.quota.shortLimit(work.role(), work.unit);
+        var placements = new ArrayList<Placement>();
+        var stopped = new ArrayList<Running>();
+        while (work.units > 0 && (placements.size() < promised || (work.isEntitled() && mayStopMore()))) {
+            var found = search.next();
+            if (found.isEmpty() || awaitsMachine(work, search, found.get())) {
+                break;
+            }
+            stop(work, search, found.get().victims());
+            stopped.addAll(found.get().victims());
+            cluster.assignWhenStopped(work, found.get().placement());
+            placements.add(found.get().placement());
+        }
+        if (!placements.isEmpty()) {
+            limit.ifPresent(role -> plan.pause(role, Instant.MIN));
+            boolean preempting = stopped.stream().anyMatch(task -> !task.asked) || ClusterSnapshot.isPreemptingFor(cluster.view, work.role());
+            plan.holdWhileStopping(
+                    work, placements, preempting ? Remedy.Kind.PREEMPTING : Remedy.Kind.RELEASING, !stopped.isEmpty());
+        }
+        return placements.size();
+    }
+
+    /** Takes the result of a search back if a new machine is the better way. */
+    private boolean awaitsMachine(Work work, RoomSearch search, RoomSearch.Found found) {
+        var until = rental.awaitedUntil(work, found);
+        until.ifPresent(end -> {
+            search.undo(found);
+            work.history.rentingSince = Objects.requireNonNullElse(work.history.rentingSince, cluster.now);
+            plan.wakeAt(end);
+            plan.due.put(work.waiting.key, new NextStep(end, found.lost().size(), true));
+        });
+        return until.isPresent();
+    }
+
+    private boolean mayStopMore() {
+        if (victims >= VICTIMS_MAX) {
+            plan.wakeAt(cluster.now.plus(Times.SETTLE));
+        }
+        return victims < VICTIMS_MAX;
+    }
+
+    private void stop(Work work, RoomSearch search, List<Running> tasks) {
+        victims += tasks.size();
+        var latest = new LinkedHashMap<LiveTask, Instant>();
+        for (var task : tasks) {
+            plan.delays.yieldedAt.put(task.owner, cluster.now);
+            if (task.asked) {
+                latest.put(task.task, search.preemptibleAfter(task).map(cluster.now::plus).orElse(Instant.MAX));
+            } else {
+                preempt(work, search, task);
+            }
+        }
+        plan.releases.add(latest);
+    }
+
+    private void preempt(Work work, RoomSearch search, Running victim) {
+        var receiver = work.role();
+        var owner = victim.role();
+        var message = search.forGuarantee(victim)
+                ? "Preempted for role '%s' (priority %d), which is short of its guarantee; role '%s' has priority %d."
+                        .formatted(receiver.value(), search.priority(receiver), owner.value(), search.priority(owner))
+                : "Preempted for a role that is below its fair share; role '%s' is above its own.".formatted(owner.value());
+        plan.preempt(victim, new Preemption(receiver, message));
+        plan.draft.effect(new Effect.Note("Task '%s' on agent '%s' makes room for role '%s': %s"
+                .formatted(victim.task.key().taskId().value(), victim.space.agent.info().hostname(), receiver.value(), message)));
+    }
+}
