@@ -1,5 +1,12 @@
 package io.moorage.engine.machines;
 
+import io.moorage.api.Value;
+import java.util.TreeSet;
+import org.junit.jupiter.params.ParameterizedTest;
+import java.util.Optional;
+import io.moorage.api.Devices;
+import org.junit.jupiter.params.provider.CsvSource;
+import io.moorage.api.AgentInfo;
 import static io.moorage.engine.machines.Surveyor.machine;
 import static io.moorage.engine.machines.Surveyor.template;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -232,6 +239,24 @@ class ShortagesTest {
         shared.priority("spark", 0, true);
 
         assertThat(surveyor.shortages(SMALL)).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0.6, 1000", "0.5, 500", "0.4, 500", "0.3, 333"})
+    void shouldCountAShareOfAGpuByHowManyFitOneDevice(double share, long thousandths) {
+        var team = pool.gpuTeam("ml", true);
+        team.submit("job", 1, 3).withGpus(share);
+        pool.run(1);
+        var resources = Resources.of(4, 1024, 0).with(Resources.GPUS, Value.Scalar.of(2));
+        var agent = new AgentInfo(
+                "new", "0.0.0.0", 0, resources, new TreeMap<>(), "0", Optional.empty(), new TreeSet<>(Set.of(Devices.CAPABILITY)));
+
+        var shortage = pools.survey(new MachineTemplate("gpu", agent)).shortages().getFirst();
+
+        assertThat(shortage.options().getFirst().tasks()).singleElement().satisfies(tasks -> {
+            assertThat(tasks.count()).isEqualTo(3);
+            assertThat(tasks.each().thousandths(Resources.GPUS)).isEqualTo(thousandths);
+        });
     }
 
     @Test

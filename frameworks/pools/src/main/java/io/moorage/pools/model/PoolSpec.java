@@ -1,5 +1,8 @@
 package io.moorage.pools.model;
 
+import java.util.TreeSet;
+import java.util.Set;
+import io.moorage.api.Devices;
 import io.moorage.api.AgentInfo;
 import io.moorage.api.FaultDomain;
 import io.moorage.api.Resources;
@@ -63,7 +66,7 @@ public record PoolSpec(
         var values = new TreeMap<String, Value>();
         agentAttributes(type, "new").forEach((name, text) -> values.put(name, new Value.Text(text)));
         var resources = type.machineType().resources().with(Resources.PORTS, DEFAULT_PORTS);
-        var agent = new AgentInfo(idPrefix(type) + "new", "0.0.0.0", 0, resources, values, "", domain)
+        var agent = new AgentInfo(idPrefix(type) + "new", "0.0.0.0", 0, resources, values, "", domain, new TreeSet<>(Set.of(Devices.CAPABILITY)))
                 .withRuntimes(RUNTIMES.stream()
                         .map(name -> new RuntimeStatus(name, runtimes.contains(name), ""))
                         .toList());
