@@ -35,7 +35,11 @@ class DefinitionFieldsTest {
                                 .map("/ipAddress/discovery/ports/"::concat),
                         Stream.of("/container/appc"))
                 .toArray(String[]::new));
+        // SharedFields converts the first three before the reader sees them.
         fields.assertUnread(
+                "/command",
+                "/image",
+                "/workdir",
                 "/storeUrls",
                 "/version",
                 "/ports",
@@ -53,7 +57,8 @@ class DefinitionFieldsTest {
         var fields = compare("pod", json -> PodReader.read(json, Optional.empty()));
 
         fields.assertUnlisted();
-        fields.assertUnread("/containers/image/labels");
+        // SharedFields converts "workdir" before the reader sees it.
+        fields.assertUnread("/workdir", "/containers/workdir", "/containers/image/labels");
     }
 
     @Test
@@ -61,8 +66,12 @@ class DefinitionFieldsTest {
         var fields = compare("cron", json -> JobReader.readScheduled(json, Instant.EPOCH));
 
         // The shared reader looks for Marathon's spellings too.
-        fields.assertUnlisted("/env", "/networks");
+        fields.assertUnlisted("/networks");
+        // SharedFields converts the first three before the reader sees them.
         fields.assertUnread(
+                "/id",
+                "/image",
+                "/workdir",
                 "/executorFlags",
                 "/taskInfoData",
                 "/lastSuccess",
