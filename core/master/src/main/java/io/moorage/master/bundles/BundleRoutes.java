@@ -1,5 +1,6 @@
 package io.moorage.master.bundles;
 
+import java.util.List;
 import io.moorage.master.server.Routes;
 import io.moorage.api.Role;
 import io.moorage.master.server.MasterContext;
@@ -47,6 +48,10 @@ public final class BundleRoutes implements Feature {
                     master.authority().requester(call.caller()).defaultRole().value()));
         });
         routes.handle(BundleApi.LIST_BUNDLES, call -> {
+            if (bundles.hasNone()) {
+                call.respond(new BundleApi.BundleList(List.of(), List.of(), bundles.config().quotaBytes()));
+                return;
+            }
             count(call.context());
             respond(call.context(), catalog -> catalog.list(role -> sees(call.caller(), role)));
         });

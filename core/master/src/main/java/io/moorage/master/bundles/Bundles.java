@@ -62,6 +62,11 @@ public final class Bundles implements AutoCloseable {
         }
     }
 
+    /** Returns true if it is certain, without loading the store's plugin, that no bundle exists. */
+    boolean hasNone() {
+        return !store.isShared() && !store.hasOwnBundles();
+    }
+
     private boolean lacksSharedStore() {
         return !store.isShared() && !master.peers().others().isEmpty();
     }
@@ -159,7 +164,7 @@ public final class Bundles implements AutoCloseable {
                 && published.leads()
                 && published.knowsAllTasks()
                 && published.state().decided().hold().isEmpty()
-                && (store.isShared() || store.hasOwnBundles())) {
+                && !hasNone()) {
             catalog().sweep();
             nextSweep = Instant.now().plus(SWEEP_INTERVAL);
         }
