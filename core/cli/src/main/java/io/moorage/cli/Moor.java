@@ -1,7 +1,5 @@
 package io.moorage.cli;
 
-import io.moorage.cli.tasks.PortForwardVerb;
-import io.moorage.cli.workdir.BundlesVerb;
 import io.moorage.cli.agents.AgentOrderVerb;
 import io.moorage.cli.agents.AgentsVerb;
 import io.moorage.cli.agents.DrainVerb;
@@ -31,10 +29,12 @@ import io.moorage.cli.secrets.SecretVerb;
 import io.moorage.cli.tasks.ExecVerb;
 import io.moorage.cli.tasks.FilesVerb;
 import io.moorage.cli.tasks.LogsVerb;
+import io.moorage.cli.tasks.PortForwardVerb;
 import io.moorage.cli.tasks.SignalVerb;
 import io.moorage.cli.tasks.TopVerb;
 import io.moorage.cli.usage.UsageVerb;
 import io.moorage.cli.volumes.VolumeVerb;
+import io.moorage.cli.workdir.BundlesVerb;
 import io.moorage.cli.workload.DescribeVerb;
 import io.moorage.cli.workload.KillVerb;
 import io.moorage.cli.workload.PsVerb;
@@ -132,7 +132,9 @@ public final class Moor {
         }
         var named = args[args[0].equals("help") && args.length > 1 ? 1 : 0];
         if (ClientArchive.lacks(named)) {
-            ClientArchive.reject("run 'moor %s'".formatted(named), "Run it from the release archive or the Debian package, on Linux.");
+            ClientArchive.reject(
+                    "run 'moor %s'".formatted(named),
+                    "Run it from the release archive or the Debian package, on Linux.");
         }
         CommandLine line = commandLine(surroundings.withArguments(args), args[0]);
         CommandLine command = line.getSubcommands().get(args[0]);
@@ -188,7 +190,9 @@ public final class Moor {
 
     private static boolean isInstalled(String name) {
         return !ClientArchive.lacks(name)
-                && (VERBS.get(name) instanceof ExternalCommand external ? external.isInstalled() : VERBS.containsKey(name));
+                && (VERBS.get(name) instanceof ExternalCommand external
+                        ? external.isInstalled()
+                        : VERBS.containsKey(name));
     }
 
     private static int wrongUsage(CommandLine.ParameterException wrong, Surroundings surroundings, String... args) {

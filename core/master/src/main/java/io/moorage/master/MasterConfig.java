@@ -1,6 +1,5 @@
 package io.moorage.master;
 
-import io.moorage.master.bundles.BundleStore;
 import io.moorage.api.PluginId;
 import io.moorage.api.Role;
 import io.moorage.api.scheduler.ReleaseDefaults;
@@ -12,6 +11,7 @@ import io.moorage.engine.state.Decided;
 import io.moorage.grid.RingBounds;
 import io.moorage.hosting.SettingChanges;
 import io.moorage.master.agents.AgentLinkConfig;
+import io.moorage.master.bundles.BundleStore;
 import io.moorage.master.history.Chronicle;
 import io.moorage.master.identity.IdentityConfig;
 import io.moorage.master.membership.ListenAddress;

@@ -1,7 +1,5 @@
 package io.moorage.master;
 
-import io.moorage.master.bundles.Bundles;
-import io.moorage.master.bundles.BundleRoutes;
 import io.moorage.api.Epoch;
 import io.moorage.api.machine.NodeProvider;
 import io.moorage.api.scheduler.ReleaseDefaults;
@@ -18,6 +16,8 @@ import io.moorage.master.agents.AgentFeature;
 import io.moorage.master.agents.AgentLossWatch;
 import io.moorage.master.archive.Archive;
 import io.moorage.master.backup.BackupRoutes;
+import io.moorage.master.bundles.BundleRoutes;
+import io.moorage.master.bundles.Bundles;
 import io.moorage.master.certificates.CertificateRoutes;
 import io.moorage.master.certificates.NamedCertificates;
 import io.moorage.master.console.ConsoleRoutes;
@@ -289,7 +289,9 @@ final class MasterFeatures {
                 plugins.host(),
                 membership::masters,
                 () -> publication.flatMap(LeaderPublication::problem),
-                () -> history.problem().or(() -> archive.flatMap(Archive::problem)).or(bundles::problem),
+                () -> history.problem()
+                        .or(() -> archive.flatMap(Archive::problem))
+                        .or(bundles::problem),
                 authority,
                 excluded);
         return List.of(

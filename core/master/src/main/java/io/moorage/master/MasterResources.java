@@ -1,7 +1,7 @@
 package io.moorage.master;
 
-import io.moorage.master.bundles.BundleStore;
 import io.moorage.engine.registry.Registry;
+import io.moorage.master.bundles.BundleStore;
 import io.moorage.master.identity.Tokens;
 import io.moorage.master.plugins.allocator.AllocatorZip;
 import io.moorage.master.rules.FlagFiles;

@@ -1,11 +1,11 @@
 package io.moorage.simulation;
 
-import io.moorage.engine.state.ClusterState;
-import io.moorage.engine.command.tasks.BundleAccess;
 import io.moorage.api.AgentId;
 import io.moorage.api.Blob;
 import io.moorage.api.TaskFiles;
+import io.moorage.engine.command.tasks.BundleAccess;
 import io.moorage.engine.command.tasks.InputAccess;
+import io.moorage.engine.state.ClusterState;
 import io.moorage.link.ToAgent;
 import io.moorage.link.ToAgent.InputData;
 import io.moorage.link.ToAgent.InputData.Availability;

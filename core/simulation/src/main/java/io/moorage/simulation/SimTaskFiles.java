@@ -1,15 +1,14 @@
 package io.moorage.simulation;
 
-import io.moorage.engine.command.tasks.BundleAccess;
-import io.moorage.api.bundle.BundleManifest;
-import io.moorage.api.Role;
-import java.util.function.Function;
 import io.moorage.api.Blob;
 import io.moorage.api.ContainerId;
+import io.moorage.api.Role;
 import io.moorage.api.TaskFiles;
 import io.moorage.api.TaskKey;
+import io.moorage.api.bundle.BundleManifest;
 import io.moorage.api.containerizer.ContainerConfig;
 import io.moorage.api.containerizer.ContainerEvent;
+import io.moorage.engine.command.tasks.BundleAccess;
 import io.moorage.link.ToAgent;
 import io.moorage.link.ToAgent.InputData;
 import io.moorage.link.ToAgent.InputData.Availability;
@@ -20,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Function;
 
 /**
  * Holds back an agent's containers until their bundles and inputs have arrived, and serves the outputs of its own tasks. A simulated
@@ -43,7 +43,11 @@ final class SimTaskFiles {
     private Optional<SimLink> link = Optional.empty();
     private long requestIds;
 
-    SimTaskFiles(SimWorld world, SimHost host, Function<ContainerId, Optional<Role>> roles, Consumer<ContainerConfig> start) {
+    SimTaskFiles(
+            SimWorld world,
+            SimHost host,
+            Function<ContainerId, Optional<Role>> roles,
+            Consumer<ContainerConfig> start) {
         this.roles = roles;
         this.world = world;
         this.host = host;
@@ -68,14 +72,16 @@ final class SimTaskFiles {
         var config = waitingForBundle.get(id);
         if (config != null) {
             link.ifPresent(open -> roles.apply(config.containerId())
-                    .ifPresent(role -> open.sendToMaster(new ToMaster.ReadBundle(id, role, true, bundleOf(config).orElseThrow(), 0))));
+                    .ifPresent(role -> open.sendToMaster(new ToMaster.ReadBundle(
+                            id, role, true, bundleOf(config).orElseThrow(), 0))));
             world.after(RETRY_INTERVAL, () -> requestBundle(id));
         }
     }
 
     private void receiveBundle(ContainerConfig config, InputData response) {
         if (!bundleOf(config).orElseThrow().equals(response.data().toUtf8())) {
-            throw world.broken("Task '%s' received the bundle '%s'.".formatted(config.task().taskId().value(), response.data().toUtf8()));
+            throw world.broken("Task '%s' received the bundle '%s'."
+                    .formatted(config.task().taskId().value(), response.data().toUtf8()));
         }
         world.reach("bundle served");
         proceed(new Transfer(config, 0, ""));
@@ -122,7 +128,8 @@ final class SimTaskFiles {
             from.sendToMaster(serve(read));
         } else if (message instanceof InputData response && response.availability() != Availability.RETRY) {
             Optional.ofNullable(waiting.remove(response.requestId())).ifPresent(transfer -> append(transfer, response));
-            Optional.ofNullable(waitingForBundle.remove(response.requestId())).ifPresent(config -> receiveBundle(config, response));
+            Optional.ofNullable(waitingForBundle.remove(response.requestId()))
+                    .ifPresent(config -> receiveBundle(config, response));
         }
     }
 
@@ -158,8 +165,9 @@ final class SimTaskFiles {
 
     /** Returns whether the container was still waiting; it then never starts. */
     boolean cancel(ContainerId id) {
-        return waitingForBundle.values().removeIf(config -> config.containerId().equals(id)) || waiting.values()
-                .removeIf(transfer -> transfer.config().containerId().equals(id));
+        return waitingForBundle.values().removeIf(config -> config.containerId().equals(id))
+                || waiting.values()
+                        .removeIf(transfer -> transfer.config().containerId().equals(id));
     }
 
     void disconnected() {

@@ -14,7 +14,9 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
 /** Times {@code moor batch run}, from the launcher's start to the first line of output, with and without a directory. */
-@Command(name = "workdir", description = "Measure the time to the first output when a 100 MB directory is run again after one edit.")
+@Command(
+        name = "workdir",
+        description = "Measure the time to the first output when a 100 MB directory is run again after one edit.")
 final class WorkdirBenchmark extends BenchCommand.WithData {
     private static final int SMALL_FILES = 3_000;
     private static final int SMALL_BYTES = 10_000;
@@ -65,7 +67,8 @@ final class WorkdirBenchmark extends BenchCommand.WithData {
     /** Returns the nanoseconds until the first line. The client keeps the user's home, which has its startup cache. */
     private static long run(BenchCluster cluster, String... arguments) throws IOException, InterruptedException {
         var log = cluster.folder().resolve("client.log");
-        var builder = new ProcessBuilder(System.getProperty("moorage.launcher", "moor"), "batch", "run").redirectError(log.toFile());
+        var builder = new ProcessBuilder(System.getProperty("moorage.launcher", "moor"), "batch", "run")
+                .redirectError(log.toFile());
         builder.command().addAll(List.of(arguments));
         builder.environment().remove("MOOR_TOKEN");
         builder.environment().put("MOOR_MASTER", "127.0.0.1:" + cluster.port());

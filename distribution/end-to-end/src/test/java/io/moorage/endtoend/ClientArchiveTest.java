@@ -39,11 +39,13 @@ class ClientArchiveTest {
         var environment = new HashMap<>(System.getenv());
         environment.put("JAVA_HOME", JAVA_HOME);
         var script = AuthorShell.ROOT + "/distribution/archive/build-client.sh";
-        var build = UnpackedArchive.execute(environment, laptop, script, AuthorShell.LAUNCHER.toString(), laptop + "/built");
+        var build = UnpackedArchive.execute(
+                environment, laptop, script, AuthorShell.LAUNCHER.toString(), laptop + "/built");
         assertThat(build.exitCode()).as(build.errors()).isZero();
         archive = Path.of(build.output().strip());
         installed = Files.createDirectory(laptop.resolve("my programs"));
-        succeed("tar -xzf built/*.tar.gz --strip-components=1 -C 'my programs'; mkdir bin; ln -s '../my programs/moor' bin");
+        succeed(
+                "tar -xzf built/*.tar.gz --strip-components=1 -C 'my programs'; mkdir bin; ln -s '../my programs/moor' bin");
     }
 
     @Test
@@ -51,11 +53,15 @@ class ClientArchiveTest {
         assertThat(Files.size(archive)).isLessThan(15 << 20);
         assertThat(installed.resolve("LICENSE")).isNotEmptyFile();
         assertThat(installed.resolve("moor.cmd")).content().startsWith("@echo off\r\n");
-        assertThat(installed.resolve("THIRD-PARTY-NOTICES.txt")).content().contains("picocli").doesNotContain("In: runtime");
+        assertThat(installed.resolve("THIRD-PARTY-NOTICES.txt"))
+                .content()
+                .contains("picocli")
+                .doesNotContain("In: runtime");
         try (var jars = Files.list(installed.resolve("lib"))) {
             for (var jar : jars.toList()) {
                 try (var zip = new ZipFile(jar.toFile())) {
-                    assertThat(zip.stream().map(ZipEntry::getName)).noneMatch(name -> name.matches(".*\\.(so|dll|dylib|jnilib)"));
+                    assertThat(zip.stream().map(ZipEntry::getName))
+                            .noneMatch(name -> name.matches(".*\\.(so|dll|dylib|jnilib)"));
                 }
             }
         }
@@ -63,12 +69,19 @@ class ClientArchiveTest {
 
     @Test
     void shouldOfferOnlyTheClientCommands() throws Exception {
-        var listed = succeed("moor help").lines().filter(line -> line.startsWith("  ")).map(line -> line.strip().split(" ", 2)[0]);
-        var client = succeed(". %s/distribution/launcher/scripts/libexec/client.sh; echo $CLIENT_COMMANDS help version completion"
-                .formatted(AuthorShell.ROOT), "bash");
+        var listed = succeed("moor help")
+                .lines()
+                .filter(line -> line.startsWith("  "))
+                .map(line -> line.strip().split(" ", 2)[0]);
+        var client = succeed(
+                ". %s/distribution/launcher/scripts/libexec/client.sh; echo $CLIENT_COMMANDS help version completion"
+                        .formatted(AuthorShell.ROOT),
+                "bash");
 
         assertThat(listed.distinct()).containsExactlyInAnyOrder(client.strip().split(" "));
-        assertThat(succeed("moor version; moor completion bash")).startsWith("Moorage ").contains("port-forward");
+        assertThat(succeed("moor version; moor completion bash"))
+                .startsWith("Moorage ")
+                .contains("port-forward");
         for (var command : List.of("moor up", "moor help cluster", "moor ps --master zk://127.0.0.1:1/mesos")) {
             var run = run(command, "sh");
             assertThat(run.exitCode()).as(command).isEqualTo(2);
@@ -85,8 +98,10 @@ class ClientArchiveTest {
             flags.add("--cluster-secret=" + cluster.home().resolve(".moor/cluster.secret"));
             cluster.run("cluster", "init");
             cluster.start(flags.toArray(String[]::new));
-            succeed("mkdir -p .moor project; cp -r %s/.moor/authorities .moor; echo 42 > project/input".formatted(cluster.home()));
-            var master = "export MOOR_MASTER=https://%s; ".formatted(cluster.address().replace("https://", ""));
+            succeed("mkdir -p .moor project; cp -r %s/.moor/authorities .moor; echo 42 > project/input"
+                    .formatted(cluster.home()));
+            var master = "export MOOR_MASTER=https://%s; "
+                    .formatted(cluster.address().replace("https://", ""));
 
             signIn(provider, master);
             var output = succeed(master + """
@@ -112,7 +127,10 @@ class ClientArchiveTest {
         try {
             var url = Await.atMost(Await.TIMEOUT)
                     .reporting(login::output)
-                    .until("the browser opens", () -> Files.readString(laptop.resolve("opened")), text -> text.endsWith("\n"));
+                    .until(
+                            "the browser opens",
+                            () -> Files.readString(laptop.resolve("opened")),
+                            text -> text.endsWith("\n"));
             provider.visit(provider.signIn(url.strip(), "ann+ops"));
             assertThat(login.exitCode()).as(login::output).isZero();
         } finally {
@@ -126,7 +144,9 @@ class ClientArchiveTest {
 
     private static String succeed(String script, String shell) throws Exception {
         var run = run(script, shell);
-        assertThat(run.exitCode()).as("%s: %s%s", script, run.output(), run.errors()).isZero();
+        assertThat(run.exitCode())
+                .as("%s: %s%s", script, run.output(), run.errors())
+                .isZero();
         return run.output();
     }
 

@@ -71,12 +71,14 @@ class ComposeTest {
         assertThat(team.output(RUN + EXAMPLE)).contains("the role's user", "port 8080 of 'moor proxy'");
         team.await(VISIT, "Visit 1\n");
         assertThat(team.output(VISIT)).isEqualTo("Visit 2\n");
-        assertThat(team.output("moor exec /visits/web -- sh -c 'echo $HOST:$PORT'")).contains("0.0.0.0:8000");
+        assertThat(team.output("moor exec /visits/web -- sh -c 'echo $HOST:$PORT'"))
+                .contains("0.0.0.0:8000");
         var database = databaseTasks();
 
         assertThat(team.output("moor run --dry-run %s > printed.json; %s printed.json".formatted(EXAMPLE, RUN)))
                 .contains("No changes to /visits/db", "No changes to /visits/web");
-        assertThat(team.output("DB_MEMORY=320m " + RUN + EXAMPLE)).contains("Changed /visits/db", "No changes to /visits/web");
+        assertThat(team.output("DB_MEMORY=320m " + RUN + EXAMPLE))
+                .contains("Changed /visits/db", "No changes to /visits/web");
 
         assertThat(databaseTasks()).isNotEqualTo(database);
         team.await(VISIT, "Visit 3\n");
@@ -104,12 +106,15 @@ class ComposeTest {
                     depends_on: {check: {condition: service_completed_successfully}}
                 """.formatted(MultiHostCluster.IMAGE));
         // A batch job's command needs /bin/sh.
-        cluster.agents().forEach(agent -> agent.output(
-                "printf 'FROM %1$s\\nRUN [\"/bin/busybox\", \"ln\", \"-s\", \"busybox\", \"/bin/sh\"]' | docker build -q -t %1$s -".formatted(MultiHostCluster.IMAGE)));
+        cluster.agents()
+                .forEach(agent -> agent.output(
+                        "printf 'FROM %1$s\\nRUN [\"/bin/busybox\", \"ln\", \"-s\", \"busybox\", \"/bin/sh\"]' | docker build -q -t %1$s -"
+                                .formatted(MultiHostCluster.IMAGE)));
 
         var output = team.output(RUN + "site/docker-compose.yml");
 
-        assertThat(output).containsSubsequence("Created /site/file-server", "Created site-check-", "Created /site/last");
+        assertThat(output)
+                .containsSubsequence("Created /site/file-server", "Created site-check-", "Created /site/last");
         team.await("moor exec /site/last -- /bin/busybox wget -qO- file_server:7000/40", "page 40");
     }
 
@@ -122,6 +127,9 @@ class ComposeTest {
     }
 
     private static List<String> databaseTasks() {
-        return new ClusterApi(cluster).awaitHealthy("visits/db", 1).stream().map(task -> task.path("id").asText()).toList();
+        return new ClusterApi(cluster)
+                .awaitHealthy("visits/db", 1).stream()
+                        .map(task -> task.path("id").asText())
+                        .toList();
     }
 }

@@ -90,18 +90,27 @@ class LocalCodeTest {
     @Test
     void shouldTrainOnTwoHostsThroughTorchrunAndReturnTheModel() throws IOException {
         assertThat(team.output(onLaptop(TRAIN + " -- torchrun train.py\n" + CHECK_MODEL)))
-                .contains("[0] rank 0 of 2", "[1] rank 1 of 2", "on node1", "on node2", "Saved model.pt.", "learned True");
+                .contains(
+                        "[0] rank 0 of 2",
+                        "[1] rank 1 of 2",
+                        "on node1",
+                        "on node2",
+                        "Saved model.pt.",
+                        "learned True");
     }
 
     @Test
     void shouldResumeFromACheckpointAfterAMemberIsKilled() throws IOException {
         var checkpoints = cluster.shared();
         cluster.operator().output("chmod 777 " + checkpoints);
-        var client = start("train", "%s --attempts 2 --volume %s:checkpoints -- sh -c 'echo $$ > checkpoints/pid$RANK; exec python train.py --pause 1'\n%s"
-                .formatted(TRAIN, checkpoints, CHECK_MODEL));
+        var client = start(
+                "train",
+                "%s --attempts 2 --volume %s:checkpoints -- sh -c 'echo $$ > checkpoints/pid$RANK; exec python train.py --pause 1'\n%s"
+                        .formatted(TRAIN, checkpoints, CHECK_MODEL));
         awaitOutput(client, "epoch (2):");
 
-        long member = Long.parseLong(Files.readString(checkpoints.resolve("pid1")).strip());
+        long member =
+                Long.parseLong(Files.readString(checkpoints.resolve("pid1")).strip());
         ProcessHandle.of(member).orElseThrow().destroyForcibly();
 
         Outages.AWAIT_LONG.reporting(client::output).until("the training ends", () -> !client.alive());
@@ -114,7 +123,8 @@ class LocalCodeTest {
     @ParameterizedTest
     @ValueSource(strings = {"", "--image " + IMAGE})
     void shouldGiveAShellOnATerminalInTheUploadedDirectory(String flags) throws IOException {
-        Files.writeString(team.home().resolve("keys"), "stty size; ls train.py | tr a-z A-Z; echo $((6 * 7)) > answer; exit 7\n");
+        Files.writeString(
+                team.home().resolve("keys"), "stty size; ls train.py | tr a-z A-Z; echo $((6 * 7)) > answer; exit 7\n");
 
         // The named pipe keeps the terminal's input open, as a person would.
         var output = team.output(onLaptop("""
@@ -129,11 +139,15 @@ class LocalCodeTest {
     @Test
     void shouldExecuteACellOfANotebookOverTheForwardedPort() throws IOException {
         Files.writeString(team.home().resolve("cell.py"), RUN_CELL);
-        var client = start("notebook", WITH_PYTHON + " --workdir notebook --port 8888 --output notebooks -- sh jupyter.sh\nls notebook/notebooks");
+        var client = start(
+                "notebook",
+                WITH_PYTHON
+                        + " --workdir notebook --port 8888 --output notebooks -- sh jupyter.sh\nls notebook/notebooks");
         var token = awaitOutput(client, "8888/tree\\?token=(\\w+)");
         team.await("curl -sS 127.0.0.1:8888/api", "version");
 
-        assertThat(team.output(PYTHON + "/python cell.py 127.0.0.1:8888 " + token)).contains("42 from node");
+        assertThat(team.output(PYTHON + "/python cell.py 127.0.0.1:8888 " + token))
+                .contains("42 from node");
 
         assertThat(client.exitCode()).as(client::output).isZero();
         assertThat(client.output()).contains("Saved notebooks.", "hello.ipynb");
@@ -153,12 +167,17 @@ class LocalCodeTest {
                 """.formatted(IMAGE));
         team.output("moor run private.yaml");
 
-        var address = awaitOutput(start("forward", "exec moor port-forward private 0:http"), "Forwarding (\\S+) to port 8080");
+        var address = awaitOutput(
+                start("forward", "exec moor port-forward private 0:http"), "Forwarding (\\S+) to port 8080");
 
         team.await("curl -sS " + address, "Served by busybox");
-        assertThat(team.run("moor port-forward private 0:8081").output()).contains("Port '8081' was not allocated", "Its ports: 8080");
-        var viewer = cluster.operator().output("moor token create viewer --read-only --role %s 2>/dev/null".formatted(MultiHostCluster.TEAM));
-        assertThat(team.with("MOOR_TOKEN", viewer.strip()).run("moor port-forward private 0:http").output())
+        assertThat(team.run("moor port-forward private 0:8081").output())
+                .contains("Port '8081' was not allocated", "Its ports: 8080");
+        var viewer = cluster.operator()
+                .output("moor token create viewer --read-only --role %s 2>/dev/null".formatted(MultiHostCluster.TEAM));
+        assertThat(team.with("MOOR_TOKEN", viewer.strip())
+                        .run("moor port-forward private 0:http")
+                        .output())
                 .contains("Cannot forward a port", "read-only");
     }
 
@@ -179,7 +198,11 @@ class LocalCodeTest {
     private static String awaitOutput(MoorProcess client, String pattern) {
         return Await.atMost(Outages.LONG_TIMEOUT).reporting(client::output).untilPresent(pattern, () -> {
             assertThat(client.alive()).as(client::output).isTrue();
-            return Pattern.compile(pattern).matcher(client.output()).results().map(match -> match.group(1)).findFirst();
+            return Pattern.compile(pattern)
+                    .matcher(client.output())
+                    .results()
+                    .map(match -> match.group(1))
+                    .findFirst();
         });
     }
 }

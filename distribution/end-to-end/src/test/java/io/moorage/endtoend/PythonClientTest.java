@@ -84,7 +84,11 @@ class PythonClientTest {
         assertThat(script.output()).isEqualTo("1000 results of 1 job on 2 hosts\n");
         assertThat(Files.readAllLines(calls).stream().map(Integer::valueOf).sorted())
                 .containsExactlyElementsOf(IntStream.range(0, 1000).boxed().toList());
-        new ClusterApi(cluster).await(ClusterApi.BATCH, "no job is left", list -> list.path("jobs").isEmpty());
+        new ClusterApi(cluster)
+                .await(
+                        ClusterApi.BATCH,
+                        "no job is left",
+                        list -> list.path("jobs").isEmpty());
         cluster.assertCleanLogs();
     }
 }

@@ -24,7 +24,13 @@ class PythonPackageTest {
     @Test
     void shouldPassItsTestsAfterAnInstallation() throws Exception {
         run(Map.of(), "python3", "-m", "venv", "venv");
-        run(Map.of(), directory + "/venv/bin/pip", "install", "--target=site", PROJECT.toString(), "cloudpickle==3.1.1");
+        run(
+                Map.of(),
+                directory + "/venv/bin/pip",
+                "install",
+                "--target=site",
+                PROJECT.toString(),
+                "cloudpickle==3.1.1");
         assertThat(directory.resolve("site/moorage/py.typed")).exists();
 
         try (var cluster = new LocalCluster()) {
@@ -38,11 +44,21 @@ class PythonPackageTest {
             // Tasks use the same interpreter, but do not get this PYTHONPATH.
             var report = run(
                     Map.of(
-                            "HOME", cluster.home().toString(),
-                            "LC_ALL", "C.UTF-8",
-                            "PYTHONPATH", directory + "/site",
-                            "MOOR_COMMAND", String.join("\n", MoorProcess.command(List.of(), List.of()))),
-                    directory + "/venv/bin/python", "-B", "-m", "unittest", "discover", "-s", PROJECT + "/tests");
+                            "HOME",
+                            cluster.home().toString(),
+                            "LC_ALL",
+                            "C.UTF-8",
+                            "PYTHONPATH",
+                            directory + "/site",
+                            "MOOR_COMMAND",
+                            String.join("\n", MoorProcess.command(List.of(), List.of()))),
+                    directory + "/venv/bin/python",
+                    "-B",
+                    "-m",
+                    "unittest",
+                    "discover",
+                    "-s",
+                    PROJECT + "/tests");
 
             assertThat(report).containsPattern("Ran [1-9]\\d+ tests").endsWith("\nOK\n");
         }

@@ -46,7 +46,13 @@ class ReleaseFilesTest {
         published = scratch.resolve("published");
         succeed(script("build-release.sh"), DISTRIBUTION + "/launcher/target", published.toString());
         release = Files.createDirectory(scratch.resolve("release"));
-        succeed("tar", "-xzf", only(published, "-linux-.*\\.tar\\.gz").toString(), "--strip-components=1", "-C", "release");
+        succeed(
+                "tar",
+                "-xzf",
+                only(published, "-linux-.*\\.tar\\.gz").toString(),
+                "--strip-components=1",
+                "-C",
+                "release");
         components = new ObjectMapper()
                 .readTree(release.resolve("sbom.cdx.json").toFile())
                 .path("components")
@@ -193,7 +199,8 @@ class ReleaseFilesTest {
 
     private static Path only(Path directory, String suffixPattern) throws IOException {
         try (var files = Files.list(directory)) {
-            var matches = files.filter(file -> file.getFileName().toString().matches(".*" + suffixPattern)).toList();
+            var matches = files.filter(file -> file.getFileName().toString().matches(".*" + suffixPattern))
+                    .toList();
             assertThat(matches).hasSize(1);
             return matches.getFirst();
         }

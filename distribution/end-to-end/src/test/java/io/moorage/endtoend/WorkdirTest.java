@@ -67,21 +67,26 @@ class WorkdirTest {
         write(".moorignore", "job.yaml\nout");
         run("kind: batch\nid: first\ncommand: sh main.sh\nworkdir: .");
         try (var stored = Files.walk(cluster.data().resolve("master/store/bundles/parts"))) {
-            assertThat(stored.filter(path -> Files.isRegularFile(path) && contentOf(path.toFile(), StandardCharsets.ISO_8859_1).contains(".moorignore")))
+            assertThat(stored.filter(path -> Files.isRegularFile(path)
+                            && contentOf(path.toFile(), StandardCharsets.ISO_8859_1)
+                                    .contains(".moorignore")))
                     .singleElement()
                     .satisfies(Files::delete);
         }
-        assertThat(run("kind: batch\nid: many\narray: 20\ncpus: 0.1\ncommand: sh main.sh\nworkdir: .")).contains("succeeded (tasks 20/20)");
+        assertThat(run("kind: batch\nid: many\narray: 20\ncpus: 0.1\ncommand: sh main.sh\nworkdir: ."))
+                .contains("succeeded (tasks 20/20)");
 
         var bundle = bundleOf("/moorage/v1/batch/many");
-        var foreign = moor.run("run " + write("job.yaml", "kind: batch\nid: foreign\nrole: other\ncommand: ls\nworkdir: " + bundle));
+        var foreign = moor.run(
+                "run " + write("job.yaml", "kind: batch\nid: foreign\nrole: other\ncommand: ls\nworkdir: " + bundle));
         assertThat(foreign.text()).contains("role 'other' has no such bundle");
         assertThat(foreign.exitCode()).isOne();
     }
 
     @Test
     void shouldServeAServiceThroughAForwardedPortAndKeepTheBundleOfItsOldVersion() throws IOException {
-        var service = "kind: service\nid: site\ncpus: 0.1\nmem: 256\nworkdir: .\ncommand: exec $JAVA_HOME/bin/jwebserver -p $PORT0";
+        var service =
+                "kind: service\nid: site\ncpus: 0.1\nmem: 256\nworkdir: .\ncommand: exec $JAVA_HOME/bin/jwebserver -p $PORT0";
         write("page.json", "{\"version\":1}");
         run(service);
         var old = bundleOf("/v2/apps/site");
@@ -91,7 +96,13 @@ class WorkdirTest {
         var forward = spawn("forward", "port-forward site 0:PORT0");
         try {
             var address = cluster.awaitPresent("it listens", () -> find("127.0.0.1:\\d+", forward.output()));
-            cluster.await("the page arrives", () -> new JsonClient("http://" + address).get("/page.json").path("version").asInt() == 2);
+            cluster.await(
+                    "the page arrives",
+                    () -> new JsonClient("http://" + address)
+                                    .get("/page.json")
+                                    .path("version")
+                                    .asInt()
+                            == 2);
         } finally {
             forward.stop();
         }
@@ -105,7 +116,8 @@ class WorkdirTest {
     void shouldRunPodsCronJobsAndStoredDefinitionsInTheirDirectories() throws IOException {
         write("main.sh", "echo from-the-directory");
 
-        run("kind: pod\nid: pod\nworkdir: .\ncontainers: [{name: c, resources: {cpus: 0.1, mem: 32}, exec: {command: {shell: sh main.sh; sleep 600}}}]");
+        run(
+                "kind: pod\nid: pod\nworkdir: .\ncontainers: [{name: c, resources: {cpus: 0.1, mem: 32}, exec: {command: {shell: sh main.sh; sleep 600}}}]");
         run("kind: cron\nid: cron\nworkdir: .\ncommand: sh main.sh\nschedule: R1//P1D");
         run("kind: batch\nid: stored\nworkdir: .\ncommand: sh main.sh\nparameters: []");
         moor.output("batch dispatch stored --id once");
@@ -120,7 +132,8 @@ class WorkdirTest {
     @Test
     void shouldPassStandardInputAndTheExitCode() throws IOException {
         var command = MoorProcess.command(
-                List.of("sh", "-c", "echo 'echo $((6 * 7)); exit 3' | \"$@\"", "pipe"), moor.words("batch run -i -- sh"));
+                List.of("sh", "-c", "echo 'echo $((6 * 7)); exit 3' | \"$@\"", "pipe"),
+                moor.words("batch run -i -- sh"));
 
         var client = new MoorProcess(cluster.home(), project, "input", command);
 
@@ -131,7 +144,10 @@ class WorkdirTest {
     @Test
     @Order(Integer.MAX_VALUE)
     void shouldFreeTheJobOfAKilledClient() {
-        cluster.await("the job is gone", () -> !moor.output("ps").contains("run-") && !moor.output("ps --tasks").contains("run-"));
+        cluster.await(
+                "the job is gone",
+                () -> !moor.output("ps").contains("run-")
+                        && !moor.output("ps --tasks").contains("run-"));
     }
 
     private static MoorProcess spawn(String name, String command) throws IOException {
@@ -147,15 +163,22 @@ class WorkdirTest {
     }
 
     private static String bundleOf(String path) {
-        return find("sha256:[0-9a-f]{64}", cluster.api().require(path).toString()).orElseThrow();
+        return find("sha256:[0-9a-f]{64}", cluster.api().require(path).toString())
+                .orElseThrow();
     }
 
     private static Optional<String> find(String pattern, String text) {
-        return Pattern.compile(pattern).matcher(text).results().map(MatchResult::group).findFirst();
+        return Pattern.compile(pattern)
+                .matcher(text)
+                .results()
+                .map(MatchResult::group)
+                .findFirst();
     }
 
     private static long uploads() throws IOException {
         var log = cluster.data().resolve("master/audit.log");
-        return Files.readAllLines(log).stream().filter(line -> line.contains("/bundle-parts/") && line.contains("\"status\":200")).count();
+        return Files.readAllLines(log).stream()
+                .filter(line -> line.contains("/bundle-parts/") && line.contains("\"status\":200"))
+                .count();
     }
 }

@@ -152,10 +152,13 @@ class PoolWorldsTest {
         submit(pools, "'id':'job','command':'exit 0 20','cpus':1");
         submit(pools, "'id':'spare','command':'exit 0 5','array':500,'cpus':1,'revocable':true");
 
-        pools.cluster.runUntil("a revocable task runs", Duration.ofMinutes(3), () -> machines(pools).stream()
-                .flatMap(machine -> machine.agent.stream())
-                .flatMap(agent -> agent.runningTasks().stream())
-                .anyMatch(task -> task.task().resources().anyRevocable()));
+        pools.cluster.runUntil(
+                "a revocable task runs",
+                Duration.ofMinutes(3),
+                () -> machines(pools).stream()
+                        .flatMap(machine -> machine.agent.stream())
+                        .flatMap(agent -> agent.runningTasks().stream())
+                        .anyMatch(task -> task.task().resources().anyRevocable()));
         pools.cluster.run(Duration.ofSeconds(100));
 
         assertThat(machines(pools)).isEmpty();

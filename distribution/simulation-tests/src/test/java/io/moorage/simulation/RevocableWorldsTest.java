@@ -122,7 +122,8 @@ class RevocableWorldsTest {
     void shouldRestartEveryKindOnReclaimedResourcesIfNoRegularOnesEverComeFree() {
         // given
         var cluster = boot(1);
-        cluster.agents().forEach(agent -> new SimReclaim(cluster.world(), agent).start().steady());
+        cluster.agents()
+                .forEach(agent -> new SimReclaim(cluster.world(), agent).start().steady());
         double cpus = cluster.master().released().orElseThrow().agents().stream()
                 .findFirst()
                 .orElseThrow()
@@ -141,10 +142,15 @@ class RevocableWorldsTest {
             cluster.run(Duration.ofSeconds(waitSeconds + 20));
 
             // then
-            assertThat(evictAll(cluster)).as("after a wait of %d s", waitSeconds).isEqualTo(4);
+            assertThat(evictAll(cluster))
+                    .as("after a wait of %d s", waitSeconds)
+                    .isEqualTo(4);
         }
         cluster.run(Duration.ofSeconds(5));
-        assertThat(get(cluster, BatchWatch.BATCH, JOBS + "/gang").path("evictions").asInt()).isEqualTo(5);
+        assertThat(get(cluster, BatchWatch.BATCH, JOBS + "/gang")
+                        .path("evictions")
+                        .asInt())
+                .isEqualTo(5);
     }
 
     private static int evictAll(SimCluster cluster) {

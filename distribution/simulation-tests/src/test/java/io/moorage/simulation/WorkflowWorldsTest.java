@@ -80,7 +80,10 @@ class WorkflowWorldsTest {
         cluster.run(Duration.ofSeconds(3));
         var job = "{\"id\":\"j\",\"command\":\"run\",\"workdir\":\"%s\"}".formatted(BUNDLE);
         cluster.request(BatchWatch.BATCH, Http.request("POST", "/moorage/v1/batch", job), response -> {});
-        cluster.runUntil("an agent has the task", Duration.ofSeconds(10), () -> cluster.agents().stream().anyMatch(WorkflowWorldsTest::holdsTask));
+        cluster.runUntil(
+                "an agent has the task",
+                Duration.ofSeconds(10),
+                () -> cluster.agents().stream().anyMatch(WorkflowWorldsTest::holdsTask));
         assertThat(cluster.world().reached()).doesNotContainKey("bundle served");
 
         cluster.master().losePower();
@@ -88,7 +91,8 @@ class WorkflowWorldsTest {
         assertThat(busy(cluster)).isEmpty();
         cluster.heal();
 
-        cluster.runUntil("the task runs", Duration.ofMinutes(2), () -> busy(cluster).size() == 1);
+        cluster.runUntil(
+                "the task runs", Duration.ofMinutes(2), () -> busy(cluster).size() == 1);
         assertThat(cluster.world().reached()).containsEntry("bundle served", 1L);
     }
 

@@ -108,7 +108,8 @@ class JobOptionsTest {
     @ParameterizedTest
     @ValueSource(strings = {"'image':'img','ports':1,'cpus':0.5", "'steps':[{'name':'a'}]"})
     void shouldReturnTheExistingJobOnlyForAnEqualDefinition(String fields) {
-        assertThat(host.request("POST", "?idempotent=true", job(fields)).status()).isEqualTo(201);
+        assertThat(host.request("POST", "?idempotent=true", job(fields)).status())
+                .isEqualTo(201);
         host.runAll();
         host.world().restart();
 
@@ -117,7 +118,9 @@ class JobOptionsTest {
         assertThat(again.status()).isEqualTo(200);
         assertThat(BatchHost.json(again).path("created").asText()).isEqualTo("false");
         assertThat(host.request("POST", "", job(fields)).status()).isEqualTo(409);
-        assertThat(host.request("POST", "?idempotent=true", job(fields + ",'mem':77")).status()).isEqualTo(409);
+        assertThat(host.request("POST", "?idempotent=true", job(fields + ",'mem':77"))
+                        .status())
+                .isEqualTo(409);
         host.runAll();
         assertThat(host.tasks()).hasSize(1);
     }

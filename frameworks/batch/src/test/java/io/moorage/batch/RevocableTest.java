@@ -246,7 +246,9 @@ class RevocableTest {
         host.world().advance(Duration.ofHours(1));
         host.exit(host.live("service").getFirst(), 0);
         host.start();
-        assertThat(host.live()).singleElement().matches(task -> !task.info().resources().anyRevocable());
+        assertThat(host.live())
+                .singleElement()
+                .matches(task -> !task.info().resources().anyRevocable());
         assertThat(host.get("/spare/results").toString()).contains("\"revocable\":false,\"evictions\":5");
     }
 
@@ -276,7 +278,8 @@ class RevocableTest {
         host.exit(host.live().getFirst(), 1);
 
         assertThat(host.get("/plain").path("preemptions").asInt()).isEqualTo(2);
-        assertThat(host.get("/plain/results").at("/results/0/preemptions").asInt()).isEqualTo(2);
+        assertThat(host.get("/plain/results").at("/results/0/preemptions").asInt())
+                .isEqualTo(2);
         host.request("POST", "/plain/retry", "");
         host.world().restart();
         assertThat(host.get("/plain").has("preemptions")).isFalse();

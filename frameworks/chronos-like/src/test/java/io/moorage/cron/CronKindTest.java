@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.moorage.api.ContainerInfo;
 import io.moorage.api.FetchUri;
-import java.util.List;
 import io.moorage.testkit.SchedulerHost;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class CronKindTest {
@@ -19,20 +19,30 @@ class CronKindTest {
         var host = new SchedulerHost(new CronSchedulerFactory(), 1);
         host.addAgent("a", 4);
         var bundle = "sha256:" + "a".repeat(64);
-        var shared = DEFINITION.replace("}", ",'image':'img','env':{'A':'b'},'uris':['http://h/a'],'workdir':'%s'}".formatted(bundle));
+        var shared = DEFINITION.replace(
+                "}", ",'image':'img','env':{'A':'b'},'uris':['http://h/a'],'workdir':'%s'}".formatted(bundle));
 
-        assertThat(host.request("POST", KIND, shared.replace(bundle, ".")).status()).isEqualTo(422);
-        assertThat(host.request("POST", KIND, shared.replace("'name'", "'id'")).status()).isEqualTo(201);
-        assertThat(host.request("POST", "/v1/scheduler/definition", shared.replace("nightly", "edited")).status()).isEqualTo(204);
-        assertThat(host.request("POST", "/v1/scheduler/iso8601", shared.replace("nightly", "old")).status()).isEqualTo(204);
+        assertThat(host.request("POST", KIND, shared.replace(bundle, ".")).status())
+                .isEqualTo(422);
+        assertThat(host.request("POST", KIND, shared.replace("'name'", "'id'")).status())
+                .isEqualTo(201);
+        assertThat(host.request("POST", "/v1/scheduler/definition", shared.replace("nightly", "edited"))
+                        .status())
+                .isEqualTo(204);
+        assertThat(host.request("POST", "/v1/scheduler/iso8601", shared.replace("nightly", "old"))
+                        .status())
+                .isEqualTo(204);
         host.settle(4);
 
         assertThat(host.live()).hasSize(3).allSatisfy(task -> {
             var command = task.info().command();
             boolean read = !command.environment().get("CHRONOS_JOB_NAME").equals("old");
-            assertThat(task.info().container().map(ContainerInfo::image).orElse("")).isEqualTo(read ? "img" : "");
+            assertThat(task.info().container().map(ContainerInfo::image).orElse(""))
+                    .isEqualTo(read ? "img" : "");
             assertThat(command.environment().containsKey("A")).isEqualTo(read);
-            assertThat(command.uris()).map(FetchUri::value).isEqualTo(read ? List.of("bundle:" + bundle, "http://h/a") : List.of("http://h/a"));
+            assertThat(command.uris())
+                    .map(FetchUri::value)
+                    .isEqualTo(read ? List.of("bundle:" + bundle, "http://h/a") : List.of("http://h/a"));
         });
     }
 

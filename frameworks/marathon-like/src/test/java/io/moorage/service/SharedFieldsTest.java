@@ -47,8 +47,12 @@ class SharedFieldsTest {
 
     @Test
     void shouldIgnoreThemInMarathonsRoutes() {
-        assertThat(host.request("POST", "/v2/apps", "{'id':'web','kind':'service','args':['old'],%s}".formatted(FIELDS)).status()).isEqualTo(201);
-        assertThat(host.request("PUT", "/v2/apps/web?force=true", "{'instances':2,%s}".formatted(FIELDS)).status()).isEqualTo(200);
+        assertThat(host.request("POST", "/v2/apps", "{'id':'web','kind':'service','args':['old'],%s}".formatted(FIELDS))
+                        .status())
+                .isEqualTo(201);
+        assertThat(host.request("PUT", "/v2/apps/web?force=true", "{'instances':2,%s}".formatted(FIELDS))
+                        .status())
+                .isEqualTo(200);
 
         assertThat(host.get("/v2/apps/web").toString()).contains("old").doesNotContain("new", "\"img\"", NEW);
     }
@@ -57,32 +61,46 @@ class SharedFieldsTest {
     void shouldReadThemInTheEditorsRouteOnlyWithAKind() {
         var path = "/v2/definition?dryRun=true";
 
-        assertThat(host.request("POST", path, "{'id':'web','kind':'service',%s}".formatted(FIELDS)).body().toUtf8()).contains("new", "img", NEW);
-        assertThat(host.request("POST", path, "{'id':'web','cmd':'old',%s}".formatted(FIELDS)).body().toUtf8()).contains("old").doesNotContain(NEW);
+        assertThat(host.request("POST", path, "{'id':'web','kind':'service',%s}".formatted(FIELDS))
+                        .body()
+                        .toUtf8())
+                .contains("new", "img", NEW);
+        assertThat(host.request("POST", path, "{'id':'web','cmd':'old',%s}".formatted(FIELDS))
+                        .body()
+                        .toUtf8())
+                .contains("old")
+                .doesNotContain(NEW);
     }
 
     @Test
     void shouldGiveAPodsWorkdirToTheContainersWithoutOne() {
         var container = "{'name':'%s','exec':{'command':{'shell':'x'}},'resources':{'cpus':1,'mem':32}%s}";
         var pod = "{'kind':'pod','id':'/p','workdir':'%s','containers':[%s,%s]}"
-                .formatted(OLD, container.formatted("a", ""), container.formatted("b", ",'workdir':'%s'".formatted(NEW)));
+                .formatted(
+                        OLD, container.formatted("a", ""), container.formatted("b", ",'workdir':'%s'".formatted(NEW)));
 
-        assertThat(host.request("POST", KINDS + "pod", pod.replace(NEW, ".")).status()).isEqualTo(422);
+        assertThat(host.request("POST", KINDS + "pod", pod.replace(NEW, ".")).status())
+                .isEqualTo(422);
         assertThat(host.request("POST", KINDS + "pod", pod).status()).isEqualTo(201);
 
         assertThat(host.get("/v2/pods/p").findValuesAsText("uri")).containsExactly("bundle:" + OLD, "bundle:" + NEW);
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"'cmd':'x','workdir':'.'", "'cmd':'x','workdir':[]", "'cmd':'x','image':{}", "'command':['x']"})
+    @ValueSource(
+            strings = {"'cmd':'x','workdir':'.'", "'cmd':'x','workdir':[]", "'cmd':'x','image':{}", "'command':['x']"})
     void shouldRejectInvalidValues(String fields) {
         for (var path : List.of(KINDS + "service", "/v2/definition")) {
-            assertThat(host.request("POST", path, "{'kind':'service','id':'/web',%s}".formatted(fields)).status()).as(path).isIn(400, 422);
+            assertThat(host.request("POST", path, "{'kind':'service','id':'/web',%s}".formatted(fields))
+                            .status())
+                    .as(path)
+                    .isIn(400, 422);
         }
     }
 
     private JsonNode run(String fields) {
-        var response = host.request("POST", KINDS + "service?force=true", "{'kind':'service','id':'/web',%s}".formatted(fields));
+        var response = host.request(
+                "POST", KINDS + "service?force=true", "{'kind':'service','id':'/web',%s}".formatted(fields));
         assertThat(response.status()).as(response.body().toUtf8()).isIn(200, 201);
         return host.get("/v2/apps/web").path("app");
     }

@@ -167,7 +167,9 @@ final class PoolHost {
     /** Returns and clears the last retirement of each machine. */
     Map<String, Retirement> retirementsByMachine() {
         var last = new LinkedHashMap<String, Retirement>();
-        host.capacity().takeRetirements().forEach(call -> last.put(call.agentId().value(), call.retirement()));
+        host.capacity()
+                .takeRetirements()
+                .forEach(call -> last.put(call.agentId().value(), call.retirement()));
         return last;
     }
 

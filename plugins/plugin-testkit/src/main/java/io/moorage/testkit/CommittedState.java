@@ -19,7 +19,9 @@ final class CommittedState {
 
     /** Applies the batch's puts and deletes, and returns the keys that were put. */
     Set<String> commit(Batch batch) {
-        assertThat(BatchLimits.problem(batch)).as("the reason to reject a batch").isEmpty();
+        assertThat(BatchLimits.problem(batch))
+                .as("the reason to reject a batch")
+                .isEmpty();
         var put = new HashSet<String>();
         for (var call : batch.calls()) {
             if (call instanceof Put p) {

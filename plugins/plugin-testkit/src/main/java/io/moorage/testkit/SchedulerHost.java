@@ -879,7 +879,8 @@ public final class SchedulerHost {
         if (task != null && call.agentId().map(task.info.agentId()::equals).orElse(true)) {
             task.killWanted = true;
         }
-        boolean mayReturn = call.agentId().map(agents::get).filter(agent -> !agent.up).isPresent();
+        boolean mayReturn =
+                call.agentId().map(agents::get).filter(agent -> !agent.up).isPresent();
         if (known(call.taskId()).isEmpty() && !mayReturn) {
             reconcile(call.taskId(), call.agentId());
         }

@@ -56,8 +56,8 @@ final class SimOperations {
 
     void reject(Convert convert, String message, Optional<AgentId> agentId) {
         convert.operationId()
-                .ifPresent(id ->
-                        send(new OperationStatus(id, OperationState.OPERATION_ERROR, message, Resources.NONE, agentId)));
+                .ifPresent(id -> send(
+                        new OperationStatus(id, OperationState.OPERATION_ERROR, message, Resources.NONE, agentId)));
     }
 
     void acknowledge(SchedulerCall.AcknowledgeOperationStatus call) {

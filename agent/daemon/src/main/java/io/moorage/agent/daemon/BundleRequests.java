@@ -1,20 +1,20 @@
 package io.moorage.agent.daemon;
 
-import io.moorage.link.ToMaster;
-import io.moorage.link.ToAgent;
-import java.util.concurrent.Semaphore;
 import io.moorage.api.Role;
-import java.util.Optional;
-import io.moorage.link.LinkProtocol;
-import java.util.stream.IntStream;
-import java.io.IOException;
-import java.util.concurrent.Executors;
-import java.util.concurrent.ExecutionException;
-import java.time.Duration;
-import io.moorage.link.Capabilities;
-import java.util.concurrent.Callable;
-import java.io.ByteArrayOutputStream;
 import io.moorage.api.bundle.BundleManifest;
+import io.moorage.link.Capabilities;
+import io.moorage.link.LinkProtocol;
+import io.moorage.link.ToAgent;
+import io.moorage.link.ToMaster;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Semaphore;
+import java.util.stream.IntStream;
 
 /** Reads the manifests and parts of bundles from the master. Thread-safe. */
 public final class BundleRequests {

@@ -89,7 +89,10 @@ public final class EstimateReports {
                     var before = known.withheld().get(at);
                     var now = estimate.withheld().get(at);
                     return before.cause().equals(now.cause())
-                            && Duration.between(before.until(), now.until()).abs().compareTo(INTERVAL) < 0
+                            && Duration.between(before.until(), now.until())
+                                            .abs()
+                                            .compareTo(INTERVAL)
+                                    < 0
                             && !significant(now.amounts().minusUpTo(before.amounts()), estimate);
                 });
     }

@@ -47,7 +47,8 @@ public final class LendingPause {
                     .reduce(active ? victimBytes : 0, Math::max);
         }
         double capacity = sample.capacity().units(Resources.MEM) * (1 << 20);
-        long used = sample.regular().stream().mapToLong(ContainerSample::memBytes).sum();
+        long used =
+                sample.regular().stream().mapToLong(ContainerSample::memBytes).sum();
         boolean hostIsShort =
                 sample.memAvailableBytes().orElse(Long.MAX_VALUE) < victimBytes + capacity * RESERVE_RATIO;
         if (evicts || hostIsShort || used > regularBytes + capacity * GROWTH_RATIO) {

@@ -40,13 +40,15 @@ public final class GangContainerizer extends ForwardingContainerizer {
 
     private static boolean isOnHostNetwork(ContainerConfig config) {
         return config.networks().isEmpty()
-                && config.task().container().stream().allMatch(one -> !one.hasImage() || one.network() == ContainerInfo.Network.HOST);
+                && config.task().container().stream()
+                        .allMatch(one -> !one.hasImage() || one.network() == ContainerInfo.Network.HOST);
     }
 
     /** Returns empty behind address translation. */
     private Optional<String> interfaceName() {
         try {
-            return Optional.ofNullable(NetworkInterface.getByInetAddress(InetAddress.getByName(ip))).map(NetworkInterface::getName);
+            return Optional.ofNullable(NetworkInterface.getByInetAddress(InetAddress.getByName(ip)))
+                    .map(NetworkInterface::getName);
         } catch (IOException e) {
             LOG.warn("Cannot find the network interface of '{}': {}", ip, e.toString());
             return Optional.empty();

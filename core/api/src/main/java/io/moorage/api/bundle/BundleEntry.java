@@ -1,13 +1,13 @@
 package io.moorage.api.bundle;
 
-import java.util.stream.Stream;
-import java.nio.charset.StandardCharsets;
-import java.util.Optional;
-import java.util.List;
-import java.io.IOException;
 import io.moorage.api.Experimental;
 import java.io.DataInputStream;
+import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * The header of one entry of a bundle: a type byte, the path's length in 2 bytes, the path in UTF-8, and the content's length

@@ -1,13 +1,13 @@
 package io.moorage.api.bundle;
 
-import java.nio.charset.StandardCharsets;
-import io.moorage.api.Role;
-import java.util.regex.Pattern;
-import java.security.NoSuchAlgorithmException;
-import java.security.MessageDigest;
-import java.util.List;
-import java.util.HexFormat;
 import io.moorage.api.Experimental;
+import io.moorage.api.Role;
+import java.nio.charset.StandardCharsets;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.regex.Pattern;
 
 /**
  * The list of a bundle's parts. Their concatenation is a sequence of {@link BundleEntry} records. Bundles of one role share
@@ -59,7 +59,8 @@ public record BundleManifest(Role role, List<Part> parts) {
 
     public byte[] encode() {
         var text = new StringBuilder(HEADER).append('\n').append(role.value()).append('\n');
-        parts.forEach(part -> text.append(part.sha256()).append(' ').append(part.size()).append('\n'));
+        parts.forEach(part ->
+                text.append(part.sha256()).append(' ').append(part.size()).append('\n'));
         return text.toString().getBytes(StandardCharsets.UTF_8);
     }
 

@@ -5,8 +5,23 @@ import java.util.Set;
 /** What the client archive leaves out, because it has only the jars of the client commands. */
 public final class ClientArchive {
     private static final Set<String> ABSENT = Set.of(
-            "agent", "backup", "bench", "cache", "classpath", "cluster", "doctor", "down", "import", "master", "plugin",
-            "proxy", "publish", "restore", "rules", "token", "up");
+            "agent",
+            "backup",
+            "bench",
+            "cache",
+            "classpath",
+            "cluster",
+            "doctor",
+            "down",
+            "import",
+            "master",
+            "plugin",
+            "proxy",
+            "publish",
+            "restore",
+            "rules",
+            "token",
+            "up");
 
     private ClientArchive() {}
 

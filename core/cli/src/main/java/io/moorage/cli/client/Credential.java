@@ -94,10 +94,14 @@ public final class Credential {
         var file = file(surroundings);
         try {
             Files.createDirectories(surroundings.moorHome());
-            // Never readable by others, not even for a moment. On Windows, it inherits the rights of the user's profile.
+            // Never readable by others, not even for a moment. On Windows, it inherits the rights of the user's
+            // profile.
             var fresh = DiskFiles.isPosix(file)
                     ? Files.createTempFile(
-                            surroundings.moorHome(), "tokens", ".new", PosixFilePermissions.asFileAttribute(OWNER_ALONE))
+                            surroundings.moorHome(),
+                            "tokens",
+                            ".new",
+                            PosixFilePermissions.asFileAttribute(OWNER_ALONE))
                     : Files.createTempFile(surroundings.moorHome(), "tokens", ".new");
             DiskFiles.replaceWith(Files.write(fresh, lines), file);
             return file;

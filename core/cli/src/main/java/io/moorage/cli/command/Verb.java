@@ -1,10 +1,5 @@
 package io.moorage.cli.command;
 
-import java.util.Map;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.Model.ArgSpec;
-import picocli.CommandLine.IParameterPreprocessor;
-import java.util.Stack;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.moorage.cli.client.ExitCode;
 import io.moorage.cli.client.FailedException;
@@ -13,7 +8,12 @@ import io.moorage.cli.client.Surroundings;
 import io.moorage.cli.text.ControlCharacters;
 import io.moorage.cli.text.Words;
 import java.time.Instant;
+import java.util.Map;
+import java.util.Stack;
 import java.util.concurrent.Callable;
+import picocli.CommandLine.IParameterPreprocessor;
+import picocli.CommandLine.Model.ArgSpec;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 
 /** What every verb has: a way to answer a person and a way to answer a program. */
@@ -46,7 +46,8 @@ public abstract class Verb implements Callable<Integer> {
     static final class OutputPath implements IParameterPreprocessor {
         @Override
         @SuppressWarnings("JdkObsolete") // picocli passes a Stack.
-        public boolean preprocess(Stack<String> arguments, CommandSpec command, ArgSpec option, Map<String, Object> info) {
+        public boolean preprocess(
+                Stack<String> arguments, CommandSpec command, ArgSpec option, Map<String, Object> info) {
             if (!arguments.isEmpty()
                     && !arguments.peek().matches("(?i)text|json|-.*")
                     && command.userObject() instanceof Verb verb

@@ -1,17 +1,17 @@
 package io.moorage.cli.tasks;
 
-import java.util.TreeMap;
-import io.moorage.api.TerminalSize;
 import io.moorage.api.TaskKey;
-import io.moorage.cli.client.Surroundings;
-import java.util.function.Supplier;
-import java.util.Optional;
-import io.moorage.cli.client.MasterClient;
-import java.util.Map;
-import java.util.List;
-import java.io.InputStream;
-import io.moorage.cli.client.FailedException;
+import io.moorage.api.TerminalSize;
 import io.moorage.api.containerizer.ExecRequest;
+import io.moorage.cli.client.FailedException;
+import io.moorage.cli.client.MasterClient;
+import io.moorage.cli.client.Surroundings;
+import java.io.InputStream;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Supplier;
 
 /**
  * A command in a task, connected to this process's streams.

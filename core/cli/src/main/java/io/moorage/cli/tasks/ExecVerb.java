@@ -1,24 +1,20 @@
 package io.moorage.cli.tasks;
 
-import io.moorage.cli.command.Verb;
 import io.moorage.api.FrameworkId;
 import io.moorage.api.TaskId;
 import io.moorage.api.TaskKey;
-import io.moorage.api.TerminalSize;
-import io.moorage.api.containerizer.ExecRequest;
 import io.moorage.cli.client.ExitCode;
 import io.moorage.cli.client.FailedException;
 import io.moorage.cli.client.MasterClient;
 import io.moorage.cli.client.Surroundings;
 import io.moorage.cli.command.AskingVerb;
+import io.moorage.cli.command.Verb;
 import io.moorage.cli.tasks.client.Sandbox;
 import io.moorage.cli.workload.WorkloadResolver;
-import java.io.InputStream;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.TreeMap;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -65,7 +61,10 @@ public final class ExecVerb extends AskingVerb {
     protected ExitCode run() throws InterruptedException {
         var master = master();
         commandExitCode = new ExecSession(command, environment, interactive, tty)
-                .run(surroundings(), master, () -> runningTask(this, master, id, "Cannot run the command in '%s'.".formatted(id)));
+                .run(
+                        surroundings(),
+                        master,
+                        () -> runningTask(this, master, id, "Cannot run the command in '%s'.".formatted(id)));
         return ExitCode.OK;
     }
 
@@ -81,11 +80,10 @@ public final class ExecVerb extends AskingVerb {
         var target = running.stream()
                 .min(Comparator.comparing(Sandbox::taskId))
                 .orElseThrow(() -> FailedException.refused(
-                        failure,
-                        "It has no running task.",
-                        "List running tasks with 'moor ps --tasks'."));
+                        failure, "It has no running task.", "List running tasks with 'moor ps --tasks'."));
         if (running.size() > 1) {
-            verb.warn("'%s' has %d running tasks; using '%s'.".formatted(workload.id(), running.size(), target.taskId()));
+            verb.warn(
+                    "'%s' has %d running tasks; using '%s'.".formatted(workload.id(), running.size(), target.taskId()));
         }
         return new TaskKey(new FrameworkId(target.frameworkId()), new TaskId(target.taskId()));
     }

@@ -1,23 +1,23 @@
 package io.moorage.cli.tasks;
 
-import java.io.UncheckedIOException;
 import io.moorage.api.TaskKey;
-import io.moorage.protocol.api.TaskApi;
-import java.util.function.Supplier;
-import java.nio.charset.StandardCharsets;
-import java.net.Socket;
-import java.net.ServerSocket;
-import java.util.concurrent.Semaphore;
-import java.io.PrintStream;
-import java.util.Optional;
-import io.moorage.cli.client.MasterClient;
-import java.io.InputStream;
-import java.net.InetAddress;
-import java.io.IOException;
-import io.moorage.cli.client.FailedException;
-import java.util.function.Consumer;
 import io.moorage.cli.client.ApiRequest;
+import io.moorage.cli.client.FailedException;
+import io.moorage.cli.client.MasterClient;
+import io.moorage.protocol.api.TaskApi;
 import java.io.FilterInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.PrintStream;
+import java.io.UncheckedIOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.nio.charset.StandardCharsets;
+import java.util.Optional;
+import java.util.concurrent.Semaphore;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 /** A port on the loopback address whose connections go to a port of a task, each through a session of its own. */
 public final class PortForward implements AutoCloseable {
@@ -46,12 +46,17 @@ public final class PortForward implements AutoCloseable {
 
     /** Requests a session, which expires unless it is used. Fails if the caller may not reach the port. */
     public static TaskApi.PortTicket request(MasterClient master, TaskKey task, String port) {
-        var request = ApiRequest.of(TaskApi.OPEN_PORT, task.frameworkId().value(), task.taskId().value())
+        var request = ApiRequest.of(
+                        TaskApi.OPEN_PORT,
+                        task.frameworkId().value(),
+                        task.taskId().value())
                 .with(new TaskApi.PortRequest(port));
-        return request.read(master.send(request)
-                .orFail(
-                        "Cannot forward a port of task '%s'.".formatted(task.taskId().value()),
-                        "See the task's state and ports with 'moor describe'. A batch job gets a port with --port or 'ports'."));
+        return request.read(
+                master.send(request)
+                        .orFail(
+                                "Cannot forward a port of task '%s'."
+                                        .formatted(task.taskId().value()),
+                                "See the task's state and ports with 'moor describe'. A batch job gets a port with --port or 'ports'."));
     }
 
     public String address() {
@@ -67,7 +72,10 @@ public final class PortForward implements AutoCloseable {
                     var socket = listener.accept();
                     Thread.ofPlatform().daemon().name("port-connection").start(() -> {
                         try {
-                            serve(socket, master, () -> request(master, task.get(), port).path());
+                            serve(
+                                    socket,
+                                    master,
+                                    () -> request(master, task.get(), port).path());
                         } catch (FailedException e) {
                             failed.accept(e);
                         } finally {
@@ -86,7 +94,8 @@ public final class PortForward implements AutoCloseable {
                 var session = new ExecSocket(master, path.get())) {
             socket.setTcpNoDelay(true);
             var out = new PrintStream(socket.getOutputStream(), false, StandardCharsets.UTF_8);
-            new ExecStreams(session, Optional.of(endingAtReset(socket.getInputStream())), Optional.empty()).run(out, out);
+            new ExecStreams(session, Optional.of(endingAtReset(socket.getInputStream())), Optional.empty())
+                    .run(out, out);
         } catch (IOException reset) {
             // The local program has gone.
         } catch (InterruptedException e) {

@@ -1,23 +1,27 @@
 package io.moorage.cli.tasks;
 
 import io.moorage.api.TaskKey;
-import io.moorage.cli.client.Surroundings;
-import io.moorage.cli.client.MasterClient;
-import java.util.List;
-import io.moorage.cli.client.Json;
-import io.moorage.cli.client.FailedException;
 import io.moorage.cli.client.ExitCode;
-import java.util.function.Consumer;
+import io.moorage.cli.client.FailedException;
+import io.moorage.cli.client.Json;
+import io.moorage.cli.client.MasterClient;
+import io.moorage.cli.client.Surroundings;
 import io.moorage.cli.command.AskingVerb;
 import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.function.Consumer;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
 @Command(
         name = "port-forward",
         description = "Forward local ports to ports of a running task, through the master.",
-        footer = {"", "It runs until Ctrl-C, or until a connection finds that the task has ended.", "Example: moor port-forward db 5432:PORT0"})
+        footer = {
+            "",
+            "It runs until Ctrl-C, or until a connection finds that the task has ended.",
+            "Example: moor port-forward db 5432:PORT0"
+        })
 public final class PortForwardVerb extends AskingVerb {
     @Parameters(
             index = "0",
@@ -29,7 +33,8 @@ public final class PortForwardVerb extends AskingVerb {
             index = "1..*",
             arity = "1..*",
             paramLabel = "[LOCAL:]PORT",
-            description = "a port of the task: its number, its name, or PORT0 for the first; LOCAL is the same number by default, and 0 picks a free one")
+            description =
+                    "a port of the task: its number, its name, or PORT0 for the first; LOCAL is the same number by default, and 0 picks a free one")
     private List<String> ports = new ArrayList<>();
 
     public PortForwardVerb(Surroundings surroundings) {
@@ -38,10 +43,15 @@ public final class PortForwardVerb extends AskingVerb {
 
     @Override
     protected ExitCode run() throws InterruptedException {
-        ports.stream().filter(port -> !port.matches("(\\d{0,5}:)?[^:]+")).findFirst().ifPresent(port -> {
-            throw FailedException.usage(
-                    "Invalid port '%s'.".formatted(port), "Expected PORT or LOCAL:PORT.", "Example: moor port-forward web 8080:http");
-        });
+        ports.stream()
+                .filter(port -> !port.matches("(\\d{0,5}:)?[^:]+"))
+                .findFirst()
+                .ifPresent(port -> {
+                    throw FailedException.usage(
+                            "Invalid port '%s'.".formatted(port),
+                            "Expected PORT or LOCAL:PORT.",
+                            "Example: moor port-forward web 8080:http");
+                });
         var master = master();
         var task = ExecVerb.runningTask(this, master, id, "Cannot forward a port of '%s'.".formatted(id));
         var fatal = new LinkedBlockingQueue<FailedException>();
@@ -49,7 +59,8 @@ public final class PortForwardVerb extends AskingVerb {
         try {
             for (var port : ports) {
                 forwards.add(forward(master, task, port, failure -> {
-                    if (failure.why().endsWith(" is not running.") || failure.why().contains("not authorized")) {
+                    if (failure.why().endsWith(" is not running.")
+                            || failure.why().contains("not authorized")) {
                         fatal.add(failure);
                     } else {
                         warn(failure.why());
@@ -68,8 +79,12 @@ public final class PortForwardVerb extends AskingVerb {
         int number = PortForward.request(master, task, remote).port();
         var forward = new PortForward(colon < 0 ? number : Integer.parseInt("0" + given.substring(0, colon)));
         forward.start(master, () -> task, remote, failed);
-        say("Forwarding %s to port %d of %s.".formatted(forward.address(), number, task.taskId().value()));
-        answerLine(Json.object().put("address", forward.address()).put("port", number).put("taskId", task.taskId().value()));
+        say("Forwarding %s to port %d of %s."
+                .formatted(forward.address(), number, task.taskId().value()));
+        answerLine(Json.object()
+                .put("address", forward.address())
+                .put("port", number)
+                .put("taskId", task.taskId().value()));
         return forward;
     }
 }

@@ -57,7 +57,8 @@ public final class TerminalText {
     private static boolean hasConsole() {
         var console = System.console();
         try {
-            return console != null && (boolean) Console.class.getMethod("isTerminal").invoke(console);
+            return console != null
+                    && (boolean) Console.class.getMethod("isTerminal").invoke(console);
         } catch (ReflectiveOperationException java21) {
             return true;
         }

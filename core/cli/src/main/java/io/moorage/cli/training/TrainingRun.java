@@ -1,6 +1,5 @@
 package io.moorage.cli.training;
 
-import java.util.Map;
 import io.moorage.cli.Moor;
 import io.moorage.cli.client.Credential;
 import io.moorage.cli.client.CurrentMaster;
@@ -10,6 +9,7 @@ import io.moorage.cli.client.Surroundings;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 
 /** Runs the common commands against a {@link StandInMaster}, while the JVM records their classes and call sites. */

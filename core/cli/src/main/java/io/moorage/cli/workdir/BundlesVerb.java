@@ -1,12 +1,12 @@
 package io.moorage.cli.workdir;
 
-import io.moorage.cli.text.Table;
-import io.moorage.cli.client.Surroundings;
-import java.util.Optional;
-import io.moorage.cli.client.ExitCode;
-import io.moorage.protocol.api.BundleApi;
-import io.moorage.cli.command.AskingVerb;
 import io.moorage.cli.client.ApiRequest;
+import io.moorage.cli.client.ExitCode;
+import io.moorage.cli.client.Surroundings;
+import io.moorage.cli.command.AskingVerb;
+import io.moorage.cli.text.Table;
+import io.moorage.protocol.api.BundleApi;
+import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -29,7 +29,9 @@ public final class BundlesVerb extends AskingVerb {
     protected ExitCode run() {
         if (removed.isPresent()) {
             call(
-                    ApiRequest.of(BundleApi.REMOVE_BUNDLE, removed.get()).query("force", Boolean.toString(force)).takingMinutes(),
+                    ApiRequest.of(BundleApi.REMOVE_BUNDLE, removed.get())
+                            .query("force", Boolean.toString(force))
+                            .takingMinutes(),
                     "Cannot remove bundle '%s'.".formatted(removed.get()),
                     "List the bundles with 'moor bundles'. If no workload will be started or rolled back with it, pass --force.");
             say("Removed %s.".formatted(removed.get()));
@@ -40,10 +42,13 @@ public final class BundlesVerb extends AskingVerb {
                 "Cannot list the bundles.",
                 "Run 'moor doctor' to diagnose the problem.");
         var table = new Table("BUNDLE", "ROLE", "SIZE", "IN USE");
-        list.bundles().forEach(bundle -> table.row(bundle.id(), bundle.role(), LocalBundle.size(bundle.bytes()), bundle.inUse() ? "yes" : "no"));
+        list.bundles()
+                .forEach(bundle -> table.row(
+                        bundle.id(), bundle.role(), LocalBundle.size(bundle.bytes()), bundle.inUse() ? "yes" : "no"));
         say(table.isEmpty() ? "No bundles. Upload one with 'moor batch run --workdir . -- COMMAND'.\n" : table);
-        list.roles().forEach(role -> say("Role %s uses %s; the quota is %s."
-                .formatted(role.role(), LocalBundle.size(role.bytes()), LocalBundle.size(list.quotaBytes()))));
+        list.roles()
+                .forEach(role -> say("Role %s uses %s; the quota is %s."
+                        .formatted(role.role(), LocalBundle.size(role.bytes()), LocalBundle.size(list.quotaBytes()))));
         return ExitCode.OK;
     }
 }

@@ -1,17 +1,17 @@
 package io.moorage.cli.workdir;
 
-import java.nio.file.StandardCopyOption;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
-import java.util.Objects;
-import java.util.Map;
-import java.util.List;
-import java.io.IOException;
-import java.util.HashMap;
-import java.nio.file.Files;
-import java.util.concurrent.ConcurrentHashMap;
 import io.moorage.api.bundle.BundleManifest;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.ConcurrentHashMap;
 
 /** The parts of a directory's segments at its last upload, so that unchanged files are not read again. Losing it costs only time. */
 final class DigestCache {
@@ -20,7 +20,8 @@ final class DigestCache {
     private final Map<String, List<BundleManifest.Part>> current = new ConcurrentHashMap<>();
 
     DigestCache(Path moorHome, Path directory) {
-        var name = BundleManifest.digest(directory.toAbsolutePath().normalize().toString().getBytes(StandardCharsets.UTF_8));
+        var name = BundleManifest.digest(
+                directory.toAbsolutePath().normalize().toString().getBytes(StandardCharsets.UTF_8));
         file = moorHome.resolve("workdirs").resolve(name);
         try {
             for (var line : Files.readAllLines(file)) {

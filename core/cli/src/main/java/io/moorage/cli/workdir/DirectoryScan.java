@@ -1,30 +1,29 @@
 package io.moorage.cli.workdir;
 
-import java.util.concurrent.TimeUnit;
-import java.util.stream.Stream;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
-import java.util.Optional;
-import java.util.Objects;
-import java.util.Map;
-import java.util.List;
-import java.nio.file.LinkOption;
-import java.time.Instant;
+import io.moorage.api.bundle.BundleEntry;
+import java.io.File;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.nio.file.attribute.BasicFileAttributes;
 import java.nio.file.attribute.FileTime;
 import java.time.Duration;
-import java.util.function.Consumer;
-import java.util.Comparator;
-import io.moorage.api.bundle.BundleEntry;
-import java.nio.file.attribute.BasicFileAttributes;
+import java.time.Instant;
 import java.util.ArrayList;
-import java.io.File;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /** Lists what a directory's bundle contains, in a fixed order. It follows no link. */
 final class DirectoryScan {
     private static final String GIT = ".git";
-    
 
     /** The time stamps of some file systems are this coarse, so a newer file could change again without a trace. */
     private static final Duration TIME_RESOLUTION = Duration.ofSeconds(2);
@@ -50,7 +49,8 @@ final class DirectoryScan {
     }
 
     /** Lists a directory, without the {@code omitted} paths unless a {@code .moorignore} includes them again. */
-    static List<LocalEntry> of(Path directory, List<String> omitted, Instant now, Consumer<String> warnings) throws IOException {
+    static List<LocalEntry> of(Path directory, List<String> omitted, Instant now, Consumer<String> warnings)
+            throws IOException {
         var scan = new DirectoryScan(directory.toRealPath(), now, warnings);
         scan.readOuterRules(omitted);
         scan.visit(scan.root, "");
@@ -120,8 +120,10 @@ final class DirectoryScan {
             throw new IOException("the name '%s' is not valid in this locale's character set".formatted(path));
         } else if (BundleEntry.isReserved(path)) {
             warnings.accept("Skipped '%s': the name is reserved in a sandbox.".formatted(path));
-        } else if (attributes.isDirectory() && (!attributes.isOther() || file.toRealPath().equals(file))) { // not a junction on Windows
-            entries.add(new LocalEntry(new BundleEntry(BundleEntry.Type.DIRECTORY, path, 0), file, "", Optional.of("")));
+        } else if (attributes.isDirectory()
+                && (!attributes.isOther() || file.toRealPath().equals(file))) { // not a junction on Windows
+            entries.add(
+                    new LocalEntry(new BundleEntry(BundleEntry.Type.DIRECTORY, path, 0), file, "", Optional.of("")));
             visit(file, path + "/");
         } else if (attributes.isSymbolicLink()) {
             addLink(file, path);
@@ -136,7 +138,9 @@ final class DirectoryScan {
         var parent = Objects.requireNonNull(link.getParent());
         var resolved = parent.resolve(Files.readSymbolicLink(link)).normalize();
         if (!resolved.startsWith(root)) {
-            warnings.accept("Skipped the link '%s', which leads out of the directory. Copy its target, or list it in .moorignore.".formatted(path));
+            warnings.accept(
+                    "Skipped the link '%s', which leads out of the directory. Copy its target, or list it in .moorignore."
+                            .formatted(path));
             return;
         }
         if (++links > BundleEntry.LINKS_MAX) {
@@ -150,10 +154,13 @@ final class DirectoryScan {
 
     /** The time of the last status change reveals edits that keep the size and the modification time. */
     private void addFile(Path file, String path, BasicFileAttributes attributes) throws IOException {
-        var more = unix ? Files.readAttributes(file, "unix:ctime,mode", LinkOption.NOFOLLOW_LINKS) : Map.<String, Object>of();
+        var more = unix
+                ? Files.readAttributes(file, "unix:ctime,mode", LinkOption.NOFOLLOW_LINKS)
+                : Map.<String, Object>of();
         var changed = more.get("ctime") instanceof FileTime time ? time : attributes.lastModifiedTime();
         boolean executable = more.get("mode") instanceof Integer mode ? (mode & 0100) != 0 : isScript(file);
-        var version = Optional.of(attributes.lastModifiedTime().to(TimeUnit.NANOSECONDS) + " " + changed.to(TimeUnit.NANOSECONDS) + " " + attributes.fileKey())
+        var version = Optional.of(attributes.lastModifiedTime().to(TimeUnit.NANOSECONDS) + " "
+                        + changed.to(TimeUnit.NANOSECONDS) + " " + attributes.fileKey())
                 .filter(any -> changed.toInstant().isBefore(settledBefore));
         var type = executable ? BundleEntry.Type.EXECUTABLE : BundleEntry.Type.FILE;
         entries.add(new LocalEntry(new BundleEntry(type, path, attributes.size()), file, "", version));

@@ -1,13 +1,13 @@
 package io.moorage.cli.workdir;
 
-import java.util.stream.Stream;
-import java.util.regex.Pattern;
-import java.util.Optional;
-import java.util.Map;
-import java.util.Locale;
-import java.util.List;
-import java.util.stream.Collectors;
 import java.util.BitSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * One line of a {@code .gitignore} or {@code .moorignore} file, with the meaning that gitignore(5) gives it.
@@ -18,12 +18,17 @@ import java.util.BitSet;
 record IgnoreRule(String base, List<String> segments, boolean negated, boolean directoryOnly) {
     private static final String ANY_DIRECTORIES = "**";
     private static final Map<String, Pattern> CLASSES = Stream.of(
-                    "Alnum", "Alpha", "Blank", "Cntrl", "Digit", "Graph", "Lower", "Print", "Punct", "Space", "Upper", "XDigit")
-            .collect(Collectors.toMap(name -> "[:" + name.toLowerCase(Locale.ROOT) + ":]", name -> Pattern.compile("\\p{" + name + "}")));
+                    "Alnum", "Alpha", "Blank", "Cntrl", "Digit", "Graph", "Lower", "Print", "Punct", "Space", "Upper",
+                    "XDigit")
+            .collect(Collectors.toMap(
+                    name -> "[:" + name.toLowerCase(Locale.ROOT) + ":]", name -> Pattern.compile("\\p{" + name + "}")));
 
     /** Returns the rules of a file, in order. */
     static List<IgnoreRule> parse(String base, String text) {
-        return text.replaceFirst("^\uFEFF", "").lines().flatMap(line -> parseLine(base, line).stream()).toList();
+        return text.replaceFirst("^\uFEFF", "")
+                .lines()
+                .flatMap(line -> parseLine(base, line).stream())
+                .toList();
     }
 
     private static Optional<IgnoreRule> parseLine(String base, String line) {
@@ -54,7 +59,9 @@ record IgnoreRule(String base, List<String> segments, boolean negated, boolean d
     /** Returns whether the last of the rules that match the path excludes it. */
     static boolean excludes(List<IgnoreRule> rules, String path, boolean directory) {
         for (var rule : rules.reversed()) {
-            if ((directory || !rule.directoryOnly) && path.startsWith(rule.base) && rule.matches(path.substring(rule.base.length()).split("/", -1))) {
+            if ((directory || !rule.directoryOnly)
+                    && path.startsWith(rule.base)
+                    && rule.matches(path.substring(rule.base.length()).split("/", -1))) {
                 return !rule.negated;
             }
         }
@@ -70,7 +77,9 @@ record IgnoreRule(String base, List<String> segments, boolean negated, boolean d
             var next = new BitSet();
             if (segment.equals(ANY_DIRECTORIES)) {
                 // At the end, it matches what is inside a directory, but not that directory.
-                next.set(Math.min(covered.nextSetBit(0) + (i == segments.size() - 1 ? 1 : 0), names.length + 1), names.length + 1);
+                next.set(
+                        Math.min(covered.nextSetBit(0) + (i == segments.size() - 1 ? 1 : 0), names.length + 1),
+                        names.length + 1);
             } else {
                 covered.stream()
                         .filter(count -> count < names.length && matchesName(segment, names[count]))
@@ -124,7 +133,9 @@ record IgnoreRule(String base, List<String> segments, boolean negated, boolean d
             if (glob.charAt(i) == ']' && i > first) {
                 return found == inverted ? -1 : i + 1;
             }
-            var named = glob.startsWith("[:", i) ? CLASSES.get(glob.substring(i, Math.max(i, glob.indexOf(']', i) + 1))) : null;
+            var named = glob.startsWith("[:", i)
+                    ? CLASSES.get(glob.substring(i, Math.max(i, glob.indexOf(']', i) + 1)))
+                    : null;
             if (named != null) {
                 found |= named.matcher(String.valueOf(character)).matches();
                 i = glob.indexOf(']', i) + 1;
@@ -132,7 +143,8 @@ record IgnoreRule(String base, List<String> segments, boolean negated, boolean d
             }
             i += glob.charAt(i) == '\\' && i + 1 < glob.length() ? 1 : 0;
             boolean range = i + 2 < glob.length() && glob.charAt(i + 1) == '-' && glob.charAt(i + 2) != ']';
-            found |= character == glob.charAt(i) || (range && character > glob.charAt(i) && character <= glob.charAt(i + 2));
+            found |= character == glob.charAt(i)
+                    || (range && character > glob.charAt(i) && character <= glob.charAt(i + 2));
             i += range ? 3 : 1;
         }
         return -1;

@@ -1,36 +1,36 @@
 package io.moorage.cli.workdir;
 
-import java.time.Instant;
-import io.moorage.cli.text.Words;
-import io.moorage.cli.command.Verb;
-import java.io.UncheckedIOException;
-import java.util.function.Supplier;
-import java.util.stream.Stream;
 import io.moorage.api.Role;
-import java.nio.file.Path;
-import io.moorage.cli.client.Outage;
-import java.util.Objects;
-import java.nio.file.NoSuchFileException;
-import io.moorage.cli.client.MasterClient;
-import java.util.List;
-import java.util.stream.IntStream;
-import java.io.IOException;
-import java.nio.file.Files;
-import io.moorage.cli.client.FailedException;
-import java.util.concurrent.Executors;
-import java.util.concurrent.ExecutionException;
-import java.time.Duration;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.Comparator;
-import java.util.stream.Collectors;
-import java.util.concurrent.Callable;
-import io.moorage.api.bundle.BundleManifest;
 import io.moorage.api.bundle.BundleEntry;
-import io.moorage.protocol.api.BundleApi;
-import java.util.ArrayList;
-import io.moorage.cli.client.ApiRequest;
+import io.moorage.api.bundle.BundleManifest;
 import io.moorage.cli.client.Answer;
+import io.moorage.cli.client.ApiRequest;
+import io.moorage.cli.client.FailedException;
+import io.moorage.cli.client.MasterClient;
+import io.moorage.cli.client.Outage;
+import io.moorage.cli.command.Verb;
+import io.moorage.cli.text.Words;
+import io.moorage.protocol.api.BundleApi;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.AccessDeniedException;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Executors;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** The bundle of a local directory, which is within the master's limit and can be uploaded to any role. */
 public final class LocalBundle {
@@ -54,7 +54,8 @@ public final class LocalBundle {
         this.master = master;
         failure = "Cannot upload the directory '%s'.".formatted(directory);
         if (!Files.isDirectory(directory)) {
-            throw FailedException.refused(failure, "It does not exist, or is not a directory.", "Name a local directory, such as '.'.");
+            throw FailedException.refused(
+                    failure, "It does not exist, or is not a directory.", "Name a local directory, such as '.'.");
         }
         limits = readLimits();
         cache = new DigestCache(verb.surroundings().moorHome(), directory);
@@ -65,7 +66,8 @@ public final class LocalBundle {
         } catch (IOException | UncheckedIOException | IllegalArgumentException e) {
             throw unreadable(e);
         }
-        parts = inParallel(segments.stream().<Callable<List<BundleManifest.Part>>>map(segment -> () -> cache.partsOf(segment)));
+        parts = inParallel(
+                segments.stream().<Callable<List<BundleManifest.Part>>>map(segment -> () -> cache.partsOf(segment)));
         cache.save();
     }
 
@@ -95,13 +97,19 @@ public final class LocalBundle {
             }
             sendParts(role, response.missing());
         }
-        throw FailedException.refused(failure, "The master's store does not keep the uploaded parts.", "Ask an operator to check it.");
+        throw FailedException.refused(
+                failure, "The master's store does not keep the uploaded parts.", "Ask an operator to check it.");
     }
 
     private void sendParts(String role, List<String> digests) {
         var missing = ConcurrentHashMap.<String>newKeySet();
         missing.addAll(digests);
-        long bytes = parts.stream().flatMap(List::stream).distinct().filter(part -> missing.contains(part.sha256())).mapToLong(BundleManifest.Part::size).sum();
+        long bytes = parts.stream()
+                .flatMap(List::stream)
+                .distinct()
+                .filter(part -> missing.contains(part.sha256()))
+                .mapToLong(BundleManifest.Part::size)
+                .sum();
         if (bytes >= ANNOUNCED_BYTES) {
             verb.surroundings().err().println("Uploading %s.".formatted(size(bytes)));
         }
@@ -124,21 +132,26 @@ public final class LocalBundle {
             cache.clear();
             throw new IOException("a file changed while it was being uploaded");
         }
-        var url = ApiRequest.of(BundleApi.PUT_BUNDLE_PART, digest).query("role", role).url();
+        var url = ApiRequest.of(BundleApi.PUT_BUNDLE_PART, digest)
+                .query("role", role)
+                .url();
         send(() -> master.put(url, content));
     }
 
     private Answer send(Supplier<Answer> request) {
         return new Outage(master, OUTAGE_MAX, line -> verb.warn(line.strip()))
                 .bridge(() -> request.get()
-                        .orFail(failure, "List and remove bundles with 'moor bundles', or leave files out with .moorignore."));
+                        .orFail(
+                                failure,
+                                "List and remove bundles with 'moor bundles', or leave files out with .moorignore."));
     }
 
     private BundleApi.BundleLimits readLimits() {
         var request = ApiRequest.of(BundleApi.GET_BUNDLE_LIMITS);
         var answer = master.send(request);
         if (answer.notFound()) {
-            throw FailedException.refused(failure, "The master is older than release 0.4.", "Upgrade it, or fetch the files with 'uris'.");
+            throw FailedException.refused(
+                    failure, "The master is older than release 0.4.", "Upgrade it, or fetch the files with 'uris'.");
         }
         return request.read(answer.orFail(failure, "Until then, fetch the files with 'uris'."));
     }
@@ -155,17 +168,20 @@ public final class LocalBundle {
                     .collect(Collectors.joining(", "));
             throw FailedException.refused(
                     failure,
-                    "It has %s, and the limit is %s. Its largest files are %s.".formatted(size(bytes), size(limits.bundleBytes()), largest),
+                    "It has %s, and the limit is %s. Its largest files are %s."
+                            .formatted(size(bytes), size(limits.bundleBytes()), largest),
                     "List large files in .moorignore and fetch them with 'uris', or ask an operator to raise --bundle-max.");
         }
     }
 
     private BundleManifest manifest(String role) {
-        return new BundleManifest(new Role(role), parts.stream().flatMap(List::stream).toList());
+        return new BundleManifest(
+                new Role(role), parts.stream().flatMap(List::stream).toList());
     }
 
     private <T> List<T> inParallel(Stream<Callable<T>> work) {
-        var threads = Executors.newFixedThreadPool(THREADS, Thread.ofPlatform().daemon().name("bundle").factory());
+        var threads = Executors.newFixedThreadPool(
+                THREADS, Thread.ofPlatform().daemon().name("bundle").factory());
         try {
             var results = new ArrayList<T>();
             for (var result : work.map(threads::submit).toList()) {
@@ -173,7 +189,9 @@ public final class LocalBundle {
             }
             return results;
         } catch (ExecutionException e) {
-            throw e.getCause() instanceof FailedException failed ? failed : unreadable(Objects.requireNonNullElse(e.getCause(), e));
+            throw e.getCause() instanceof FailedException failed
+                    ? failed
+                    : unreadable(Objects.requireNonNullElse(e.getCause(), e));
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw unreadable(e);
@@ -189,7 +207,8 @@ public final class LocalBundle {
             case NoSuchFileException gone -> "'%s' was deleted meanwhile".formatted(gone.getFile());
             default -> String.valueOf(cause.getMessage());
         };
-        return FailedException.refused(failure, "Cannot read it: %s.".formatted(why), "Retry, or leave files out with .moorignore.");
+        return FailedException.refused(
+                failure, "Cannot read it: %s.".formatted(why), "Retry, or leave files out with .moorignore.");
     }
 
     static String size(long bytes) {

@@ -1,13 +1,13 @@
 package io.moorage.cli.workdir;
 
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
-import java.io.OutputStream;
-import java.util.Optional;
-import java.nio.file.LinkOption;
-import java.io.IOException;
-import java.nio.file.Files;
 import io.moorage.api.bundle.BundleEntry;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.util.Optional;
 
 /**
  * A file, directory or link that goes into a bundle.

@@ -1,23 +1,23 @@
 package io.moorage.cli.workdir;
 
-import java.util.Optional;
-import java.io.EOFException;
-import java.util.UUID;
-import java.nio.file.StandardCopyOption;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
-import java.util.List;
-import java.util.LinkedHashSet;
-import java.nio.file.LinkOption;
-import java.nio.file.InvalidPathException;
-import java.io.InputStream;
-import java.io.IOException;
-import java.nio.file.Files;
-import io.moorage.cli.client.FailedException;
-import java.util.function.Consumer;
 import io.moorage.api.bundle.BundleEntry;
+import io.moorage.cli.client.FailedException;
 import java.io.BufferedInputStream;
+import java.io.EOFException;
 import java.io.File;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.function.Consumer;
 import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
 import org.apache.commons.compress.archivers.tar.TarArchiveInputStream;
 
@@ -56,7 +56,8 @@ public record OutputCopy(Path directory, List<String> outputs, boolean overwrite
 
     /** Extracts the archive and moves its files into place. Returns the outputs that it contained. */
     public List<String> copy(InputStream archive) throws IOException {
-        var staging = Files.createDirectory(directory.resolve(DIRECTORY_PREFIX + UUID.randomUUID().toString().substring(0, 8)));
+        var staging = Files.createDirectory(directory.resolve(
+                DIRECTORY_PREFIX + UUID.randomUUID().toString().substring(0, 8)));
         List<String> paths;
         try {
             paths = extract(archive, staging);
@@ -66,7 +67,8 @@ public record OutputCopy(Path directory, List<String> outputs, boolean overwrite
         }
         for (var path : paths) {
             if (!fits(staging, path)) {
-                throw new IOException("'%s' is in the way, so the outputs were saved in '%s'".formatted(directory.resolve(path).normalize(), staging.normalize()));
+                throw new IOException("'%s' is in the way, so the outputs were saved in '%s'"
+                        .formatted(directory.resolve(path).normalize(), staging.normalize()));
             }
         }
         for (var path : paths) {
@@ -78,7 +80,9 @@ public record OutputCopy(Path directory, List<String> outputs, boolean overwrite
             }
         }
         delete(staging);
-        return outputs.stream().filter(output -> paths.stream().anyMatch(path -> isWithin(path, output))).toList();
+        return outputs.stream()
+                .filter(output -> paths.stream().anyMatch(path -> isWithin(path, output)))
+                .toList();
     }
 
     private List<String> extract(InputStream archive, Path staging) throws IOException {
@@ -87,7 +91,8 @@ public record OutputCopy(Path directory, List<String> outputs, boolean overwrite
             /** The library takes a missing header for the end, which would drop the remaining outputs silently. */
             @Override
             protected byte[] readRecord() throws IOException {
-                return Optional.ofNullable(super.readRecord()).orElseThrow(() -> new EOFException("the archive is truncated"));
+                return Optional.ofNullable(super.readRecord())
+                        .orElseThrow(() -> new EOFException("the archive is truncated"));
             }
         };
         for (var entry = tar.getNextEntry(); entry != null; entry = tar.getNextEntry()) {
@@ -96,7 +101,8 @@ public record OutputCopy(Path directory, List<String> outputs, boolean overwrite
                 throw new IOException("they have more than %d files".formatted(ENTRIES_MAX));
             }
             if (!isDeclared(path) || !hasPlainParents(staging, path)) {
-                throw new IOException("the archive contains '%s', which is not inside a declared output".formatted(path));
+                throw new IOException(
+                        "the archive contains '%s', which is not inside a declared output".formatted(path));
             }
             // One output can be inside another.
             if (!paths.contains(path) && write(entry, tar, staging, path)) {
@@ -111,7 +117,9 @@ public record OutputCopy(Path directory, List<String> outputs, boolean overwrite
         Files.createDirectories(file.resolveSibling(""));
         if (entry.isDirectory()) {
             Files.createDirectories(file);
-        } else if (entry.isSymbolicLink() && BundleEntry.staysInside(path, entry.getLinkName().replaceAll("^\\./|/$", "")) && !entry.getLinkName().startsWith("/")) {
+        } else if (entry.isSymbolicLink()
+                && BundleEntry.staysInside(path, entry.getLinkName().replaceAll("^\\./|/$", ""))
+                && !entry.getLinkName().startsWith("/")) {
             return link(file, path, entry.getLinkName());
         } else if (entry.isLink()) {
             var original = entry.getLinkName().replaceFirst("^(\\./)+", "");
@@ -122,7 +130,8 @@ public record OutputCopy(Path directory, List<String> outputs, boolean overwrite
             }
             Files.copy(staging.resolve(original), file);
         } else if (entry.isSymbolicLink() || entry.isFIFO() || entry.isBlockDevice() || entry.isCharacterDevice()) {
-            warnings.accept("Skipped '%s': it is a special file, or a link that leads out of the directory.".formatted(path));
+            warnings.accept(
+                    "Skipped '%s': it is a special file, or a link that leads out of the directory.".formatted(path));
             return false;
         } else {
             Files.copy(content, file);
@@ -159,7 +168,8 @@ public record OutputCopy(Path directory, List<String> outputs, boolean overwrite
     private static boolean hasPlainParents(Path root, String path) {
         for (int end = path.indexOf('/'); end > 0; end = path.indexOf('/', end + 1)) {
             var parent = root.resolve(path.substring(0, end));
-            if (Files.exists(parent, LinkOption.NOFOLLOW_LINKS) && !Files.isDirectory(parent, LinkOption.NOFOLLOW_LINKS)) {
+            if (Files.exists(parent, LinkOption.NOFOLLOW_LINKS)
+                    && !Files.isDirectory(parent, LinkOption.NOFOLLOW_LINKS)) {
                 return false;
             }
         }
@@ -179,7 +189,9 @@ public record OutputCopy(Path directory, List<String> outputs, boolean overwrite
         }
         if (Files.isSymbolicLink(local) || Files.isSymbolicLink(result)) {
             return overwrite
-                    || (Files.isSymbolicLink(local) && Files.isSymbolicLink(result) && Files.readSymbolicLink(local).equals(Files.readSymbolicLink(result)));
+                    || (Files.isSymbolicLink(local)
+                            && Files.isSymbolicLink(result)
+                            && Files.readSymbolicLink(local).equals(Files.readSymbolicLink(result)));
         }
         return overwrite || Files.mismatch(local, result) < 0;
     }

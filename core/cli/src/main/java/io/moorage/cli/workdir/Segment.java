@@ -1,13 +1,13 @@
 package io.moorage.cli.workdir;
 
-import java.nio.charset.StandardCharsets;
-import java.io.OutputStream;
-import java.util.Optional;
-import java.util.List;
-import java.io.IOException;
-import java.io.ByteArrayOutputStream;
 import io.moorage.api.bundle.BundleManifest;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
 import java.util.zip.CRC32;
 
 /**
@@ -49,7 +49,11 @@ record Segment(List<LocalEntry> entries) {
                 return Optional.empty();
             }
             var header = entry.header();
-            text.append(header.type()).append(header.path()).append('\0').append(header.size()).append(' ');
+            text.append(header.type())
+                    .append(header.path())
+                    .append('\0')
+                    .append(header.size())
+                    .append(' ');
             text.append(entry.version().get()).append('\0');
         }
         return Optional.of(BundleManifest.digest(text.toString().getBytes(StandardCharsets.UTF_8)));

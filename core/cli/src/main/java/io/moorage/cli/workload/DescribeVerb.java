@@ -1,6 +1,5 @@
 package io.moorage.cli.workload;
 
-import io.moorage.cli.workload.batch.StoredDefinitions;
 import io.moorage.cli.agents.AgentDescription;
 import io.moorage.cli.agents.Agents;
 import io.moorage.cli.client.ExitCode;
@@ -9,6 +8,7 @@ import io.moorage.cli.client.Surroundings;
 import io.moorage.cli.command.AskingVerb;
 import io.moorage.cli.tasks.client.PastTasks;
 import io.moorage.cli.usage.OversizedHint;
+import io.moorage.cli.workload.batch.StoredDefinitions;
 import io.moorage.cli.workload.kind.SingleTask;
 import io.moorage.cli.workload.kind.Workload;
 import io.moorage.cli.workload.service.Deployable;

@@ -1,22 +1,22 @@
 package io.moorage.cli.workload;
 
-import io.moorage.cli.command.Verb;
-import java.util.stream.Stream;
-import java.nio.file.Path;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.moorage.cli.client.MasterClient;
-import java.util.Map;
-import io.moorage.cli.workdir.LocalBundle;
-import java.util.List;
-import io.moorage.cli.workload.kind.KindClient;
 import com.fasterxml.jackson.databind.JsonNode;
-import java.nio.file.InvalidPathException;
-import java.util.HashMap;
-import io.moorage.cli.client.FailedException;
-import io.moorage.cli.workload.definition.Definition;
-import io.moorage.workload.spec.SharedFields;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.moorage.api.bundle.BundleManifest;
 import io.moorage.cli.client.Answer;
+import io.moorage.cli.client.FailedException;
+import io.moorage.cli.client.MasterClient;
+import io.moorage.cli.command.Verb;
+import io.moorage.cli.workdir.LocalBundle;
+import io.moorage.cli.workload.definition.Definition;
+import io.moorage.cli.workload.kind.KindClient;
+import io.moorage.workload.spec.SharedFields;
+import java.nio.file.InvalidPathException;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
 
 /** Replaces the local directories in the {@code workdir} fields of a file with the IDs of their bundles. */
 final class Workdirs {
@@ -44,18 +44,25 @@ final class Workdirs {
     void resolve(Definition definition) {
         var holders = definition.readsSharedFields() ? holders(definition.json()) : List.<ObjectNode>of();
         // A plugin that accepts the path has a field of this name for another purpose.
-        if (holders.isEmpty() || (definition.kind() == Definition.Kind.OTHER && dryRun(definition, definition.json()).ok())) {
+        if (holders.isEmpty()
+                || (definition.kind() == Definition.Kind.OTHER
+                        && dryRun(definition, definition.json()).ok())) {
             return;
         }
         var local = holders.stream().map(holder -> read(definition, holder)).toList();
         var role = role(definition, local.getFirst());
         for (int i = 0; i < holders.size(); i++) {
-            holders.get(i).put(SharedFields.WORKDIR, upload ? local.get(i).upload(role) : local.get(i).id(role));
+            holders.get(i)
+                    .put(
+                            SharedFields.WORKDIR,
+                            upload ? local.get(i).upload(role) : local.get(i).id(role));
         }
     }
 
     private static List<ObjectNode> holders(ObjectNode json) {
-        return Stream.concat(Stream.of(json), PARTS.stream().flatMap(field -> json.path(field).valueStream()))
+        return Stream.concat(
+                        Stream.of(json),
+                        PARTS.stream().flatMap(field -> json.path(field).valueStream()))
                 .filter(node -> node.path(SharedFields.WORKDIR).isTextual()
                         && !BundleManifest.isId(node.get(SharedFields.WORKDIR).asText()))
                 .map(ObjectNode.class::cast)
@@ -68,11 +75,15 @@ final class Workdirs {
             if (given.isBlank()) {
                 throw new InvalidPathException(given, "It is empty");
             }
-            var directory = Path.of(definition.file()).toAbsolutePath().resolveSibling(given).normalize();
+            var directory = Path.of(definition.file())
+                    .toAbsolutePath()
+                    .resolveSibling(given)
+                    .normalize();
             return bundles.computeIfAbsent(directory, path -> new LocalBundle(verb, master, path, List.of()));
         } catch (InvalidPathException e) {
             throw FailedException.refused(
-                    "Invalid 'workdir' in '%s', line %d.".formatted(definition.file(), definition.source().line(holder, SharedFields.WORKDIR)),
+                    "Invalid 'workdir' in '%s', line %d."
+                            .formatted(definition.file(), definition.source().line(holder, SharedFields.WORKDIR)),
                     e.getReason() + ".",
                     "Name a local directory, such as \".\".");
         }
@@ -86,7 +97,8 @@ final class Workdirs {
         var probe = definition.json().deepCopy();
         holders(probe).forEach(holder -> holder.put(SharedFields.WORKDIR, PLACEHOLDER));
         var known = definition.isStored()
-                ? master.get(MasterClient.path("/moorage/v1/batch/_stored", definition.id())).json()
+                ? master.get(MasterClient.path("/moorage/v1/batch/_stored", definition.id()))
+                        .json()
                 : dryRun(definition, probe).json();
         var named = definition.json().path("role");
         return definition.isStored() && named.isTextual()

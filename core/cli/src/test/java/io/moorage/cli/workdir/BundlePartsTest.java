@@ -42,17 +42,23 @@ class BundlePartsTest {
 
         int changed = random.nextInt(entries.size());
         entries.set(changed, entry(entries.get(changed).header().path(), 2_000_000));
-        assertThat(Segment.split(entries)).filteredOn(segment -> !before.contains(segment)).hasSizeBetween(1, 3);
+        assertThat(Segment.split(entries))
+                .filteredOn(segment -> !before.contains(segment))
+                .hasSizeBetween(1, 3);
 
         entries.remove(changed);
-        assertThat(Segment.split(entries)).filteredOn(segment -> !before.contains(segment)).hasSizeLessThan(2);
+        assertThat(Segment.split(entries))
+                .filteredOn(segment -> !before.contains(segment))
+                .hasSizeLessThan(2);
     }
 
     @Test
     void shouldSplitALargeFileAtTheLimitOfAPart() throws IOException {
         Files.write(root.resolve("large"), new byte[BundleManifest.PART_BYTES_MAX]);
 
-        assertThat(parts(segment(Instant.MAX))).map(BundleManifest.Part::size).containsExactly(BundleManifest.PART_BYTES_MAX, 16);
+        assertThat(parts(segment(Instant.MAX)))
+                .map(BundleManifest.Part::size)
+                .containsExactly(BundleManifest.PART_BYTES_MAX, 16);
     }
 
     @Test
@@ -82,7 +88,8 @@ class BundlePartsTest {
         assertThat(parts(settled)).isEqualTo(parts);
         assertThatThrownBy(() -> parts(fresh)).isInstanceOf(NoSuchFileException.class);
         try (var caches = Files.list(home.resolve("workdirs"))) {
-            Files.writeString(caches.findFirst().orElseThrow(), settled.version().orElseThrow() + " 12");
+            Files.writeString(
+                    caches.findFirst().orElseThrow(), settled.version().orElseThrow() + " 12");
         }
         assertThatThrownBy(() -> parts(settled)).isInstanceOf(NoSuchFileException.class);
     }

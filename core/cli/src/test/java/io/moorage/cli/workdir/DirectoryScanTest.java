@@ -21,10 +21,33 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 class DirectoryScanTest {
-    private static final List<String> NAMES = List.of("a", "b", "ab", "a.py", "b.py", ".a", "a b", "#a", "!a", "[a]", "a ", "1");
+    private static final List<String> NAMES =
+            List.of("a", "b", "ab", "a.py", "b.py", ".a", "a b", "#a", "!a", "[a]", "a ", "1");
     private static final List<String> GLOBS = List.of(
-            "a", "b", "*", "*", "**", "?", "a*", "*b", "*.py", ".*", "?.p[x-z]", "[ab]", "[!a]", "[^b]*", "[]a]", "[a", "[[:digit:]]",
-            "\\#a", "#a", "\\!a", "\\[a]", "a b", "a ", "a\\ ");
+            "a",
+            "b",
+            "*",
+            "*",
+            "**",
+            "?",
+            "a*",
+            "*b",
+            "*.py",
+            ".*",
+            "?.p[x-z]",
+            "[ab]",
+            "[!a]",
+            "[^b]*",
+            "[]a]",
+            "[a",
+            "[[:digit:]]",
+            "\\#a",
+            "#a",
+            "\\!a",
+            "\\[a]",
+            "a b",
+            "a ",
+            "a\\ ");
 
     private final List<String> warnings = new ArrayList<>();
 
@@ -46,7 +69,8 @@ class DirectoryScanTest {
 
         assertThat(files(root))
                 .as("%s", rules)
-                .containsExactlyInAnyOrderElementsOf(Stream.of(expected).filter(path -> !path.isEmpty()).toList());
+                .containsExactlyInAnyOrderElementsOf(
+                        Stream.of(expected).filter(path -> !path.isEmpty()).toList());
     }
 
     @Test
@@ -81,14 +105,20 @@ class DirectoryScanTest {
         Files.createSymbolicLink(app.resolve("in"), app.resolve("lib/x"));
         Files.createSymbolicLink(app.resolve("out"), Path.of("../secret"));
 
-        assertThat(DirectoryScan.of(app, List.of(), Instant.EPOCH, warnings::add)).map(LocalEntry::target).containsExactly("lib/x");
-        assertThat(warnings).satisfiesExactly(
-                link -> assertThat(link).contains("'out'", "leads out"), name -> assertThat(name).contains("'stdout'", "reserved"));
+        assertThat(DirectoryScan.of(app, List.of(), Instant.EPOCH, warnings::add))
+                .map(LocalEntry::target)
+                .containsExactly("lib/x");
+        assertThat(warnings)
+                .satisfiesExactly(
+                        link -> assertThat(link).contains("'out'", "leads out"),
+                        name -> assertThat(name).contains("'stdout'", "reserved"));
     }
 
     private void fill(Random random, String directory, int depth, List<String> rules) throws IOException {
         if (directory.isEmpty() || random.nextInt(3) == 0) {
-            var text = Stream.generate(() -> rule(random)).limit(1 + random.nextInt(6)).collect(Collectors.joining("\n"));
+            var text = Stream.generate(() -> rule(random))
+                    .limit(1 + random.nextInt(6))
+                    .collect(Collectors.joining("\n"));
             write(directory + ".gitignore", text);
             rules.add(directory + ": " + text.lines().toList());
         }
@@ -105,7 +135,9 @@ class DirectoryScanTest {
         return Stream.generate(() -> GLOBS.get(random.nextInt(GLOBS.size())))
                 .limit(1 + random.nextInt(2) * random.nextInt(3))
                 .collect(Collectors.joining(
-                        "/", (random.nextInt(3) == 0 ? "!" : "") + (random.nextInt(4) == 0 ? "/" : ""), random.nextInt(4) == 0 ? "/" : ""));
+                        "/",
+                        (random.nextInt(3) == 0 ? "!" : "") + (random.nextInt(4) == 0 ? "/" : ""),
+                        random.nextInt(4) == 0 ? "/" : ""));
     }
 
     private List<String> files(Path directory, String... omitted) throws IOException {
@@ -122,7 +154,8 @@ class DirectoryScanTest {
     }
 
     private String git(String... arguments) throws IOException, InterruptedException {
-        var builder = new ProcessBuilder(Stream.concat(Stream.of("git"), Stream.of(arguments)).toList())
+        var builder = new ProcessBuilder(
+                        Stream.concat(Stream.of("git"), Stream.of(arguments)).toList())
                 .directory(root.toFile())
                 .redirectErrorStream(true);
         builder.environment().keySet().retainAll(Set.of("PATH"));

@@ -37,7 +37,11 @@ class OutputCopyTest {
 
     @Test
     void shouldCopyFilesAndInnerLinksAndSkipLinksThatLeadOut() throws IOException {
-        assertThat(copy(false, tar("out/a, out/hard => out/a, out/in -> a, out/up -> ../../x, out/root -> /, out/back -> in/../..")))
+        assertThat(
+                        copy(
+                                false,
+                                tar(
+                                        "out/a, out/hard => out/a, out/in -> a, out/up -> ../../x, out/root -> /, out/back -> in/../..")))
                 .containsExactly("out");
 
         assertThat(directory.toFile().list()).containsExactly("out");
@@ -48,11 +52,14 @@ class OutputCopyTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"../x", "out/../../x", "outer", "out/a, .bashrc", "out/l -> .., out/l/x", "out/h => ../secret"})
+    @ValueSource(
+            strings = {"../x", "out/../../x", "outer", "out/a, .bashrc", "out/l -> .., out/l/x", "out/h => ../secret"})
     void shouldRejectAnArchiveThatLeavesTheOutputsAndKeepNothing(String entries) throws IOException {
         Files.writeString(outside.resolve("secret"), "");
 
-        assertThatThrownBy(() -> copy(true, tar(entries))).isInstanceOf(IOException.class).hasMessageContaining("output");
+        assertThatThrownBy(() -> copy(true, tar(entries)))
+                .isInstanceOf(IOException.class)
+                .hasMessageContaining("output");
 
         assertThat(directory).isEmptyDirectory();
         assertThat(outside.toFile().list()).containsExactlyInAnyOrder("work", "secret");
@@ -61,7 +68,8 @@ class OutputCopyTest {
     @ParameterizedTest
     @ValueSource(ints = {0, 100, 513, 1024, 1100, 2048})
     void shouldRejectATruncatedArchive(int length) {
-        assertThatThrownBy(() -> copy(false, Arrays.copyOf(tar("out/a, out/b"), length))).isInstanceOf(IOException.class);
+        assertThatThrownBy(() -> copy(false, Arrays.copyOf(tar("out/a, out/b"), length)))
+                .isInstanceOf(IOException.class);
 
         assertThat(directory).isEmptyDirectory();
     }
@@ -71,7 +79,9 @@ class OutputCopyTest {
         var model = Files.writeString(directory.resolve("model"), "old");
 
         assertThatThrownBy(outputs(false)::checkFree)
-                .isInstanceOfSatisfying(FailedException.class, failed -> assertThat(failed.why()).contains("already exists"));
+                .isInstanceOfSatisfying(
+                        FailedException.class,
+                        failed -> assertThat(failed.why()).contains("already exists"));
         assertThatThrownBy(() -> copy(false, tar("out/a, model"))).hasMessageContaining("is in the way");
         assertThat(model).hasContent("old");
         assertThat(directory.toFile().listFiles(file -> file.isDirectory()))
@@ -108,7 +118,10 @@ class OutputCopyTest {
                 var words = text.split(" ", -1);
                 var content = (words.length == 1 ? "new" : "").getBytes(StandardCharsets.UTF_8);
                 var entry = new TarArchiveEntry(
-                        words[0], words.length == 1 ? TarConstants.LF_NORMAL : words[1].equals("->") ? TarConstants.LF_SYMLINK : TarConstants.LF_LINK);
+                        words[0],
+                        words.length == 1
+                                ? TarConstants.LF_NORMAL
+                                : words[1].equals("->") ? TarConstants.LF_SYMLINK : TarConstants.LF_LINK);
                 entry.setLinkName(words.length == 1 ? "" : words[2]);
                 entry.setSize(content.length);
                 tar.putArchiveEntry(entry);

@@ -1,16 +1,16 @@
 package io.moorage.engine.allocation;
 
 import io.moorage.api.Role;
-import java.util.Optional;
-import java.util.Map;
-import java.util.List;
-import java.util.stream.IntStream;
-import io.moorage.engine.state.Holdings;
-import java.util.HashMap;
-import java.util.Collection;
 import io.moorage.engine.state.ClusterState;
+import io.moorage.engine.state.Holdings;
 import java.util.Arrays;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.function.IntToLongFunction;
+import java.util.stream.IntStream;
 
 /**
  * The planner's access to a {@link QuotaLedger}: what limits and guarantees let a role take, now or after some tasks have ended.
@@ -118,7 +118,8 @@ public final class QuotaBounds {
                 .distinct()
                 .filter(number -> !holder.within(quotas.role(number)))
                 .toArray();
-        return vector(i -> IntStream.of(owed).mapToLong(number -> ledger.own(number, i)).sum());
+        return vector(i ->
+                IntStream.of(owed).mapToLong(number -> ledger.own(number, i)).sum());
     }
 
     /**
@@ -129,10 +130,12 @@ public final class QuotaBounds {
         if (quotas.isEmpty()) {
             return true;
         }
-        var lost = vector(i -> tasks.stream().mapToLong(task -> task.amounts()[i]).sum());
+        var lost =
+                vector(i -> tasks.stream().mapToLong(task -> task.amounts()[i]).sum());
         boolean allowed = lineage(tasks.getFirst().role())
                 .filter(number -> !receiver.within(quotas.role(number)))
-                .allMatch(number -> IntStream.range(0, width).allMatch(i -> lost[i] == 0 || lost[i] <= ledger.surplus(number, i)));
+                .allMatch(number ->
+                        IntStream.range(0, width).allMatch(i -> lost[i] == 0 || lost[i] <= ledger.surplus(number, i)));
         if (allowed) {
             tasks.forEach(this::release);
         }

@@ -1,9 +1,9 @@
 package io.moorage.engine.allocation;
 
-import java.util.List;
 import io.moorage.engine.change.MadeOffer;
 import io.moorage.engine.state.Holdings;
 import java.util.Arrays;
+import java.util.List;
 
 /**
  * What roles may still take in one plan. A role has consumed what is held and reserved within it. It is <em>owed</em> what it lacks of

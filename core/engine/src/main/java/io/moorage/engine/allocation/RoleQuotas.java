@@ -1,6 +1,5 @@
 package io.moorage.engine.allocation;
 
-import java.util.function.IntFunction;
 import io.moorage.api.Quota;
 import io.moorage.api.Role;
 import io.moorage.engine.state.DecidedRole;
@@ -8,6 +7,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.function.IntFunction;
 import org.pcollections.HashTreePMap;
 import org.pcollections.PMap;
 

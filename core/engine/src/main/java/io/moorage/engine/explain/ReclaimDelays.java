@@ -20,7 +20,8 @@ public record ReclaimDelays(LiveAgent agent, Resources lack) {
         var delays = new ReclaimDelays(
                 agent,
                 Amounts.lack(task, idle.minusUpTo(agent.used().revocable().scalars())));
-        return Optional.of(delays).filter(known -> known.lack().isEmpty() || known.end().isPresent());
+        return Optional.of(delays)
+                .filter(known -> known.lack().isEmpty() || known.end().isPresent());
     }
 
     /** Returns them as the continuation of "agent 'ID' ", or empty if there are none. */

@@ -36,7 +36,8 @@ public final class MachineCalls {
     public Result.Draft survey(View view, FrameworkId caller, SchedulerCall.SurveyCapacity call, Instant now) {
         boolean complete =
                 !view.decided().held() && view.state().unknownAgents().isEmpty();
-        var survey = new CapacitySurvey(complete, sharing.shortages(view, caller, call.templates(), now), rented.all(view));
+        var survey =
+                new CapacitySurvey(complete, sharing.shortages(view, caller, call.templates(), now), rented.all(view));
         var draft = new Result.Draft();
         Outbox.send(view, draft, caller, new SchedulerEvent.CapacitySurveyed(survey));
         return draft;

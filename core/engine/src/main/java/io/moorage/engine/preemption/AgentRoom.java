@@ -5,7 +5,6 @@ import io.moorage.api.Devices;
 import io.moorage.api.Resources;
 import java.util.List;
 import java.util.function.Function;
-import java.util.stream.Stream;
 
 /**
  * An agent on which tasks may be ended.

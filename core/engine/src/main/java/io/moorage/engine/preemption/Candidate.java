@@ -1,8 +1,8 @@
 package io.moorage.engine.preemption;
 
-import io.moorage.api.TaskKey;
-import io.moorage.api.Role;
 import io.moorage.api.Resources;
+import io.moorage.api.Role;
+import io.moorage.api.TaskKey;
 import java.util.List;
 
 /**

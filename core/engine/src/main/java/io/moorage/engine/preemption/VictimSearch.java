@@ -1,6 +1,5 @@
 package io.moorage.engine.preemption;
 
-import java.util.stream.Stream;
 import io.moorage.api.Resources;
 import io.moorage.api.Value.Scalar;
 import java.util.ArrayList;
@@ -8,6 +7,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 
 /**
  * Chooses the tasks to stop on one agent. It assumes that all candidates stop, and then spares each one, from the most important to
@@ -29,9 +29,11 @@ public final class VictimSearch {
         var orders = new ArrayList<>(List.of(larger, larger.reversed()));
         if (agent.candidates().stream().anyMatch(candidate -> candidate.group().size() > 1)) {
             // With the members of each group side by side, the victims come from as few groups as possible.
-            var byGroup = Comparator.<Candidate>comparingInt(candidate -> candidate.group().size());
+            var byGroup = Comparator.<Candidate>comparingInt(
+                    candidate -> candidate.group().size());
             Stream.of(byGroup, byGroup.reversed())
-                    .map(order -> order.thenComparing(candidate -> candidate.group().getFirst().toString()))
+                    .map(order -> order.thenComparing(
+                            candidate -> candidate.group().getFirst().toString()))
                     .forEach(order -> orders.add(order.thenComparing(larger)));
         }
         return orders.stream()

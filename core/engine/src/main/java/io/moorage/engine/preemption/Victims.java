@@ -1,10 +1,10 @@
 package io.moorage.engine.preemption;
 
-import io.moorage.api.TaskKey;
-import java.util.List;
-import java.util.HashSet;
-import java.util.Comparator;
 import io.moorage.api.AgentId;
+import io.moorage.api.TaskKey;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
 
 /**
  * The tasks of one agent that are stopped to make room.

@@ -18,8 +18,7 @@ public final class BatchLimits {
     public static Optional<String> problem(Batch batch) {
         int calls = batch.calls().size();
         if (calls > CALLS_MAX) {
-            return Optional.of(
-                    "The plugin's batch has %d calls (limit %d).".formatted(calls, CALLS_MAX));
+            return Optional.of("The plugin's batch has %d calls (limit %d).".formatted(calls, CALLS_MAX));
         }
         if (batch.ioBytes() > IoCall.BATCH_BYTES_MAX) {
             return Optional.of("The plugin's batch sends about %d bytes (limit %d)."
@@ -28,8 +27,7 @@ public final class BatchLimits {
         long bytes = bytes(batch);
         return bytes <= PUT_BYTES_MAX
                 ? Optional.empty()
-                : Optional.of("The plugin's batch writes about %d bytes (limit %d)."
-                        .formatted(bytes, PUT_BYTES_MAX));
+                : Optional.of("The plugin's batch writes about %d bytes (limit %d).".formatted(bytes, PUT_BYTES_MAX));
     }
 
     /** Returns what a batch counts towards {@link #PUT_BYTES_MAX}. */

@@ -1,10 +1,10 @@
 package io.moorage.engine.sharing;
 
 import io.moorage.api.Role;
-import java.util.Map;
+import io.moorage.engine.change.Claimant;
 import java.time.Instant;
 import java.util.HashMap;
-import io.moorage.engine.change.Claimant;
+import java.util.Map;
 
 /** The start or end of each delay that belongs to a claimant or role. A pass changes a copy, which its {@link Plan} hands back. */
 final class ClaimantDelays {

@@ -1,14 +1,12 @@
 package io.moorage.engine.sharing;
 
-import io.moorage.api.Role;
-import io.moorage.engine.allocation.QuotaBounds;
-import java.util.HashMap;
-import java.util.stream.Collectors;
 import io.moorage.api.AgentInfo;
 import io.moorage.api.Devices;
 import io.moorage.api.FaultDomain;
 import io.moorage.api.Resources;
+import io.moorage.api.Role;
 import io.moorage.api.TaskKey;
+import io.moorage.engine.allocation.QuotaBounds;
 import io.moorage.engine.change.Claimant;
 import io.moorage.engine.command.View;
 import io.moorage.engine.rule.OfferRules;
@@ -18,12 +16,14 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** The agents, tasks, quotas and shares as one pass of the planner sees them. The costly parts are built on first use. */
@@ -66,7 +66,12 @@ final class ClusterSnapshot {
      * @param asked the tasks that are expected to stop on request
      * @param unavailable what the planner cannot assign on each agent
      */
-    ClusterSnapshot(View view, PlannerState state, Set<TaskKey> asked, Function<LiveAgent, Resources> unavailable, Instant now) {
+    ClusterSnapshot(
+            View view,
+            PlannerState state,
+            Set<TaskKey> asked,
+            Function<LiveAgent, Resources> unavailable,
+            Instant now) {
         this.view = view;
         demands = state.demands;
         releases = state.releases;
@@ -160,8 +165,10 @@ final class ClusterSnapshot {
     }
 
     boolean isLeaving(LiveTask task) {
-        return Releases.isStopping(view, task) || asked.contains(task.key())
-                || (!brokenGroups.isEmpty() && Running.groupOf(task).filter(brokenGroups::contains).isPresent());
+        return Releases.isStopping(view, task)
+                || asked.contains(task.key())
+                || (!brokenGroups.isEmpty()
+                        && Running.groupOf(task).filter(brokenGroups::contains).isPresent());
     }
 
     /** Returns the tasks that their frameworks would stop on request. A search lowers the spare counts of their groups. */
@@ -202,8 +209,12 @@ final class ClusterSnapshot {
     /** Returns whether a task that was preempted for the role is still running. */
     static boolean isPreemptingFor(View view, Role role) {
         return view.decided().killIntents().values().stream()
-                .filter(kill -> kill.preemption().filter(cause -> cause.role().equals(role)).isPresent())
-                .anyMatch(kill -> view.task(kill.task()).filter(task -> !task.latest().terminal()).isPresent());
+                .filter(kill -> kill.preemption()
+                        .filter(cause -> cause.role().equals(role))
+                        .isPresent())
+                .anyMatch(kill -> view.task(kill.task())
+                        .filter(task -> !task.latest().terminal())
+                        .isPresent());
     }
 
     /** Returns the tasks that end by themselves: the earliest time limit first, and those without one last. */

@@ -1,15 +1,15 @@
 package io.moorage.engine.sharing;
 
-import java.util.Set;
 import io.moorage.engine.preemption.RolePriorities;
-import java.util.Optional;
-import java.util.Objects;
-import java.util.List;
-import java.util.LinkedHashSet;
 import java.time.Instant;
-import java.util.HashMap;
-import java.util.stream.Collectors;
 import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /** Finds the elastic tasks that could leave for some work whatever the shares are: idle ones, and those that yield to a turn. */
 final class ElasticRequests {
@@ -28,7 +28,8 @@ final class ElasticRequests {
 
     /** Idle tasks leave for any work that could use their place, whatever the shares are. */
     void askIdle(Work work) {
-        var due = plan.delays.idleAskedAt.getOrDefault(work.claimant, Instant.MIN).plus(Times.ASK_IDLE_EVERY);
+        var due =
+                plan.delays.idleAskedAt.getOrDefault(work.claimant, Instant.MIN).plus(Times.ASK_IDLE_EVERY);
         if (!anyElastic || !plan.reached(due)) {
             return;
         }

@@ -1,11 +1,11 @@
 package io.moorage.engine.sharing;
 
-import io.moorage.api.Resources;
-import java.util.function.Predicate;
-import io.moorage.engine.explain.Plural;
-import java.util.List;
-import java.util.ArrayList;
 import io.moorage.api.AgentId;
+import io.moorage.api.Resources;
+import io.moorage.engine.explain.Plural;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Predicate;
 
 /** Finds the victims for an {@link ImplicitDemand} with the planner's search. */
 final class GuaranteeSearch {
@@ -38,7 +38,9 @@ final class GuaranteeSearch {
     /** Explains why {@link #victims} found none. */
     String whyNone() {
         var work = demand.work(cluster, permitted, demand.unoffered(), 1);
-        int agents = (int) cluster.spaces.stream().filter(space -> work.suits(work.pieces.getFirst(), space)).count();
+        int agents = (int) cluster.spaces.stream()
+                .filter(space -> work.suits(work.pieces.getFirst(), space))
+                .count();
         if (agents == 0) {
             return "no agent is eligible for the role's frameworks";
         }

@@ -64,15 +64,15 @@ final class HoldPlanner {
             return;
         }
         var failures = failed.computeIfAbsent(work.role(), role -> new HashMap<>());
-        var shape = List.of(waiting.key.frameworkId(), work.gang(), waiting.demand.shapes(), work.history.outlasted.size());
+        var shape =
+                List.of(waiting.key.frameworkId(), work.gang(), waiting.demand.shapes(), work.history.outlasted.size());
         if (failures.containsKey(shape)) {
             plan.note(waiting, failures.get(shape));
             return;
         }
         if (failures.size() >= FAILED_SEARCHES_MAX || work.history.searchAt.isAfter(cluster.now)) {
             // The demands that have just failed sit out the next pass, so that later ones are reached.
-            Optional.ofNullable(state.remedies.get(waiting.key))
-                    .ifPresent(last -> plan.note(waiting, last.kind()));
+            Optional.ofNullable(state.remedies.get(waiting.key)).ifPresent(last -> plan.note(waiting, last.kind()));
             plan.wakeAt(cluster.now.plus(Times.ASK_BUSY_AFTER));
             return;
         }

@@ -1,6 +1,5 @@
 package io.moorage.engine.sharing;
 
-import java.util.stream.Collectors;
 import io.moorage.api.Devices;
 import java.time.Duration;
 import java.time.Instant;
@@ -10,6 +9,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 

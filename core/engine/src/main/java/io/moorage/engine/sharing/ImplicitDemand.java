@@ -1,23 +1,23 @@
 package io.moorage.engine.sharing;
 
-import java.util.TreeMap;
-import io.moorage.api.demand.Shape;
-import io.moorage.engine.preemption.RolePriorities;
-import io.moorage.api.Role;
-import io.moorage.api.Resources;
-import io.moorage.engine.allocation.QuotaBounds;
-import java.util.function.Predicate;
-import java.util.Optional;
-import io.moorage.api.OfferTerms;
-import java.util.List;
-import io.moorage.engine.state.Holdings;
-import io.moorage.api.FrameworkInfo;
-import io.moorage.api.FrameworkId;
-import io.moorage.api.demand.Demand;
-import java.util.Comparator;
-import io.moorage.engine.state.ClusterState;
-import java.util.Arrays;
 import io.moorage.api.AgentId;
+import io.moorage.api.FrameworkId;
+import io.moorage.api.FrameworkInfo;
+import io.moorage.api.OfferTerms;
+import io.moorage.api.Resources;
+import io.moorage.api.Role;
+import io.moorage.api.demand.Demand;
+import io.moorage.api.demand.Shape;
+import io.moorage.engine.allocation.QuotaBounds;
+import io.moorage.engine.preemption.RolePriorities;
+import io.moorage.engine.state.ClusterState;
+import io.moorage.engine.state.Holdings;
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Predicate;
 
 /**
  * The demand of frameworks that report none: what their role lacks of its guarantee while they want offers.
@@ -40,12 +40,18 @@ record ImplicitDemand(Role role, Resources owed, Resources unoffered, List<Wanti
         var used = new QuotaBounds(state, names, new long[names.size()]);
         var offered = new QuotaBounds(used);
         for (var offer : state.live().offers().all()) {
-            offered.take(offer.role(), names.stream().mapToLong(Holdings.counted(offer.resources())::thousandths).toArray());
+            offered.take(
+                    offer.role(),
+                    names.stream()
+                            .mapToLong(Holdings.counted(offer.resources())::thousandths)
+                            .toArray());
         }
         var priorities = new RolePriorities(roles);
         return roles.keySet().stream()
                 .filter(role -> Arrays.stream(used.owedTo(role)).anyMatch(amount -> amount > 0))
-                .sorted(Comparator.comparingInt((Role role) -> -priorities.of(role).value()).thenComparing(Role.BY_TREE))
+                .sorted(Comparator.comparingInt(
+                                (Role role) -> -priorities.of(role).value())
+                        .thenComparing(Role.BY_TREE))
                 .map(role -> new ImplicitDemand(
                         role,
                         Axes.resources(names, used.owedTo(role)),
@@ -60,15 +66,22 @@ record ImplicitDemand(Role role, Resources owed, Resources unoffered, List<Wanti
                 .filter(framework -> framework.connected() && !reportsDemand.test(framework.id()))
                 .sorted(Comparator.comparing(framework -> framework.id().value()))
                 .flatMap(framework -> framework.info().roles().stream()
-                        .filter(own -> own.within(role) && !framework.suppressed().contains(own))
-                        .filter(own -> !framework.info().offerTerms(own).revocable().equals(Optional.of(OfferTerms.Revocable.IDLE_ONLY)))
+                        .filter(own ->
+                                own.within(role) && !framework.suppressed().contains(own))
+                        .filter(own -> !framework
+                                .info()
+                                .offerTerms(own)
+                                .revocable()
+                                .equals(Optional.of(OfferTerms.Revocable.IDLE_ONLY)))
                         .map(own -> new Wanting(framework.info(), framework.id(), own)))
                 .toList();
     }
 
     /** Returns the size of one task, if all frameworks have named a slice. That of the first counts, without its ports. */
     Optional<Resources> taskSize() {
-        var slices = wanting.stream().map(one -> one.framework().offerTerms(one.role()).slice()).toList();
+        var slices = wanting.stream()
+                .map(one -> one.framework().offerTerms(one.role()).slice())
+                .toList();
         return slices.getFirst()
                 .filter(first -> slices.stream().allMatch(Optional::isPresent))
                 .map(first -> {
@@ -83,7 +96,8 @@ record ImplicitDemand(Role role, Resources owed, Resources unoffered, List<Wanti
     int tasks(Resources size) {
         return (int) unoffered.byName().keySet().stream()
                 .filter(name -> size.thousandths(name) > 0)
-                .mapToLong(name -> Math.min(Integer.MAX_VALUE, Math.ceilDiv(unoffered.thousandths(name), size.thousandths(name))))
+                .mapToLong(name ->
+                        Math.min(Integer.MAX_VALUE, Math.ceilDiv(unoffered.thousandths(name), size.thousandths(name))))
                 .max()
                 .orElse(0);
     }
@@ -93,7 +107,8 @@ record ImplicitDemand(Role role, Resources owed, Resources unoffered, List<Wanti
         var demand = Demand.of("guarantee", role, Shape.of(size, count), cluster.now);
         var work = new Work(cluster, new Waiting(wanting.getFirst().id(), demand, 0, cluster.now), 0);
         work.guaranteeOn = Optional.of(agent -> permitted.test(agent.id())
- && wanting.stream().anyMatch(one -> cluster.rules.mayBeOffered(one.framework(), one.role(), agent.info())));
+                && wanting.stream()
+                        .anyMatch(one -> cluster.rules.mayBeOffered(one.framework(), one.role(), agent.info())));
         return work;
     }
 }

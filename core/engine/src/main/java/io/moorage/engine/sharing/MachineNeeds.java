@@ -1,13 +1,13 @@
 package io.moorage.engine.sharing;
 
-import io.moorage.engine.allocation.QuotaBounds;
 import io.moorage.api.DevicePool;
-import io.moorage.api.Value;
 import io.moorage.api.Devices;
 import io.moorage.api.Resources;
 import io.moorage.api.Role;
+import io.moorage.api.Value;
 import io.moorage.api.machine.MachineTemplate;
 import io.moorage.api.machine.Shortage;
+import io.moorage.engine.allocation.QuotaBounds;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -137,7 +137,9 @@ final class MachineNeeds {
             long share = each.thousandths(name);
             if (share > 0
                     && share < DevicePool.UNIT
-                    && usable.stream().allMatch(template -> Devices.of(template.agent()).pools().containsKey(name))) {
+                    && usable.stream()
+                            .allMatch(template ->
+                                    Devices.of(template.agent()).pools().containsKey(name))) {
                 rounded = rounded.with(name, new Value.Scalar(DevicePool.UNIT / (DevicePool.UNIT / share)));
             }
         }
@@ -170,6 +172,10 @@ final class MachineNeeds {
 
     private List<MachineTemplate> suitable(Work work, Work.Piece piece) {
         var shape = work.waiting.demand.shapes().get(piece.shape());
-        return suitable.computeIfAbsent(List.of(work.claimant, shape.resources(), shape.agents()), key -> templates.stream().filter(template -> work.fitsNew(piece, template.agent())).toList());
+        return suitable.computeIfAbsent(
+                List.of(work.claimant, shape.resources(), shape.agents()),
+                key -> templates.stream()
+                        .filter(template -> work.fitsNew(piece, template.agent()))
+                        .toList());
     }
 }

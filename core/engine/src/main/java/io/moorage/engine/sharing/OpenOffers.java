@@ -70,7 +70,9 @@ final class OpenOffers {
             var entry = each.getKey();
             if (entry.frameworkId().equals(frameworkId) && entry.agentId().equals(agentId)) {
                 each.setValue(true);
-                onTurn |= entry.waiting().filter(waiting -> waiting.history.onTurn).isPresent();
+                onTurn |= entry.waiting()
+                        .filter(waiting -> waiting.history.onTurn)
+                        .isPresent();
             }
         }
         return onTurn;

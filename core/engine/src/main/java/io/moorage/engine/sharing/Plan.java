@@ -1,20 +1,20 @@
 package io.moorage.engine.sharing;
 
-import io.moorage.link.ToAgent;
-import io.moorage.engine.change.Preemption;
-import io.moorage.api.OfferId;
-import io.moorage.engine.sharing.status.NextStep;
-import io.moorage.engine.state.LiveTask;
-import io.moorage.engine.effect.Effect;
-import io.moorage.engine.change.DurableChange;
 import io.moorage.api.AgentId;
+import io.moorage.api.OfferId;
 import io.moorage.api.Resources;
 import io.moorage.api.Role;
 import io.moorage.api.TaskKey;
+import io.moorage.engine.change.DurableChange;
+import io.moorage.engine.change.Preemption;
 import io.moorage.engine.command.Result;
+import io.moorage.engine.effect.Effect;
 import io.moorage.engine.sharing.status.DemandKey;
 import io.moorage.engine.sharing.status.Hold;
+import io.moorage.engine.sharing.status.NextStep;
 import io.moorage.engine.sharing.status.Remedy;
+import io.moorage.engine.state.LiveTask;
+import io.moorage.link.ToAgent;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;

@@ -1,9 +1,9 @@
 package io.moorage.engine.sharing;
 
-import io.moorage.api.machine.Shortage;
-import io.moorage.api.machine.MachineTemplate;
 import io.moorage.api.Resources;
 import io.moorage.api.Role;
+import io.moorage.api.machine.MachineTemplate;
+import io.moorage.api.machine.Shortage;
 import io.moorage.engine.sharing.status.Remedy;
 import java.time.Duration;
 import java.time.Instant;
@@ -48,7 +48,12 @@ final class Planner {
     private int direct;
 
     /** Takes each role's demands that are ready to be served, in order. */
-    Planner(ClusterSnapshot cluster, PlannerState state, Plan plan, DirectOffers offers, Map<Role, ArrayDeque<Waiting>> lines) {
+    Planner(
+            ClusterSnapshot cluster,
+            PlannerState state,
+            Plan plan,
+            DirectOffers offers,
+            Map<Role, ArrayDeque<Waiting>> lines) {
         this.cluster = cluster;
         this.state = state;
         this.plan = plan;
@@ -68,7 +73,9 @@ final class Planner {
                 .toList();
         run();
         var planned = plan.works.stream().collect(Collectors.toMap(work -> work.waiting, work -> work));
-        var queue = order.stream().map(one -> planned.containsKey(one) ? planned.get(one) : workOf(one)).toList();
+        var queue = order.stream()
+                .map(one -> planned.containsKey(one) ? planned.get(one) : workOf(one))
+                .toList();
         return new ShortageForecast(cluster, plan, room).run(queue, templates);
     }
 

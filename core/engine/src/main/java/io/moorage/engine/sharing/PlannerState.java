@@ -1,26 +1,24 @@
 package io.moorage.engine.sharing;
 
-import java.util.Optional;
-import io.moorage.engine.sharing.status.NextStep;
-import io.moorage.api.machine.MachineTemplate;
-import java.util.stream.Collectors;
-import java.util.Collections;
-import io.moorage.engine.command.View;
-import org.jspecify.annotations.Nullable;
 import io.moorage.api.FrameworkId;
-import io.moorage.api.Role;
 import io.moorage.api.TaskKey;
+import io.moorage.api.machine.MachineTemplate;
 import io.moorage.api.machine.SupplyNote;
-import io.moorage.engine.change.Claimant;
+import io.moorage.engine.command.View;
 import io.moorage.engine.sharing.status.DemandKey;
+import io.moorage.engine.sharing.status.NextStep;
 import io.moorage.engine.sharing.status.Remedy;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /** What the planner keeps between passes. A pass only reads it; {@link #apply} changes it afterwards. It belongs to the leader's loop and ends with the leadership. */
 final class PlannerState {
@@ -71,7 +69,12 @@ final class PlannerState {
         backfillOffers += plan.backfillOffers;
         preempted += plan.preempted;
         for (var request : plan.releases) {
-            releases.ask(view, plan.draft, List.copyOf(request.keySet()), task -> request.getOrDefault(task, Instant.MAX), now);
+            releases.ask(
+                    view,
+                    plan.draft,
+                    List.copyOf(request.keySet()),
+                    task -> request.getOrDefault(task, Instant.MAX),
+                    now);
         }
         releases.askIfIdle(view, plan.draft, plan.idleReleases, now);
         for (var waiting : holders) {

@@ -1,27 +1,27 @@
 package io.moorage.engine.sharing;
 
-import io.moorage.engine.preemption.RolePriorities;
-import io.moorage.api.Role;
-import io.moorage.api.Resources;
-import io.moorage.engine.change.Preemption;
-import io.moorage.engine.explain.Plural;
-import java.util.Map;
-import io.moorage.engine.change.LiveChange;
-import io.moorage.engine.state.LiveAgent;
-import java.util.List;
-import java.util.LinkedHashMap;
-import java.time.Instant;
-import io.moorage.engine.state.Holdings;
-import io.moorage.engine.effect.Effect;
-import java.time.Duration;
-import java.util.Comparator;
-import java.util.stream.Collectors;
 import io.moorage.api.AgentId;
-import io.moorage.engine.command.View;
-import io.moorage.engine.command.Result;
-import io.moorage.engine.command.Handler;
+import io.moorage.api.Resources;
+import io.moorage.api.Role;
+import io.moorage.engine.change.LiveChange;
+import io.moorage.engine.change.Preemption;
 import io.moorage.engine.command.Command;
+import io.moorage.engine.command.Handler;
+import io.moorage.engine.command.Result;
+import io.moorage.engine.command.View;
+import io.moorage.engine.effect.Effect;
+import io.moorage.engine.explain.Plural;
+import io.moorage.engine.preemption.RolePriorities;
+import io.moorage.engine.state.Holdings;
+import io.moorage.engine.state.LiveAgent;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.function.BinaryOperator;
+import java.util.stream.Collectors;
 
 /**
  * Preempts tasks for the guarantees of frameworks that report no demand. The master cannot offer to them directly, so it nominates
@@ -81,7 +81,8 @@ public final class PreemptHandler implements Handler<Command.Preempt> {
             return false;
         }
         if (demand.unoffered().isEmpty()) {
-            starvation.note(role, now, "outstanding offers cover the role's guarantee; its frameworks need to accept them");
+            starvation.note(
+                    role, now, "outstanding offers cover the role's guarantee; its frameworks need to accept them");
             return false;
         }
         var nominated = roles.nominated();
@@ -97,8 +98,8 @@ public final class PreemptHandler implements Handler<Command.Preempt> {
         kill(view, demand, victims, plan, now);
         starvation.preempts(victims.size(), now);
         starvation.note(role, now, describe(victims));
-        plan.draft.effect(new Effect.Note(
-                "Role '%s' is %s short of its guarantee; %s.".formatted(role.value(), text(demand.owed()), describe(victims))));
+        plan.draft.effect(new Effect.Note("Role '%s' is %s short of its guarantee; %s."
+                .formatted(role.value(), text(demand.owed()), describe(victims))));
         return true;
     }
 
@@ -115,13 +116,14 @@ public final class PreemptHandler implements Handler<Command.Preempt> {
         var priorities = new RolePriorities(view.decided().roles());
         var graces = new LinkedHashMap<AgentId, Duration>();
         for (var victim : victims) {
-            var message = "Preempted for role '%s' (priority %d), which is %s short of its guarantee; role '%s' has priority %d."
-                    .formatted(
-                            role.value(),
-                            priorities.of(role).value(),
-                            text(demand.owed()),
-                            victim.role().value(),
-                            priorities.of(victim.role()).value());
+            var message =
+                    "Preempted for role '%s' (priority %d), which is %s short of its guarantee; role '%s' has priority %d."
+                            .formatted(
+                                    role.value(),
+                                    priorities.of(role).value(),
+                                    text(demand.owed()),
+                                    victim.role().value(),
+                                    priorities.of(victim.role()).value());
             plan.preempt(victim, new Preemption(role, message));
             graces.merge(
                     victim.space.agent.id(),
@@ -129,20 +131,35 @@ public final class PreemptHandler implements Handler<Command.Preempt> {
                     BinaryOperator.maxBy(Comparator.naturalOrder()));
         }
         graces.forEach((agent, grace) -> {
-            roles.nominations().put(agent, new StarvedRoles.Nomination(role, now.plus(grace).plus(NOMINATED)));
+            roles.nominations()
+                    .put(
+                            agent,
+                            new StarvedRoles.Nomination(role, now.plus(grace).plus(NOMINATED)));
             plan.draft.change(new LiveChange.AgentNominated(agent, role));
         });
     }
 
     private static String describe(List<Running> victims) {
-        var owners = victims.stream().map(task -> "'" + task.role().value() + "'").distinct().sorted().toList();
-        var named = victims.stream().map(task -> "'" + task.task.key().taskId().value() + "'").sorted().limit(TASKS_NAMED);
+        var owners = victims.stream()
+                .map(task -> "'" + task.role().value() + "'")
+                .distinct()
+                .sorted()
+                .toList();
+        var named = victims.stream()
+                .map(task -> "'" + task.task.key().taskId().value() + "'")
+                .sorted()
+                .limit(TASKS_NAMED);
         return "preempting %s of %s %s on %s: %s%s"
                 .formatted(
                         Plural.of(victims.size(), "task"),
                         owners.size() == 1 ? "role" : "roles",
                         String.join(", ", owners),
-                        Plural.of((int) victims.stream().map(task -> task.space).distinct().count(), "agent"),
+                        Plural.of(
+                                (int) victims.stream()
+                                        .map(task -> task.space)
+                                        .distinct()
+                                        .count(),
+                                "agent"),
                         named.collect(Collectors.joining(", ")),
                         victims.size() > TASKS_NAMED ? " and %d more".formatted(victims.size() - TASKS_NAMED) : "");
     }

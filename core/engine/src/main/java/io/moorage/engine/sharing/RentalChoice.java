@@ -1,12 +1,12 @@
 package io.moorage.engine.sharing;
 
-import io.moorage.api.machine.SupplyNote;
-import java.util.Optional;
-import java.util.Objects;
-import io.moorage.api.machine.MachineTemplate;
-import java.util.List;
-import java.time.Instant;
 import io.moorage.api.AgentInfo;
+import io.moorage.api.machine.MachineTemplate;
+import io.moorage.api.machine.SupplyNote;
+import java.time.Instant;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
 
 /**
  * Chooses between a preemption and a new machine. If the victims would run again on a rented machine, renting for the waiting work
@@ -20,7 +20,10 @@ final class RentalChoice {
     RentalChoice(ClusterSnapshot cluster, PlannerState state) {
         this.cluster = cluster;
         this.state = state;
-        machines = state.templates.values().stream().flatMap(List::stream).map(MachineTemplate::agent).toList();
+        machines = state.templates.values().stream()
+                .flatMap(List::stream)
+                .map(MachineTemplate::agent)
+                .toList();
     }
 
     /** Returns until when the work should wait for a machine instead of taking this room; empty if it should not. */
@@ -28,7 +31,8 @@ final class RentalChoice {
         if (machines.isEmpty()
                 || room.preempted().stream().noneMatch(this::wouldBeRentedFor)
                 || cluster.quota.shortLimit(work.role(), work.unit).isPresent()
-                || !work.pieces.stream().allMatch(piece -> machines.stream().anyMatch(machine -> work.fitsNew(piece, machine)))) {
+                || !work.pieces.stream()
+                        .allMatch(piece -> machines.stream().anyMatch(machine -> work.fitsNew(piece, machine)))) {
             return Optional.empty();
         }
         var note = Optional.ofNullable(state.supplyNotes().get(work.waiting.key));
@@ -37,7 +41,10 @@ final class RentalChoice {
             return Optional.empty(); // No pool can rent a machine now.
         }
         return Optional.of(Objects.requireNonNullElse(since, cluster.now)
-                        .plus(note.filter(SupplyNote::starting).isPresent() ? Times.RENTAL_AWAITED : Times.RENTAL_DECIDED_WITHIN))
+                        .plus(
+                                note.filter(SupplyNote::starting).isPresent()
+                                        ? Times.RENTAL_AWAITED
+                                        : Times.RENTAL_DECIDED_WITHIN))
                 .filter(cluster.now::isBefore);
     }
 

@@ -1,24 +1,24 @@
 package io.moorage.engine.sharing;
 
-import java.util.stream.Stream;
 import io.moorage.api.demand.Shape;
-import java.util.Set;
-import io.moorage.engine.sharing.status.Remedy;
-import io.moorage.engine.change.Preemption;
-import java.util.function.Predicate;
-import java.util.Optional;
-import java.util.Objects;
-import io.moorage.engine.sharing.status.NextStep;
-import java.util.Map;
-import io.moorage.engine.state.LiveTask;
-import java.util.List;
-import java.util.LinkedHashMap;
-import java.time.Instant;
-import java.util.HashSet;
-import java.util.HashMap;
-import io.moorage.engine.effect.Effect;
-import java.util.ArrayList;
 import io.moorage.engine.change.Claimant;
+import io.moorage.engine.change.Preemption;
+import io.moorage.engine.effect.Effect;
+import io.moorage.engine.sharing.status.NextStep;
+import io.moorage.engine.sharing.status.Remedy;
+import io.moorage.engine.state.LiveTask;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * Makes room for work that fits nowhere. From the cheapest, the means are tasks that are already stopping, elastic tasks, a new
@@ -51,7 +51,9 @@ final class RoomPlanner {
     /** Returns whether any task could ever be stopped for other work. */
     boolean enabled() {
         var config = cluster.view.config();
-        return elastic.anyElastic || config.preemptAfter().isPresent() || config.fairShareAfter().isPresent();
+        return elastic.anyElastic
+                || config.preemptAfter().isPresent()
+                || config.fairShareAfter().isPresent();
     }
 
     /**
@@ -81,7 +83,8 @@ final class RoomPlanner {
         var search = new RoomSearch(cluster, work, delays(work).rightsAt(Instant.MAX));
         while (work.units > 0 && work.isEntitled()) {
             var found = search.next();
-            boolean rents = found.flatMap(room -> rental.awaitedUntil(work, room)).isPresent();
+            boolean rents =
+                    found.flatMap(room -> rental.awaitedUntil(work, room)).isPresent();
             if (found.isEmpty() || rents) {
                 found.ifPresent(search::undo);
                 fail(failedLater, work);
@@ -103,7 +106,8 @@ final class RoomPlanner {
     /** From when the work may ask for tasks, and preempt for each reason; empty if it has no such right. */
     private record Delays(Optional<Instant> ask, Optional<Instant> forGuarantee, Optional<Instant> forShare) {
         RoomSearch.Rights rightsAt(Instant time) {
-            Predicate<Optional<Instant>> passed = from -> from.filter(at -> !at.isAfter(time)).isPresent();
+            Predicate<Optional<Instant>> passed =
+                    from -> from.filter(at -> !at.isAfter(time)).isPresent();
             boolean asks = passed.test(ask);
             return new RoomSearch.Rights(asks, asks && passed.test(forGuarantee), asks && passed.test(forShare));
         }
@@ -113,12 +117,15 @@ final class RoomPlanner {
         var config = cluster.view.config();
         var forShare = config.fairShareAfter()
                 .filter(delay -> cluster.shares().below(work.claimant))
-                .map(delay -> since(work, state.delays.belowSince, plan.delays.belowSince).plus(delay));
+                .map(delay -> since(work, state.delays.belowSince, plan.delays.belowSince)
+                        .plus(delay));
         var forGuarantee = config.preemptAfter()
                 .filter(delay -> cluster.quota.owes(work.role(), work.unit))
-                .map(delay -> since(work, state.delays.owedSince, plan.delays.owedSince).plus(delay));
+                .map(delay -> since(work, state.delays.owedSince, plan.delays.owedSince)
+                        .plus(delay));
         var ask = Optional.of(Times.later(
-                        work.waiting.seenAt.plus(Times.ASK_BUSY_AFTER), state.demands.staleUntil(work.claimant.frameworkId())))
+                        work.waiting.seenAt.plus(Times.ASK_BUSY_AFTER),
+                        state.demands.staleUntil(work.claimant.frameworkId())))
                 .filter(at -> work.isTrusted() && plan.reached(work.history.stopsNothingUntil));
         Stream.of(ask, forGuarantee, forShare).flatMap(Optional::stream).forEach(plan::reached);
         return new Delays(ask, forGuarantee, forShare);
@@ -143,7 +150,8 @@ final class RoomPlanner {
             found.ifPresent(search::undo);
             if (found.filter(room -> !room.preempted().isEmpty()).isPresent()) {
                 boolean rents = rental.awaitedUntil(work, found.get()).isPresent();
-                plan.due.putIfAbsent(work.waiting.key, new NextStep(at, found.get().lost().size(), rents));
+                plan.due.putIfAbsent(
+                        work.waiting.key, new NextStep(at, found.get().lost().size(), rents));
                 return;
             }
         }
@@ -167,7 +175,8 @@ final class RoomPlanner {
         }
         if (!placements.isEmpty()) {
             limit.ifPresent(role -> plan.pause(role, Instant.MIN));
-            boolean preempting = stopped.stream().anyMatch(task -> !task.asked) || ClusterSnapshot.isPreemptingFor(cluster.view, work.role());
+            boolean preempting = stopped.stream().anyMatch(task -> !task.asked)
+                    || ClusterSnapshot.isPreemptingFor(cluster.view, work.role());
             plan.holdWhileStopping(
                     work, placements, preempting ? Remedy.Kind.PREEMPTING : Remedy.Kind.RELEASING, !stopped.isEmpty());
         }
@@ -199,7 +208,9 @@ final class RoomPlanner {
         for (var task : tasks) {
             plan.delays.yieldedAt.put(task.owner, cluster.now);
             if (task.asked) {
-                latest.put(task.task, search.preemptibleAfter(task).map(cluster.now::plus).orElse(Instant.MAX));
+                latest.put(
+                        task.task,
+                        search.preemptibleAfter(task).map(cluster.now::plus).orElse(Instant.MAX));
             } else {
                 preempt(work, search, task);
             }
@@ -213,9 +224,14 @@ final class RoomPlanner {
         var message = search.forGuarantee(victim)
                 ? "Preempted for role '%s' (priority %d), which is short of its guarantee; role '%s' has priority %d."
                         .formatted(receiver.value(), search.priority(receiver), owner.value(), search.priority(owner))
-                : "Preempted for a role that is below its fair share; role '%s' is above its own.".formatted(owner.value());
+                : "Preempted for a role that is below its fair share; role '%s' is above its own."
+                        .formatted(owner.value());
         plan.preempt(victim, new Preemption(receiver, message));
         plan.draft.effect(new Effect.Note("Task '%s' on agent '%s' makes room for role '%s': %s"
-                .formatted(victim.task.key().taskId().value(), victim.space.agent.info().hostname(), receiver.value(), message)));
+                .formatted(
+                        victim.task.key().taskId().value(),
+                        victim.space.agent.info().hostname(),
+                        receiver.value(),
+                        message)));
     }
 }

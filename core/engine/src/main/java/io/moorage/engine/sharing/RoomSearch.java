@@ -1,8 +1,7 @@
 package io.moorage.engine.sharing;
 
-import io.moorage.api.Resources;
-import java.util.LinkedHashSet;
 import io.moorage.api.Devices;
+import io.moorage.api.Resources;
 import io.moorage.api.Role;
 import io.moorage.api.RolePriority;
 import io.moorage.api.TaskKey;
@@ -18,12 +17,12 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.PriorityQueue;
-import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -185,7 +184,8 @@ final class RoomSearch {
         var placement = new Placement(work, space -> devices(space, List.of()));
         return cluster.spaces.stream()
                 .filter(space -> work.mayUse(piece, space))
-                .map(space -> new VictimSearch(this::allowed).most(agentRoom(piece, space, placement, stoppable(space)), need))
+                .map(space -> new VictimSearch(this::allowed)
+                        .most(agentRoom(piece, space, placement, stoppable(space)), need))
                 .max(Comparator.comparingDouble(part -> VictimSearch.part(part, need)))
                 .orElse(Resources.NONE);
     }
@@ -261,7 +261,9 @@ final class RoomSearch {
     }
 
     private List<Running> stoppable(AgentSpace space) {
-        return candidates.getOrDefault(space, List.of()).stream().filter(this::mayStop).toList();
+        return candidates.getOrDefault(space, List.of()).stream()
+                .filter(this::mayStop)
+                .toList();
     }
 
     private AgentRoom agentRoom(Work.Piece piece, AgentSpace space, Placement placement, List<Running> tasks) {
@@ -275,7 +277,8 @@ final class RoomSearch {
 
     /** Returns the tasks that are not leaving yet and would be lost with this one. */
     private List<Running> lostWith(Running task) {
-        return (isElastic(task) ? List.of(task) : task.group).stream().filter(member -> !member.leaving).toList();
+        return (isElastic(task) ? List.of(task) : task.group)
+                .stream().filter(member -> !member.leaving).toList();
     }
 
     private Devices devices(AgentSpace space, List<Candidate> stopped) {
@@ -293,13 +296,16 @@ final class RoomSearch {
                 ? List.of(key)
                 : groupKeys.computeIfAbsent(
                         task.group.getFirst().task.key(),
-                        first -> task.group.stream().map(member -> member.task.key()).toList());
+                        first -> task.group.stream()
+                                .map(member -> member.task.key())
+                                .toList());
         return new Candidate(key, task.task.role(), rank, cluster.axes.resources(task.frees), group);
     }
 
     /** Returns as many of the tasks as can be stopped together, preferring earlier ones. */
     private List<Candidate> allowed(List<Candidate> some) {
-        var quota = cluster.quotaHeld.without(Stream.concat(leaving.stream(), chosen.stream()).toList());
+        var quota = cluster.quotaHeld.without(
+                Stream.concat(leaving.stream(), chosen.stream()).toList());
         var stopped = new LinkedHashSet<Running>();
         var allowed = new ArrayList<Candidate>();
         for (var candidate : some) {
@@ -316,7 +322,8 @@ final class RoomSearch {
                 allowed.add(candidate);
             }
         }
-        // Each victim lowers its owner's share, which decides about the next one. This call must leave the shares as they were.
+        // Each victim lowers its owner's share, which decides about the next one. This call must leave the shares as
+        // they were.
         stopped.forEach(task -> stop(task, false));
         return allowed;
     }

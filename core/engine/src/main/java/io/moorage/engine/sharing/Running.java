@@ -1,16 +1,16 @@
 package io.moorage.engine.sharing;
 
-import io.moorage.api.Role;
-import io.moorage.engine.allocation.QuotaBounds;
-import java.util.Optional;
-import java.util.List;
 import io.moorage.api.FrameworkInfo;
+import io.moorage.api.Role;
 import io.moorage.api.TaskStatus;
 import io.moorage.api.demand.SharingLabels;
+import io.moorage.engine.allocation.QuotaBounds;
 import io.moorage.engine.change.Claimant;
 import io.moorage.engine.state.LiveTask;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
 
 /** An active task during a pass of the planner. */
 final class Running implements QuotaBounds.Holder {
@@ -68,6 +68,8 @@ final class Running implements QuotaBounds.Holder {
             return Optional.of(List.of(task.key().frameworkId(), task.role(), gang));
         }
         var members = task.info().group();
-        return members.size() < 2 ? Optional.empty() : Optional.of(List.of(task.key().frameworkId(), members.getFirst()));
+        return members.size() < 2
+                ? Optional.empty()
+                : Optional.of(List.of(task.key().frameworkId(), members.getFirst()));
     }
 }

@@ -1,13 +1,12 @@
 package io.moorage.engine.sharing;
 
-import io.moorage.api.Role;
-import io.moorage.engine.sharing.status.NextStep;
 import io.moorage.api.AgentId;
 import io.moorage.api.Filters;
 import io.moorage.api.FrameworkId;
 import io.moorage.api.GroupMemberKind;
 import io.moorage.api.OfferId;
 import io.moorage.api.Resources;
+import io.moorage.api.Role;
 import io.moorage.api.TaskKey;
 import io.moorage.api.TaskState;
 import io.moorage.api.demand.ElasticTasks;
@@ -27,6 +26,7 @@ import io.moorage.engine.command.Handler;
 import io.moorage.engine.command.Result;
 import io.moorage.engine.command.View;
 import io.moorage.engine.sharing.status.DemandKey;
+import io.moorage.engine.sharing.status.NextStep;
 import io.moorage.engine.sharing.status.SharingStatus;
 import io.moorage.engine.state.ClusterState;
 import io.moorage.engine.state.LiveAgent;
@@ -38,11 +38,9 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -121,7 +119,8 @@ public final class Sharing implements Handler<Command.Share> {
         }
         var plan = new Plan(state, now);
         var ready = state.demands.lines(waits.and(waiting -> isReady(waiting, plan, now)));
-        return planner(view, plan, ready, snapshot(view, agent -> unavailable(view, agent), now)).shortages(all, templates);
+        return planner(view, plan, ready, snapshot(view, agent -> unavailable(view, agent), now))
+                .shortages(all, templates);
     }
 
     /** Takes what cannot be assigned on each agent. */
@@ -269,9 +268,7 @@ public final class Sharing implements Handler<Command.Share> {
         }
         var plan = new Plan(state, now);
         cost.began(now);
-        state.onTurn
-                .entrySet()
-                .removeIf(turn -> view.task(turn.getKey()).isEmpty() || plan.reached(turn.getValue()));
+        state.onTurn.entrySet().removeIf(turn -> view.task(turn.getKey()).isEmpty() || plan.reached(turn.getValue()));
         state.asked = state.releases.refresh(view, plan.draft, now);
         engaged = false;
         var wants = new HashMap<Claimant, Boolean>();
@@ -291,7 +288,8 @@ public final class Sharing implements Handler<Command.Share> {
         }
         state.apply(view, plan, now);
         state.releases.nextExpiry().ifPresent(plan::wakeAt);
-        promisedStart = plan.claims.values().stream().anyMatch(claim -> claim.start().isPresent());
+        promisedStart =
+                plan.claims.values().stream().anyMatch(claim -> claim.start().isPresent());
         offersOwed = true;
         status = null;
         var outcome = plan.draft.build();

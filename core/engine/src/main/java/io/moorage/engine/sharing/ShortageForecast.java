@@ -1,12 +1,12 @@
 package io.moorage.engine.sharing;
 
+import io.moorage.api.machine.CapacitySurvey;
+import io.moorage.api.machine.MachineTemplate;
 import io.moorage.api.machine.Shortage;
 import io.moorage.engine.sharing.status.Remedy;
-import java.util.Optional;
-import io.moorage.api.machine.MachineTemplate;
-import java.util.List;
-import io.moorage.api.machine.CapacitySurvey;
 import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
 import java.util.function.BinaryOperator;
 
 /**

@@ -1,8 +1,8 @@
 package io.moorage.engine.sharing;
 
 import io.moorage.api.TaskKey;
-import java.util.Set;
 import java.time.Instant;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** What earlier passes have learned about one demand. A pass changes a copy, which its {@link Plan} hands back. */
@@ -19,15 +19,19 @@ final class WaitHistory {
     /** Whether tasks have been stopped for it since it last held nothing. */
     boolean stoppedTasks;
 
-    @Nullable Instant fitsSince;
+    @Nullable
+    Instant fitsSince;
 
-    @Nullable Instant atShareSince;
+    @Nullable
+    Instant atShareSince;
 
     /** Since when it would not have fitted even if every finite task had ended. */
-    @Nullable Instant shutOutSince;
+    @Nullable
+    Instant shutOutSince;
 
     /** Since when it has waited for a new machine although tasks could have been preempted for it. */
-    @Nullable Instant rentingSince;
+    @Nullable
+    Instant rentingSince;
 
     /** Tasks without a time limit that were still running when a hold for this demand expired. Replaced, never changed. */
     Set<TaskKey> outlasted = Set.of();

@@ -1,24 +1,24 @@
 package io.moorage.engine.sharing;
 
-import java.util.function.Predicate;
-import java.util.Optional;
-import io.moorage.engine.state.LiveAgent;
-import java.util.LinkedHashMap;
-import io.moorage.api.Devices;
 import io.moorage.api.AgentInfo;
+import io.moorage.api.Devices;
 import io.moorage.api.FrameworkInfo;
 import io.moorage.api.Resources;
 import io.moorage.api.Role;
 import io.moorage.api.demand.SharingLabels;
 import io.moorage.engine.change.Claimant;
+import io.moorage.engine.state.LiveAgent;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 
 /** One demand during a pass of the planner. It is served in units: one task, or the whole gang. */
 final class Work {

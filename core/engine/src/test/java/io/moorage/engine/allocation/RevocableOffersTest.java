@@ -402,12 +402,15 @@ class RevocableOffersTest {
     /** Returns the cause, followed by the advice. */
     private List<String> explained(FakeFramework framework) {
         var answer = refusals(framework).getFirst().agents().examples().getFirst();
-        return Stream.concat(Stream.of(answer.sentence()), answer.advice().stream().map(Advice::sentence))
+        return Stream.concat(
+                        Stream.of(answer.sentence()), answer.advice().stream().map(Advice::sentence))
                 .toList();
     }
 
     private List<String> blockingRule(FakeFramework framework) {
-        return refusals(framework).stream().map(ClaimantExplanation.Refusal::rule).toList();
+        return refusals(framework).stream()
+                .map(ClaimantExplanation.Refusal::rule)
+                .toList();
     }
 
     private List<ClaimantExplanation.Refusal> refusals(FakeFramework framework) {

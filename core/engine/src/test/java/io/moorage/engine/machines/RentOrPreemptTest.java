@@ -1,20 +1,20 @@
 package io.moorage.engine.machines;
 
-
-import static org.assertj.core.api.Assertions.assertThat;
-import org.junit.jupiter.api.Test;
-import io.moorage.engine.scene.Team;
-import io.moorage.api.machine.SupplyNote;
-import io.moorage.engine.sharing.status.SharingStatus;
-import io.moorage.api.scheduler.SchedulerCall;
-import io.moorage.engine.scene.Pool;
-import io.moorage.engine.sharing.status.NextStep;
-import io.moorage.api.machine.MachineTemplate;
-import java.util.List;
-import io.moorage.engine.EngineConfig;
-import java.time.Duration;
-import org.junit.jupiter.api.BeforeEach;
 import static io.moorage.engine.machines.Surveyor.template;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.moorage.api.machine.MachineTemplate;
+import io.moorage.api.machine.SupplyNote;
+import io.moorage.api.scheduler.SchedulerCall;
+import io.moorage.engine.EngineConfig;
+import io.moorage.engine.scene.Pool;
+import io.moorage.engine.scene.Team;
+import io.moorage.engine.sharing.status.NextStep;
+import io.moorage.engine.sharing.status.SharingStatus;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
 
 /** If the victims of a preemption would run again on a rented machine, that machine is rented for the waiting work. */
 class RentOrPreemptTest {
@@ -35,7 +35,8 @@ class RentOrPreemptTest {
 
     private void report(boolean starting) {
         pools.framework()
-                .call(new SchedulerCall.ReportSupply(List.of(new SupplyNote(web.framework().id(), "job", starting, "Note."))));
+                .call(new SchedulerCall.ReportSupply(
+                        List.of(new SupplyNote(web.framework().id(), "job", starting, "Note."))));
     }
 
     private SharingStatus status() {

@@ -1,22 +1,18 @@
 package io.moorage.engine.machines;
 
-import io.moorage.api.Value;
-import java.util.TreeSet;
-import org.junit.jupiter.params.ParameterizedTest;
-import java.util.Optional;
-import io.moorage.api.Devices;
-import org.junit.jupiter.params.provider.CsvSource;
-import io.moorage.api.AgentInfo;
 import static io.moorage.engine.machines.Surveyor.machine;
 import static io.moorage.engine.machines.Surveyor.template;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.moorage.api.AgentId;
+import io.moorage.api.AgentInfo;
+import io.moorage.api.Devices;
 import io.moorage.api.OfferConstraints;
 import io.moorage.api.Quota;
 import io.moorage.api.Resources;
 import io.moorage.api.Role;
 import io.moorage.api.RuntimeStatus;
+import io.moorage.api.Value;
 import io.moorage.api.Value.Ranges;
 import io.moorage.api.Value.Scalar;
 import io.moorage.api.demand.AgentChoice;
@@ -39,10 +35,14 @@ import io.moorage.engine.sharing.status.Remedy;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class ShortagesTest {
     private static final MachineTemplate SMALL = template("small", 4);
@@ -249,9 +249,17 @@ class ShortagesTest {
         pool.run(1);
         var resources = Resources.of(4, 1024, 0).with(Resources.GPUS, Value.Scalar.of(2));
         var agent = new AgentInfo(
-                "new", "0.0.0.0", 0, resources, new TreeMap<>(), "0", Optional.empty(), new TreeSet<>(Set.of(Devices.CAPABILITY)));
+                "new",
+                "0.0.0.0",
+                0,
+                resources,
+                new TreeMap<>(),
+                "0",
+                Optional.empty(),
+                new TreeSet<>(Set.of(Devices.CAPABILITY)));
 
-        var shortage = pools.survey(new MachineTemplate("gpu", agent)).shortages().getFirst();
+        var shortage =
+                pools.survey(new MachineTemplate("gpu", agent)).shortages().getFirst();
 
         assertThat(shortage.options().getFirst().tasks()).singleElement().satisfies(tasks -> {
             assertThat(tasks.count()).isEqualTo(3);

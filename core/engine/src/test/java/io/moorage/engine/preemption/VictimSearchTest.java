@@ -1,6 +1,5 @@
 package io.moorage.engine.preemption;
 
-import java.util.stream.Stream;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.moorage.api.AgentId;
@@ -18,13 +17,13 @@ import io.moorage.engine.state.DecidedAppliers;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -68,7 +67,8 @@ class VictimSearchTest {
     }
 
     private List<Candidate> cheapest(Resources need) {
-        var search = new VictimSearch(leastFirst -> losable(leastFirst.reversed()).reversed());
+        var search =
+                new VictimSearch(leastFirst -> losable(leastFirst.reversed()).reversed());
         return agents.stream()
                 .flatMap(agent -> search.on(agent, need).stream())
                 .min(Victims.BEST_FIRST)
@@ -77,7 +77,10 @@ class VictimSearchTest {
     }
 
     private List<String> victims(double cpus) {
-        return cheapest(Resources.of(cpus, 0, 0)).stream().map(victim -> victim.task().taskId().value()).sorted().toList();
+        return cheapest(Resources.of(cpus, 0, 0)).stream()
+                .map(victim -> victim.task().taskId().value())
+                .sorted()
+                .toList();
     }
 
     @Test
@@ -109,7 +112,10 @@ class VictimSearchTest {
         var members = List.of(task(BATCH, 0, 1), task(BATCH, 0, 1), task(BATCH, 0, 1));
         var keys = members.stream().map(Candidate::task).toList();
         var gang = members.stream().map(one -> new Candidate(one.task(), one.role(), 0, one.frees(), keys));
-        agent(Resources.NONE, Stream.concat(gang, Stream.of(task(BATCH, 0, 1), task(BATCH, 0, 1))).toArray(Candidate[]::new));
+        agent(
+                Resources.NONE,
+                Stream.concat(gang, Stream.of(task(BATCH, 0, 1), task(BATCH, 0, 1)))
+                        .toArray(Candidate[]::new));
 
         assertThat(victims(2)).containsExactly("t3", "t4");
         assertThat(victims(3)).as("the gang is lost in any case").containsExactly("t0", "t1", "t2");

@@ -1,16 +1,16 @@
 package io.moorage.engine.sharing;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import io.moorage.link.ToAgent;
-import org.junit.jupiter.api.Test;
-import io.moorage.engine.scene.Team;
-import io.moorage.engine.scene.Pool;
-import org.junit.jupiter.params.ParameterizedTest;
-import java.util.List;
-import io.moorage.engine.EngineConfig;
-import java.time.Duration;
-import org.junit.jupiter.params.provider.CsvSource;
 
+import io.moorage.engine.EngineConfig;
+import io.moorage.engine.scene.Pool;
+import io.moorage.engine.scene.Team;
+import io.moorage.link.ToAgent;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** A member of a gang costs the whole gang. */
 class GangCostTest {

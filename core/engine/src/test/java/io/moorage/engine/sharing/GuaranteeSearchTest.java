@@ -1,19 +1,19 @@
 package io.moorage.engine.sharing;
 
 import static org.assertj.core.api.Assertions.assertThat;
+
+import io.moorage.api.OfferSlice;
+import io.moorage.api.OfferTerms;
+import io.moorage.api.Resources;
 import io.moorage.api.Value;
+import io.moorage.engine.EngineConfig;
+import io.moorage.engine.scene.FakeFramework;
+import io.moorage.engine.scene.Pool;
+import io.moorage.engine.scene.Team;
+import java.time.Duration;
+import java.util.Map;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
-import io.moorage.engine.scene.Team;
-import io.moorage.api.Resources;
-import io.moorage.engine.scene.Pool;
-import io.moorage.api.OfferTerms;
-import io.moorage.api.OfferSlice;
-import java.util.Map;
-import io.moorage.engine.scene.FakeFramework;
-import io.moorage.engine.EngineConfig;
-import java.time.Duration;
-
 
 /** Which tasks are preempted for the guarantee of a framework that reports no demand. Agents have 4 CPUs. */
 class GuaranteeSearchTest {

@@ -1,6 +1,5 @@
 package io.moorage.engine.sharing;
 
-import io.moorage.engine.preemption.RolePriorities;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.moorage.api.Offer;
@@ -23,6 +22,7 @@ import io.moorage.engine.effect.Ticket;
 import io.moorage.engine.explain.ClaimantExplanation;
 import io.moorage.engine.explain.Question;
 import io.moorage.engine.explain.StarvedNote;
+import io.moorage.engine.preemption.RolePriorities;
 import io.moorage.engine.scene.FakeAgent;
 import io.moorage.engine.scene.FakeFramework;
 import io.moorage.engine.scene.NewTask;

@@ -1,6 +1,5 @@
 package io.moorage.master.agents;
 
-import io.vertx.core.Future;
 import io.moorage.api.AgentId;
 import io.moorage.api.Epoch;
 import io.moorage.api.scheduler.ReleaseDefaults;
@@ -10,6 +9,7 @@ import io.moorage.link.ToMaster;
 import io.moorage.master.loop.MasterLoop;
 import io.moorage.master.secrets.SecretResolver;
 import io.moorage.master.usage.UsageTable;
+import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.ServerWebSocket;
 import java.time.Duration;

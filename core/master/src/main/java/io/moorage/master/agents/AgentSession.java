@@ -367,7 +367,8 @@ final class AgentSession implements FrameSender.Port<ToAgent> {
                         .read(id, request)
                         .onSuccess(this::send));
             case ToMaster.ReadBundle request ->
-                registered(id -> links.bundles().ifPresent(bundles -> bundles.read(id, request).onSuccess(this::send)));
+                registered(id -> links.bundles()
+                        .ifPresent(bundles -> bundles.read(id, request).onSuccess(this::send)));
             case ToMaster.ArchiveLog request ->
                 registered(id -> links.archive().ifPresent(archive -> archive.rotate(id, request, this::send)));
             case ToMaster.UsageReport report ->

@@ -1,26 +1,26 @@
 package io.moorage.master.bundles;
 
-import java.util.TreeMap;
-import java.nio.charset.StandardCharsets;
-import java.util.Set;
 import io.moorage.api.Role;
+import io.moorage.api.bundle.BundleManifest;
+import io.moorage.api.store.ObjectStore;
+import io.moorage.master.server.HttpException;
+import io.moorage.protocol.api.BundleApi;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Predicate;
-import java.util.Optional;
-import java.util.Objects;
-import io.moorage.api.store.ObjectStore;
-import java.util.Map;
-import java.util.Locale;
-import java.util.List;
-import java.time.InstantSource;
-import java.io.IOException;
-import io.moorage.master.server.HttpException;
-import java.util.HashMap;
-import java.time.Duration;
-import java.util.Comparator;
-import io.moorage.api.bundle.BundleManifest;
-import io.moorage.protocol.api.BundleApi;
-import java.util.ArrayList;
 
 /**
  * The bundles of all roles during one leadership. The store is the only record of them; times of use are kept in memory, and start
@@ -68,7 +68,8 @@ final class BundleCatalog {
         if (manifest.bytes() > config.bundleBytesMax()) {
             throw new HttpException(
                     PAYLOAD_TOO_LARGE,
-                    "The bundle has %s, and the limit is %s.".formatted(size(manifest.bytes()), size(config.bundleBytesMax())));
+                    "The bundle has %s, and the limit is %s."
+                            .formatted(size(manifest.bytes()), size(config.bundleBytesMax())));
         }
         return locked(() -> {
             var own = of(account.role());
@@ -76,7 +77,9 @@ final class BundleCatalog {
             boolean known = own.bundles().containsKey(BundleManifest.digestOf(manifest.id()));
             makeRoom(
                     account,
-                    missing.stream().mapToLong(part -> RoleBundles.charged(part.size())).sum()
+                    missing.stream()
+                                    .mapToLong(part -> RoleBundles.charged(part.size()))
+                                    .sum()
                             + (known ? 0 : RoleBundles.charged(manifest.encode().length)));
             if (missing.isEmpty()) {
                 prepared(own).putManifest(manifest, clock.instant());
@@ -89,11 +92,13 @@ final class BundleCatalog {
     void putPart(Account account, String sha256, byte[] content) throws IOException {
         var part = BundleManifest.Part.of(content);
         if (!part.sha256().equals(sha256)) {
-            throw new IllegalArgumentException("The part's SHA-256 is '%s', not the one in the path.".formatted(part.sha256()));
+            throw new IllegalArgumentException(
+                    "The part's SHA-256 is '%s', not the one in the path.".formatted(part.sha256()));
         }
         var own = locked(() -> {
             var found = of(account.role());
-            if (found.missing(new BundleManifest(account.role(), List.of(part)), clock.instant()).isEmpty()) {
+            if (found.missing(new BundleManifest(account.role(), List.of(part)), clock.instant())
+                    .isEmpty()) {
                 return Optional.<RoleBundles>empty();
             }
             makeRoom(account, RoleBundles.charged(part.size()));
@@ -121,7 +126,9 @@ final class BundleCatalog {
                             BundleManifest.idOf(digest), one.role().value(), bytes, used.contains(digest)))));
             return new BundleApi.BundleList(
                     bundles,
-                    shown.stream().map(one -> new BundleApi.BundleRole(one.role().value(), one.usedBytes())).toList(),
+                    shown.stream()
+                            .map(one -> new BundleApi.BundleRole(one.role().value(), one.usedBytes()))
+                            .toList(),
                     config.quotaBytes());
         });
     }
@@ -152,7 +159,9 @@ final class BundleCatalog {
 
     private void sweep(Predicate<Role> chosen, Duration kept) throws IOException {
         var now = clock.instant();
-        var swept = roles.values().stream().filter(one -> one.usedBytes() > 0 && chosen.test(one.role())).toList();
+        var swept = roles.values().stream()
+                .filter(one -> one.usedBytes() > 0 && chosen.test(one.role()))
+                .toList();
         var used = swept.isEmpty() ? Set.<String>of() : inUse.digests();
         for (var one : swept) {
             one.sweep(used, now.minus(kept), now);
@@ -168,7 +177,11 @@ final class BundleCatalog {
             throw new HttpException(
                     PAYLOAD_TOO_LARGE,
                     "The bundles of role '%s' use %s of their quota of %s, and this one needs %s more."
-                            .formatted(account.role().value(), size(used(account)), size(config.quotaBytes()), size(bytes)));
+                            .formatted(
+                                    account.role().value(),
+                                    size(used(account)),
+                                    size(config.quotaBytes()),
+                                    size(bytes)));
         }
     }
 

@@ -1,8 +1,8 @@
 package io.moorage.master.bundles;
 
-import java.nio.charset.StandardCharsets;
 import io.moorage.api.Role;
 import io.moorage.api.bundle.BundleManifest;
+import java.nio.charset.StandardCharsets;
 
 /** The keys of one role's objects. A role's name is not a valid key, so its digest is used, and a marker holds the name. */
 record BundleKeys(String roleDigest) {

@@ -1,11 +1,11 @@
 package io.moorage.master.bundles;
 
-import java.util.Set;
-import java.util.regex.Pattern;
-import java.util.HashSet;
-import io.moorage.engine.state.ClusterState;
 import io.moorage.api.bundle.BundleManifest;
 import io.moorage.engine.command.tasks.BundleAccess;
+import io.moorage.engine.state.ClusterState;
+import java.util.HashSet;
+import java.util.Set;
+import java.util.regex.Pattern;
 
 /**
  * Finds the bundles that are in use. Any mention of an ID in a plugin's stored state counts, so every kind of workload keeps its
@@ -20,9 +20,9 @@ final class BundleReferences {
     static Set<String> in(ClusterState state) {
         var found = new HashSet<String>();
         for (var plugin : state.decided().plugins().values()) {
-            plugin.entries().values().forEach(value -> ID.matcher(value.toUtf8())
-                    .results()
-                    .forEach(match -> found.add(match.group(1))));
+            plugin.entries()
+                    .values()
+                    .forEach(value -> ID.matcher(value.toUtf8()).results().forEach(match -> found.add(match.group(1))));
         }
         state.agents().stream()
                 .flatMap(agent -> agent.tasks().values().stream())

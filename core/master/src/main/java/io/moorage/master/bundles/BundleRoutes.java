@@ -1,26 +1,26 @@
 package io.moorage.master.bundles;
 
-import java.util.List;
-import io.moorage.master.server.Routes;
 import io.moorage.api.Role;
-import io.moorage.master.server.MasterContext;
-import java.util.Map;
-import org.slf4j.LoggerFactory;
-import org.slf4j.Logger;
-import java.io.IOException;
-import io.moorage.master.server.HttpException;
-import io.moorage.master.server.Feature;
-import io.moorage.protocol.Empty;
-import java.util.concurrent.ConcurrentHashMap;
-import io.moorage.master.identity.Caller;
 import io.moorage.api.bundle.BundleManifest;
-import io.moorage.protocol.api.BundleApi;
 import io.moorage.endpoints.BoundedBody;
-import io.moorage.master.server.AuditLog;
+import io.moorage.master.identity.Caller;
 import io.moorage.master.server.Answers;
+import io.moorage.master.server.AuditLog;
 import io.moorage.master.server.Call;
+import io.moorage.master.server.Feature;
+import io.moorage.master.server.HttpException;
+import io.moorage.master.server.MasterContext;
+import io.moorage.master.server.Routes;
+import io.moorage.protocol.Empty;
+import io.moorage.protocol.api.BundleApi;
 import io.vertx.core.json.JsonObject;
 import io.vertx.ext.web.RoutingContext;
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** The routes that upload, list and remove bundles. None returns their content. */
 public final class BundleRoutes implements Feature {
@@ -49,7 +49,8 @@ public final class BundleRoutes implements Feature {
         });
         routes.handle(BundleApi.LIST_BUNDLES, call -> {
             if (bundles.hasNone()) {
-                call.respond(new BundleApi.BundleList(List.of(), List.of(), bundles.config().quotaBytes()));
+                call.respond(new BundleApi.BundleList(
+                        List.of(), List.of(), bundles.config().quotaBytes()));
                 return;
             }
             count(call.context());
@@ -82,7 +83,9 @@ public final class BundleRoutes implements Feature {
                 catalog -> new BundleApi.BundleUpload(
                         id,
                         account.role().value(),
-                        catalog.create(account, manifest).stream().map(BundleManifest.Part::sha256).toList()));
+                        catalog.create(account, manifest).stream()
+                                .map(BundleManifest.Part::sha256)
+                                .toList()));
     }
 
     private void putPart(RoutingContext context) {
@@ -108,15 +111,18 @@ public final class BundleRoutes implements Feature {
                 .orElseGet(master.authority().requester(caller)::defaultRole);
         if (!mayWrite(caller, role)) {
             throw new HttpException(
-                    403, "You cannot store bundles in role '%s'. %s".formatted(role.value(), caller.writeDenialAdvice()));
+                    403,
+                    "You cannot store bundles in role '%s'. %s".formatted(role.value(), caller.writeDenialAdvice()));
         }
         bundles.requireUsableStore();
         var tenant = caller.roles().stream().filter(role::within).findFirst();
-        return new BundleCatalog.Account(role, other -> tenant.map(other::within).orElse(other.equals(role)));
+        return new BundleCatalog.Account(
+                role, other -> tenant.map(other::within).orElse(other.equals(role)));
     }
 
     private boolean sees(Caller caller, Role role) {
-        return master.authority().requester(caller).owns(role) && master.authority().sight(caller).role(role);
+        return master.authority().requester(caller).owns(role)
+                && master.authority().sight(caller).role(role);
     }
 
     /** A caller who can submit no workload has no use for a bundle. */
@@ -131,9 +137,11 @@ public final class BundleRoutes implements Feature {
     private void count(RoutingContext context) {
         var caller = Caller.of(context).principal().orElse("");
         int active = requests.merge(caller, 1, Integer::sum);
-        context.addEndHandler(ended -> requests.computeIfPresent(caller, (same, count) -> count == 1 ? null : count - 1));
+        context.addEndHandler(
+                ended -> requests.computeIfPresent(caller, (same, count) -> count == 1 ? null : count - 1));
         if (active > REQUESTS_PER_CALLER_MAX) {
-            throw new HttpException(503, "Too many requests for bundles at once (limit %d).".formatted(REQUESTS_PER_CALLER_MAX));
+            throw new HttpException(
+                    503, "Too many requests for bundles at once (limit %d).".formatted(REQUESTS_PER_CALLER_MAX));
         }
     }
 

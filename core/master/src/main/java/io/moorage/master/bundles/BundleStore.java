@@ -1,16 +1,16 @@
 package io.moorage.master.bundles;
 
-import java.util.UUID;
-import io.moorage.master.stores.StoreZips;
-import java.util.concurrent.locks.ReentrantLock;
-import java.nio.file.Path;
-import java.util.Optional;
-import io.moorage.api.store.ObjectStore;
 import io.moorage.api.store.ObjectKeys;
-import java.util.List;
+import io.moorage.api.store.ObjectStore;
+import io.moorage.master.stores.StoreZips;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.file.Files;
-import java.io.ByteArrayInputStream;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.concurrent.locks.ReentrantLock;
 
 /** Chooses and opens the store of bundles: a shared one, or else the directory of a single master. Thread-safe. */
 public final class BundleStore implements AutoCloseable {

@@ -1,32 +1,32 @@
 package io.moorage.master.bundles;
 
-import io.moorage.link.ToMaster;
-import io.moorage.link.ToAgent;
-import java.util.Set;
-import io.moorage.master.taskhistory.PeriodicWork;
-import java.util.Optional;
-import java.nio.file.NoSuchFileException;
-import io.moorage.master.server.MasterContext;
-import java.util.Map;
-import org.slf4j.LoggerFactory;
-import org.slf4j.Logger;
-import io.moorage.link.LinkProtocol;
-import java.time.InstantSource;
-import java.time.Instant;
-import java.io.IOException;
-import io.moorage.master.server.HttpException;
-import java.util.concurrent.Executors;
-import java.util.concurrent.ExecutorService;
+import io.moorage.api.AgentId;
+import io.moorage.api.Blob;
 import io.moorage.api.Epoch;
-import java.time.Duration;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Callable;
 import io.moorage.api.bundle.BundleManifest;
 import io.moorage.engine.command.tasks.BundleAccess;
-import io.moorage.api.Blob;
-import io.moorage.api.AgentId;
-import io.vertx.core.Future;
+import io.moorage.link.LinkProtocol;
+import io.moorage.link.ToAgent;
 import io.moorage.link.ToAgent.InputData.Availability;
+import io.moorage.link.ToMaster;
+import io.moorage.master.server.HttpException;
+import io.moorage.master.server.MasterContext;
+import io.moorage.master.taskhistory.PeriodicWork;
+import io.vertx.core.Future;
+import java.io.IOException;
+import java.nio.file.NoSuchFileException;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** A master's bundles: it keeps the leader's catalog, serves agents, and deletes unused bundles. Thread-safe. */
 public final class Bundles implements AutoCloseable {
@@ -36,7 +36,8 @@ public final class Bundles implements AutoCloseable {
     private static final Duration CHECK_INTERVAL = Duration.ofSeconds(5);
     private static final Duration SWEEP_INTERVAL = Duration.ofMinutes(10);
 
-    private final ExecutorService threads = Executors.newCachedThreadPool(Thread.ofPlatform().daemon().name("bundles").factory());
+    private final ExecutorService threads = Executors.newCachedThreadPool(
+            Thread.ofPlatform().daemon().name("bundles").factory());
     private final MasterContext master;
     private final BundleConfig config;
     private final BundleStore store;
@@ -104,7 +105,9 @@ public final class Bundles implements AutoCloseable {
                     request,
                     Availability.LOST,
                     "role '%s' has no such bundle. %s"
-                            .formatted(request.role().value(), lacksSharedStore() ? NOT_SHARED : "Upload it again with 'moor run'"));
+                            .formatted(
+                                    request.role().value(),
+                                    lacksSharedStore() ? NOT_SHARED : "Upload it again with 'moor run'"));
         } catch (IOException | RuntimeException e) {
             LOG.debug("Cannot read a bundle.", e);
             return failure(request, Availability.RETRY, "the masters cannot read their store");
@@ -137,10 +140,14 @@ public final class Bundles implements AutoCloseable {
     /** Another leader may have changed the store, so each leadership has its own catalog. */
     private BundleCatalog catalog() throws IOException {
         var objects = store.get();
-        var epoch = master.loop().published().epoch().orElseThrow(() -> new HttpException(503, "This master is not the leader."));
+        var epoch = master.loop()
+                .published()
+                .epoch()
+                .orElseThrow(() -> new HttpException(503, "This master is not the leader."));
         synchronized (this) {
             if (current.filter(known -> known.getKey().equals(epoch)).isEmpty()) {
-                current = Optional.of(Map.entry(epoch, new BundleCatalog(config, objects, this::inUse, InstantSource.system())));
+                current = Optional.of(
+                        Map.entry(epoch, new BundleCatalog(config, objects, this::inUse, InstantSource.system())));
             }
             return current.orElseThrow().getValue();
         }

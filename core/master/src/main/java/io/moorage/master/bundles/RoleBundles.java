@@ -1,23 +1,23 @@
 package io.moorage.master.bundles;
 
-import java.util.stream.Stream;
-import java.nio.charset.StandardCharsets;
-import java.util.Set;
 import io.moorage.api.Role;
-import java.util.Optional;
-import java.util.Objects;
-import io.moorage.api.store.ObjectStore;
-import java.util.Map;
-import java.util.List;
-import java.util.LinkedHashSet;
-import java.time.Instant;
-import java.io.IOException;
-import java.util.HashSet;
-import java.util.HashMap;
-import java.util.stream.Collectors;
-import java.util.Collections;
-import java.io.ByteArrayInputStream;
 import io.moorage.api.bundle.BundleManifest;
+import io.moorage.api.store.ObjectStore;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.time.Instant;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** The index of one role's manifests and parts, through which they are written and deleted. Not thread-safe. */
 final class RoleBundles {
@@ -78,7 +78,11 @@ final class RoleBundles {
         index.clear();
         for (var entry : listed) {
             var digest = BundleKeys.lastName(entry.key());
-            index.put(digest, new Stored(entry.size(), known.containsKey(digest) ? known.get(digest).lastUse() : now));
+            index.put(
+                    digest,
+                    new Stored(
+                            entry.size(),
+                            known.containsKey(digest) ? known.get(digest).lastUse() : now));
         }
     }
 
@@ -138,7 +142,8 @@ final class RoleBundles {
             }
         }
         deleteParts(parts.keySet().stream()
-                .filter(digest -> Objects.requireNonNull(parts.get(digest)).lastUse().isBefore(cutoff)));
+                .filter(digest ->
+                        Objects.requireNonNull(parts.get(digest)).lastUse().isBefore(cutoff)));
     }
 
     /** Deletes a bundle and the parts that no other one has. */
@@ -160,7 +165,9 @@ final class RoleBundles {
             if (unused.isEmpty()) {
                 return;
             }
-            read(digest).orElseThrow(() -> new IOException("bundle '%s' cannot be read".formatted(BundleManifest.idOf(digest))))
+            read(digest)
+                    .orElseThrow(
+                            () -> new IOException("bundle '%s' cannot be read".formatted(BundleManifest.idOf(digest))))
                     .parts()
                     .forEach(part -> unused.remove(part.sha256()));
         }
@@ -180,8 +187,8 @@ final class RoleBundles {
     private Optional<BundleManifest> read(String digest) throws IOException {
         var stored = manifests.get(digest);
         try {
-            return Optional.of(
-                    BundleManifest.decode(store.read(keys.manifest(digest), 0, stored == null ? 0 : (int) stored.bytes())));
+            return Optional.of(BundleManifest.decode(
+                    store.read(keys.manifest(digest), 0, stored == null ? 0 : (int) stored.bytes())));
         } catch (IllegalArgumentException damaged) {
             return Optional.empty();
         }

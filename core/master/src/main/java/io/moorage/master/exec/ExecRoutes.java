@@ -1,8 +1,5 @@
 package io.moorage.master.exec;
 
-import java.util.function.Function;
-import java.util.function.Consumer;
-import io.moorage.link.Capabilities;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.moorage.api.FrameworkId;
 import io.moorage.api.Role;
@@ -14,6 +11,7 @@ import io.moorage.api.containerizer.ExecRequest;
 import io.moorage.engine.command.Command;
 import io.moorage.engine.state.LiveAgent;
 import io.moorage.engine.state.LiveTask;
+import io.moorage.link.Capabilities;
 import io.moorage.link.ExecFrame;
 import io.moorage.link.ToAgent;
 import io.moorage.master.agents.AgentLinks;
@@ -35,6 +33,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
+import java.util.function.Function;
 
 /** The routes of signals, exec sessions and forwarded ports. A session starts with an audited POST that yields a WebSocket ticket. */
 public final class ExecRoutes implements Feature {
@@ -54,7 +54,10 @@ public final class ExecRoutes implements Feature {
         routes.add(
                 TaskApi.OPEN_EXEC,
                 context -> JsonBody.read(context, TaskApi.OPEN_EXEC.request(), body -> open(context, body)));
-        routes.handle(TaskApi.OPEN_PORT, call -> withTask(call.context(), target -> forward(target, call.body().port())));
+        routes.handle(
+                TaskApi.OPEN_PORT,
+                call -> withTask(
+                        call.context(), target -> forward(target, call.body().port())));
         routes.command(
                 TaskApi.SIGNAL,
                 (call, ticket) -> new Command.SignalTask(
@@ -95,23 +98,30 @@ public final class ExecRoutes implements Feature {
         var task = target.task();
         var port = TaskPort.find(task.info(), wanted);
         if (port.isEmpty()) {
-            var ports = TaskPort.all(task.info()).stream().map(one -> Integer.toString(one.port())).toList();
+            var ports = TaskPort.all(task.info()).stream()
+                    .map(one -> Integer.toString(one.port()))
+                    .toList();
             Answers.refuse(
                     target.context(),
                     403,
                     "Port '%.60s' was not allocated to task '%s'. Its ports: %.200s."
-                            .formatted(wanted, task.key().taskId().value(), ports.isEmpty() ? "none" : String.join(", ", ports)));
+                            .formatted(
+                                    wanted,
+                                    task.key().taskId().value(),
+                                    ports.isEmpty() ? "none" : String.join(", ", ports)));
             return;
         }
         reserve(
                 target,
                 Capabilities.PORT_FORWARD,
-                ticket -> new ToAgent.OpenPort(ticket, task.key(), port.get().port(), port.get().hostPort()),
+                ticket -> new ToAgent.OpenPort(
+                        ticket, task.key(), port.get().port(), port.get().hostPort()),
                 path -> new TaskApi.PortTicket(path, port.get().port()));
     }
 
     /** A running task that the caller may enter. */
-    private record Target(RoutingContext context, LiveAgent agent, LiveTask task, ActiveRules.Version authorizedUnder) {}
+    private record Target(
+            RoutingContext context, LiveAgent agent, LiveTask task, ActiveRules.Version authorizedUnder) {}
 
     /** Calls the action, or rejects the request. */
     private void withTask(RoutingContext context, Consumer<Target> action) {

@@ -1,14 +1,14 @@
 package io.moorage.master.exec;
 
-import io.moorage.api.TaskInfo;
-import java.util.stream.Stream;
-import java.util.Optional;
-import java.util.List;
-import java.util.stream.IntStream;
-import io.moorage.api.ExecutorInfo;
-import io.moorage.api.DiscoveryInfo;
 import io.moorage.api.ContainerInfo;
+import io.moorage.api.DiscoveryInfo;
+import io.moorage.api.ExecutorInfo;
+import io.moorage.api.TaskInfo;
 import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * A TCP port that a client may reach in a task.
@@ -23,7 +23,9 @@ record TaskPort(int port, Optional<Integer> hostPort) {
     static Optional<TaskPort> find(TaskInfo task, String wanted) {
         var ports = all(task);
         if (wanted.matches("PORT\\d{1,4}")) {
-            return ports.stream().skip(Integer.parseInt(wanted.substring("PORT".length()))).findFirst();
+            return ports.stream()
+                    .skip(Integer.parseInt(wanted.substring("PORT".length())))
+                    .findFirst();
         }
         var number = wanted.matches("\\d{1,5}")
                 ? Optional.of(Integer.valueOf(wanted))
@@ -50,10 +52,12 @@ record TaskPort(int port, Optional<Integer> hostPort) {
                 .filter(port -> known.stream().noneMatch(one -> one.hostPort().equals(Optional.of(port))))
                 .forEach(port -> known.add(new TaskPort(port, Optional.of(port))));
         boolean ownNetwork = containers.stream()
-                .anyMatch(one -> one.network() != ContainerInfo.Network.HOST || !one.networks().isEmpty());
+                .anyMatch(one -> one.network() != ContainerInfo.Network.HOST
+                        || !one.networks().isEmpty());
         var declared = declared(task)
                 .flatMap(port -> byNumber(known, port.number())
-                        .or(() -> Optional.of(new TaskPort(port.number(), Optional.empty())).filter(any -> ownNetwork))
+                        .or(() -> Optional.of(new TaskPort(port.number(), Optional.empty()))
+                                .filter(any -> ownNetwork))
                         .stream());
         return Stream.concat(declared, known.stream()).distinct().toList();
     }
@@ -73,7 +77,8 @@ record TaskPort(int port, Optional<Integer> hostPort) {
     private static List<Integer> allocated(TaskInfo task) {
         return Stream.concat(Stream.of(task.resources()), task.executor().map(ExecutorInfo::resources).stream())
                 .flatMap(resources -> resources.flattened().ports().ranges().stream())
-                .flatMap(range -> IntStream.rangeClosed((int) range.begin(), (int) range.end()).boxed())
+                .flatMap(range -> IntStream.rangeClosed((int) range.begin(), (int) range.end())
+                        .boxed())
                 .limit(LISTED_MAX)
                 .toList();
     }

@@ -1,6 +1,5 @@
 package io.moorage.master.explain;
 
-import io.moorage.engine.explain.Plural;
 import io.moorage.api.AgentId;
 import io.moorage.api.FrameworkId;
 import io.moorage.api.Resources;
@@ -9,6 +8,7 @@ import io.moorage.api.demand.Demand;
 import io.moorage.api.machine.SupplyNote;
 import io.moorage.engine.EngineConfig;
 import io.moorage.engine.explain.Amounts;
+import io.moorage.engine.explain.Plural;
 import io.moorage.engine.machines.RentedAgents;
 import io.moorage.engine.preemption.RolePriorities;
 import io.moorage.engine.sharing.FairShares;
@@ -194,8 +194,8 @@ public final class Remedies {
         return cause(
                 current.message() + " "
                         + (next.forMachine()
-                                ? "A node pool may rent a machine for it. Otherwise %s will be preempted, at %s or later."
-                                : "If it still waits, %s will be preempted for it at %s.")
+                                        ? "A node pool may rent a machine for it. Otherwise %s will be preempted, at %s or later."
+                                        : "If it still waits, %s will be preempted for it at %s.")
                                 .formatted(tasks, seconds(next.at())),
                 "");
     }

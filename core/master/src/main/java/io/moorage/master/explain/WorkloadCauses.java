@@ -109,7 +109,8 @@ public final class WorkloadCauses {
                 .flatMap(id -> state.agent(id).stream())
                 .flatMap(agent -> ReclaimDelays.of(agent, Resources.of(task))
                         .flatMap(ReclaimDelays::text)
-                        .map(text -> names.rewrite("Agent '%s' %s.".formatted(agent.id().value(), text)))
+                        .map(text -> names.rewrite(
+                                "Agent '%s' %s.".formatted(agent.id().value(), text)))
                         .stream())
                 .findFirst()
                 .map(message -> new Cause(Cause.Type.SHARING, message, ""));

@@ -188,7 +188,8 @@ public final class Chronicle {
                 .map(AdmittedAgent::hostname)
                 .orElse("");
         var start = task.statuses().isEmpty() ? status : task.statuses().getFirst();
-        long millis = Math.max(0, Duration.between(start.timestamp(), status.timestamp()).toMillis());
+        long millis = Math.max(
+                0, Duration.between(start.timestamp(), status.timestamp()).toMillis());
         double lost = task.info().resources().scalars().units(Resources.CPUS) * millis / 1000;
         evictions.add(
                 new EvictionLog.Entry(now, task.key(), account, task.agentId(), hostname, status.message(), lost),

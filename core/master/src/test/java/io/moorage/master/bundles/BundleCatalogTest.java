@@ -7,8 +7,8 @@ import io.moorage.api.Role;
 import io.moorage.api.bundle.BundleManifest;
 import io.moorage.api.bundle.BundleManifest.Part;
 import io.moorage.api.store.ObjectStore;
-import io.moorage.protocol.api.BundleApi;
 import io.moorage.master.server.HttpException;
+import io.moorage.protocol.api.BundleApi;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -45,14 +45,16 @@ class BundleCatalogTest {
 
         assertThat(catalog.create(account(TEAM), first)).isEmpty();
         assertThat(catalog.create(account(TEAM), manifest(TEAM, 2, 3))).containsExactly(Part.of(content(3)));
-        assertThat(catalog.create(account(new Role("other")), manifest(new Role("other"), 1, 2))).hasSize(2);
+        assertThat(catalog.create(account(new Role("other")), manifest(new Role("other"), 1, 2)))
+                .hasSize(2);
         assertThat(listed()).containsExactly(first.id());
     }
 
     @Test
     void shouldRejectALargeBundleAndAFalseDigest() {
         assertRejected(413, "has 3.0 MiB, and the limit is 2.0 MiB", () -> upload(TEAM, 1, 2, 3));
-        assertThatThrownBy(() -> catalog.putPart(account(TEAM), "0".repeat(64), content(1))).hasMessageContaining("SHA-256");
+        assertThatThrownBy(() -> catalog.putPart(account(TEAM), "0".repeat(64), content(1)))
+                .hasMessageContaining("SHA-256");
         assertThat(objects).isEmpty();
     }
 
@@ -65,7 +67,8 @@ class BundleCatalogTest {
         var child = new Role("team/b");
 
         assertRejected(413, "quota of 3.5 MiB", () -> upload(child, 6));
-        assertRejected(413, "quota", () -> catalog.putPart(account(child), BundleManifest.digest(content(6)), content(6)));
+        assertRejected(
+                413, "quota", () -> catalog.putPart(account(child), BundleManifest.digest(content(6)), content(6)));
 
         now = now.plus(BundleCatalog.KEPT_AT_LEAST).plusSeconds(1);
         assertThat(List.of(used.id(), other.id(), upload(child, 6).id())).containsExactlyInAnyOrderElementsOf(listed());
@@ -141,11 +144,16 @@ class BundleCatalogTest {
     }
 
     private List<String> listed() throws IOException {
-        return catalog.list(role -> true).bundles().stream().map(BundleApi.Bundle::id).toList();
+        return catalog.list(role -> true).bundles().stream()
+                .map(BundleApi.Bundle::id)
+                .toList();
     }
 
     private List<Integer> storedParts() {
-        return objects.values().stream().filter(content -> content.length == MIB).map(content -> (int) content[0]).toList();
+        return objects.values().stream()
+                .filter(content -> content.length == MIB)
+                .map(content -> (int) content[0])
+                .toList();
     }
 
     private static BundleCatalog.Account account(Role role) {
@@ -153,7 +161,9 @@ class BundleCatalogTest {
     }
 
     private static BundleManifest manifest(Role role, int... parts) {
-        return new BundleManifest(role, IntStream.of(parts).mapToObj(part -> Part.of(content(part))).toList());
+        return new BundleManifest(
+                role,
+                IntStream.of(parts).mapToObj(part -> Part.of(content(part))).toList());
     }
 
     private static byte[] content(int number) {
@@ -161,7 +171,10 @@ class BundleCatalogTest {
     }
 
     private static void assertRejected(int status, String message, ThrowingCallable request) {
-        assertThatThrownBy(request).isInstanceOf(HttpException.class).hasFieldOrPropertyWithValue("status", status).hasMessageContaining(message);
+        assertThatThrownBy(request)
+                .isInstanceOf(HttpException.class)
+                .hasFieldOrPropertyWithValue("status", status)
+                .hasMessageContaining(message);
     }
 
     private final class FakeStore implements ObjectStore {

@@ -181,7 +181,8 @@ class WorkloadCausesTest {
         scene.submit(new Command.AgentEstimated(node2.id(), node2.session(), estimate));
 
         assertThat(causes("web", fix + waiting(7, ",'revocable':true")))
-                .containsExactly("Agent 'node2' holds back 3 cpus for the warm-up until 1970-01-01T00:00:00Z.", shortage);
+                .containsExactly(
+                        "Agent 'node2' holds back 3 cpus for the warm-up until 1970-01-01T00:00:00Z.", shortage);
         assertThat(causes("web", fix + waiting(8, ",'revocable':true")))
                 .containsExactly(shortage + " Add capacity, or request less.");
     }

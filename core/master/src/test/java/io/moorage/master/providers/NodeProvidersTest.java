@@ -135,8 +135,7 @@ class NodeProvidersTest {
                 .doesNotContain("line");
 
         listing = () -> List.of(new Machine("a", "second line", Machine.State.RUNNING, "second line"));
-        assertThat(call(new ProviderCall.ListMachines()).toString())
-                .contains("providerId=[hidden]", "reason=[hidden]");
+        assertThat(call(new ProviderCall.ListMachines()).toString()).contains("providerId=[hidden]", "reason=[hidden]");
     }
 
     @Test

@@ -1,23 +1,22 @@
 package io.moorage.protocol.api;
 
-import java.util.List;
-import io.moorage.protocol.Empty;
-import io.moorage.protocol.Confidential;
-import io.moorage.api.bundle.BundleManifest;
 import static io.moorage.protocol.Consistency.LEADER;
 import static io.moorage.protocol.Permission.READ;
 import static io.moorage.protocol.Permission.WRITE;
 
+import io.moorage.api.bundle.BundleManifest;
+import io.moorage.protocol.Confidential;
 import io.moorage.protocol.Content;
+import io.moorage.protocol.Empty;
 import io.moorage.protocol.Operation;
 import io.moorage.protocol.Parameter;
 import io.moorage.protocol.json.Field;
+import java.util.List;
 
 /** Bundles: the local directories that definitions name in {@code workdir}. */
 public final class BundleApi {
     private static final int MANIFEST_BYTES_MAX = 110 * BundleManifest.PARTS_MAX;
-    private static final Parameter ROLE =
-            Parameter.text("role", "By default the token's only role, or else `*`.");
+    private static final Parameter ROLE = Parameter.text("role", "By default the token's only role, or else `*`.");
 
     public static final Operation<Empty, BundleList> LIST_BUNDLES = Operation.get(
                     "/bundles", READ, "List the bundles of the caller's roles")
@@ -59,11 +58,15 @@ public final class BundleApi {
             String id,
             String role,
             long bytes,
-            @Field("Whether a stored definition, an earlier version of one or a task refers to it.") boolean inUse) {}
+
+            @Field("Whether a stored definition, an earlier version of one or a task refers to it.")
+            boolean inUse) {}
 
     public record BundleRole(
             String role,
-            @Field("What counts against the quota. A part that bundles share counts once.") long bytes) {}
+
+            @Field("What counts against the quota. A part that bundles share counts once.")
+            long bytes) {}
 
     public record BundleLimits(long bundleBytes, long quotaBytes, String defaultRole) {}
 
@@ -74,7 +77,9 @@ public final class BundleApi {
     public record BundleUpload(
             @Field("The value for `workdir`.") String id,
             String role,
-            @Field("The digests of the parts to upload. If there is none, the bundle is stored.") List<String> missing) {}
+
+            @Field("The digests of the parts to upload. If there is none, the bundle is stored.")
+            List<String> missing) {}
 
     private BundleApi() {}
 }

@@ -53,7 +53,10 @@ public final class TaskApi {
                     "/tasks/{frameworkId}/{taskId}/port-forward", WRITE, "Connect to a port of a task")
             .accepts(PortRequest.class)
             .or(403, "The caller may not run commands in the task, or the port was not allocated to it.")
-            .returns(201, "The session is waiting for its WebSocket, which carries one TCP connection.", PortTicket.class);
+            .returns(
+                    201,
+                    "The session is waiting for its WebSocket, which carries one TCP connection.",
+                    PortTicket.class);
 
     public static final Operation<SignalRequest, Empty> SIGNAL = Operation.post(
                     "/tasks/{frameworkId}/{taskId}/signal", WRITE, "Send a signal to a task's main process")
@@ -92,10 +95,13 @@ public final class TaskApi {
             String path) {}
 
     public record PortRequest(
-            @Field("A port's number, its name, or `PORT0` for the first one.") String port) {}
+            @Field("A port's number, its name, or `PORT0` for the first one.")
+            String port) {}
 
     public record PortTicket(
-            @Field("Open a WebSocket to this path within 30 seconds.") String path,
+            @Field("Open a WebSocket to this path within 30 seconds.")
+            String path,
+
             @Field("The port on which the task listens.") int port) {}
 
     public record TaskUsageList(List<TaskUsageSample> tasks) {}

@@ -1,10 +1,10 @@
 package io.moorage.protocol.openapi;
 
-import io.moorage.protocol.api.BundleApi;
 import io.moorage.protocol.Operation;
 import io.moorage.protocol.api.AgentApi;
 import io.moorage.protocol.api.AgentLinkApi;
 import io.moorage.protocol.api.BackupApi;
+import io.moorage.protocol.api.BundleApi;
 import io.moorage.protocol.api.CertificateApi;
 import io.moorage.protocol.api.DiscoveryApi;
 import io.moorage.protocol.api.ExplainApi;

@@ -1,7 +1,5 @@
 package io.moorage.server.agent;
 
-import io.moorage.agent.runtime.GangContainerizer;
-import io.moorage.agent.runtime.forwarder.TaskSockets;
 import io.moorage.agent.daemon.Agent;
 import io.moorage.agent.daemon.AgentSettings;
 import io.moorage.agent.daemon.Host;
@@ -9,6 +7,7 @@ import io.moorage.agent.daemon.http.HostView;
 import io.moorage.agent.daemon.plugins.AgentPlugins;
 import io.moorage.agent.daemon.reclaim.ReclaimHost;
 import io.moorage.agent.runtime.CappedContainerizer;
+import io.moorage.agent.runtime.GangContainerizer;
 import io.moorage.agent.runtime.HostUsers;
 import io.moorage.agent.runtime.discovery.AddressBook;
 import io.moorage.agent.runtime.extension.AgentExtensions;
@@ -16,6 +15,7 @@ import io.moorage.agent.runtime.extension.PluginIsolation;
 import io.moorage.agent.runtime.fetch.Fetcher;
 import io.moorage.agent.runtime.fetch.FetchingContainerizer;
 import io.moorage.agent.runtime.files.FileUpdates;
+import io.moorage.agent.runtime.forwarder.TaskSockets;
 import io.moorage.agent.runtime.health.SandboxCommands;
 import io.moorage.agent.runtime.isolation.CgroupIsolator;
 import io.moorage.agent.runtime.isolation.PortsIsolator;

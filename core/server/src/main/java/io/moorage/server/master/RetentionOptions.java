@@ -1,9 +1,9 @@
 package io.moorage.server.master;
 
-import io.moorage.master.bundles.BundleConfig;
 import io.moorage.cli.client.FailedException;
 import io.moorage.master.RetentionConfig;
 import io.moorage.master.archive.ArchiveConfig;
+import io.moorage.master.bundles.BundleConfig;
 import io.moorage.master.taskhistory.HistoryConfig;
 import io.moorage.server.options.ByteSize;
 import io.moorage.server.options.HostVerb;
@@ -46,7 +46,8 @@ final class RetentionOptions {
     @Option(
             names = "--bundles",
             paramLabel = "DIR|s3://BUCKET/PREFIX",
-            description = "keep uploaded directories here; the same on all masters (default: in the archive, or on a single master)")
+            description =
+                    "keep uploaded directories here; the same on all masters (default: in the archive, or on a single master)")
     private Optional<String> bundles = Optional.empty();
 
     @Option(
@@ -78,7 +79,8 @@ final class RetentionOptions {
         }
         return new RetentionConfig(
                 new HistoryConfig(Duration.ofDays(days), bytes),
-                archive.map(location -> new ArchiveConfig(absolute("--archive", location), HostVerb.seconds("--archive-wait", wait))),
+                archive.map(location ->
+                        new ArchiveConfig(absolute("--archive", location), HostVerb.seconds("--archive-wait", wait))),
                 new BundleConfig(bundles.map(location -> absolute("--bundles", location)), bundleBytes, quotaBytes));
     }
 
@@ -89,6 +91,8 @@ final class RetentionOptions {
                     "Expected a directory or s3://BUCKET/PREFIX.",
                     "Example: %s /srv/moorage-archive".formatted(flag));
         }
-        return location.contains("://") ? location : Path.of(location).toAbsolutePath().normalize().toString();
+        return location.contains("://")
+                ? location
+                : Path.of(location).toAbsolutePath().normalize().toString();
     }
 }

@@ -27,7 +27,8 @@ final class GangExplanation {
         this.quotaLimits = quotaLimits;
     }
 
-    WaitingWork of(Gang gang, Optional<GangPlan> lastPlan, Optional<String> evicted, Optional<FrameworkId> frameworkId) {
+    WaitingWork of(
+            Gang gang, Optional<GangPlan> lastPlan, Optional<String> evicted, Optional<FrameworkId> frameworkId) {
         var members = gang.members();
         var plan = lastPlan.map(last -> agents.plan(gang).complete() ? last : agents.plan(gang));
         var spec = plan.flatMap(GangPlan::unplaced).orElse(members.getFirst()).spec();

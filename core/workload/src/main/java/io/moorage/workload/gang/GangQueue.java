@@ -321,7 +321,8 @@ final class GangQueue {
     /** Launches the evicted gangs that have waited long enough for regular resources on revocable ones. */
     private int placeEvicted(Turn turn, List<AgentOffer> available, int room) {
         var overdue = ordered.stream()
-                .filter(entry -> entry.fallbackAt.filter(at -> !turn.now().isBefore(at)).isPresent())
+                .filter(entry ->
+                        entry.fallbackAt.filter(at -> !turn.now().isBefore(at)).isPresent())
                 .toList();
         int left = room;
         for (var entry : overdue) {

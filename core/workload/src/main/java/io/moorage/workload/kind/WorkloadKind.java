@@ -1,7 +1,7 @@
 package io.moorage.workload.kind;
 
-import io.moorage.api.Role;
 import io.moorage.api.Experimental;
+import io.moorage.api.Role;
 import io.moorage.workload.Turn;
 import io.moorage.workload.json.Cursor;
 import io.moorage.workload.notify.Notifier;

@@ -1,15 +1,15 @@
 package io.moorage.workload.spec;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.moorage.api.Experimental;
+import io.moorage.api.FetchUri;
+import io.moorage.api.bundle.BundleManifest;
+import io.moorage.workload.json.Cursor;
 import io.moorage.workload.json.Dialect;
 import io.moorage.workload.json.Problems;
 import java.util.Optional;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import com.fasterxml.jackson.databind.JsonNode;
-import io.moorage.api.FetchUri;
-import io.moorage.api.Experimental;
-import io.moorage.workload.json.Cursor;
-import io.moorage.api.bundle.BundleManifest;
-import com.fasterxml.jackson.databind.node.ArrayNode;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -30,7 +30,8 @@ public final class SharedFields {
         var given = definition.text(WORKDIR, Cursor.VALUE_LENGTH_MAX);
         if (given.filter(text -> !BundleManifest.isId(text)).isPresent()) {
             definition.invalidAt(
-                    WORKDIR, "Must be the ID of an uploaded bundle. 'moor run' uploads a local directory and sends its ID.");
+                    WORKDIR,
+                    "Must be the ID of an uploaded bundle. 'moor run' uploads a local directory and sends its ID.");
         }
         return given.filter(BundleManifest::isId).map(FetchUri::ofBundle);
     }
@@ -42,7 +43,8 @@ public final class SharedFields {
     public static void validate(Cursor definition) {
         var unused = workdir(definition);
         for (var container : definition.node().path("containers")) {
-            if (container.hasNonNull(WORKDIR) && !BundleManifest.isId(container.get(WORKDIR).asText())) {
+            if (container.hasNonNull(WORKDIR)
+                    && !BundleManifest.isId(container.get(WORKDIR).asText())) {
                 definition.invalidAt("containers", "A 'workdir' must be the ID of an uploaded bundle.");
             }
         }
@@ -79,12 +81,15 @@ public final class SharedFields {
                     app.withObject("/container").put("type", "DOCKER");
                 }
             }
-            container(app).ifPresent(container -> child(container, "docker").ifPresent(docker -> docker.set(IMAGE, image)));
+            container(app)
+                    .ifPresent(container -> child(container, "docker").ifPresent(docker -> docker.set(IMAGE, image)));
         }
         if (!app.has("fetch") && !app.has("uris") && app.has(WORKDIR) && stored.has("fetch")) {
             app.set("fetch", stored.get("fetch").deepCopy());
         } else if (!app.has(WORKDIR) && (app.has("fetch") || app.has("uris"))) {
-            workdirOf(app.path("fetch")).or(() -> workdirOf(stored.path("fetch"))).ifPresent(id -> app.put(WORKDIR, id));
+            workdirOf(app.path("fetch"))
+                    .or(() -> workdirOf(stored.path("fetch")))
+                    .ifPresent(id -> app.put(WORKDIR, id));
         }
         moveWorkdir(app.remove(WORKDIR), app, "fetch");
         return app;
@@ -128,7 +133,9 @@ public final class SharedFields {
         var job = given.deepCopy();
         var image = job.remove(IMAGE);
         if (image != null && !image.isNull()) {
-            container(job).flatMap(container -> child(container, "docker")).ifPresent(docker -> docker.set(IMAGE, image));
+            container(job)
+                    .flatMap(container -> child(container, "docker"))
+                    .ifPresent(docker -> docker.set(IMAGE, image));
         }
         moveWorkdir(job.remove(WORKDIR), job, "fetch");
         return job;
@@ -139,7 +146,8 @@ public final class SharedFields {
         env.forEachEntry((name, value) -> {
             if (!named.contains(name)) {
                 var variable = variables.addObject().put("name", name);
-                variable.set(value.has("secret") ? "secret" : "value", value.has("secret") ? value.get("secret") : value);
+                variable.set(
+                        value.has("secret") ? "secret" : "value", value.has("secret") ? value.get("secret") : value);
             }
         });
     }
@@ -150,7 +158,8 @@ public final class SharedFields {
             list(definition, field).ifPresent(fetch -> {
                 fetch.removeIf(entry -> bundleOf(entry).isPresent());
                 if (!workdir.isNull()) {
-                    fetch.insertObject(0).put("uri", FetchUri.ofBundle(workdir.asText()).value());
+                    fetch.insertObject(0)
+                            .put("uri", FetchUri.ofBundle(workdir.asText()).value());
                 }
             });
         }

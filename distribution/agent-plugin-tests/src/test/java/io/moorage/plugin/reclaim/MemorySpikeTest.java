@@ -54,11 +54,15 @@ class MemorySpikeTest {
             double idleMib = 8000 - 6250 + estimator.estimate(sample).units("mem");
             var evictions = controller.evictions(sample, sample.requested());
             evictions.forEach(one -> evicted.add(one.containerId().value()));
-            host.tasks.keySet().removeIf(id -> evictions.stream().anyMatch(one -> one.containerId().value().equals(id)));
+            host.tasks
+                    .keySet()
+                    .removeIf(id -> evictions.stream()
+                            .anyMatch(one -> one.containerId().value().equals(id)));
             if (!pause.observe(sample, evictions)) {
                 JOBS.stream()
                         .filter(id -> !host.tasks.containsKey(id) && 1170 * host.tasks.size() <= idleMib)
-                        .forEach(id -> host.revocable(id, 0.2, 1170).using(0.2, 1010).aged(5));
+                        .forEach(id ->
+                                host.revocable(id, 0.2, 1170).using(0.2, 1010).aged(5));
             }
         }
     }

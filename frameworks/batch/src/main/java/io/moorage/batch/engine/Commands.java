@@ -1,7 +1,5 @@
 package io.moorage.batch.engine;
 
-import java.util.Set;
-import java.util.stream.Collectors;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.moorage.batch.model.DefinitionReader;
 import io.moorage.batch.model.JobDefinition;
@@ -12,6 +10,8 @@ import io.moorage.workload.Turn;
 import io.moorage.workload.task.Reconciliation;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /** What users ask for. Each either changes the state, or is refused and changes nothing. */
 public final class Commands {
@@ -57,7 +57,9 @@ public final class Commands {
     /** Returns the caller's job or workflow that an earlier request with the same definition created. */
     public Optional<List<Job>> createdBy(Turn turn, JsonNode body) {
         var jobs = state.members(body.path("id").asText());
-        if (jobs.isEmpty() || jobs.getFirst().removing() || !turn.caller().owns(jobs.getFirst().definition().role())) {
+        if (jobs.isEmpty()
+                || jobs.getFirst().removing()
+                || !turn.caller().owns(jobs.getFirst().definition().role())) {
             return Optional.empty();
         }
         var stored = jobs.stream().map(Job::definition).collect(Collectors.toSet());

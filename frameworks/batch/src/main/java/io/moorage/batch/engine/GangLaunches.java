@@ -1,9 +1,8 @@
 package io.moorage.batch.engine;
 
-import java.util.TreeMap;
-import io.moorage.api.demand.SharingLabels;
 import io.moorage.api.Offer;
 import io.moorage.api.TaskInfo;
+import io.moorage.api.demand.SharingLabels;
 import io.moorage.batch.model.JobDefinition;
 import io.moorage.batch.model.JobLimits;
 import io.moorage.batch.model.JobWriter;
@@ -21,6 +20,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
@@ -71,7 +71,8 @@ final class GangLaunches implements GangLauncher {
     private static Gang gang(Job job) {
         var spec = job.definition().spec().withRevocable(job.prefersRevocable(0));
         var members = IntStream.range(0, job.tasks())
-                .mapToObj(rank -> new Member("rank", rank, spec, job.definition().options().ports() + 1))
+                .mapToObj(rank -> new Member(
+                        "rank", rank, spec, job.definition().options().ports() + 1))
                 .toList();
         return new Gang(job.id(), job.definition().priority(), members, Map.of());
     }
@@ -89,11 +90,14 @@ final class GangLaunches implements GangLauncher {
         var tasks = new ArrayList<TaskInfo>();
         boolean revocable = gang.members().getFirst().spec().claim().revocable();
         for (var member : members) {
-            var task = launches.launch(job, member.rank(), revocable, member.agentId(), member.location(), variables -> {
-                variables.putAll(GangVariables.of(member, members));
-                return member.task(variables);
-            });
-            tasks.add(task.toBuilder().labels(new TreeMap<>(Map.of(SharingLabels.GANG, job.id()))).build());
+            var task =
+                    launches.launch(job, member.rank(), revocable, member.agentId(), member.location(), variables -> {
+                        variables.putAll(GangVariables.of(member, members));
+                        return member.task(variables);
+                    });
+            tasks.add(task.toBuilder()
+                    .labels(new TreeMap<>(Map.of(SharingLabels.GANG, job.id())))
+                    .build());
         }
         launchedChars += tasks.stream().mapToLong(TaskSize::of).sum();
         return tasks;

@@ -148,7 +148,8 @@ public final class Job {
 
     /** Returns whether the task's current or next launch is revocable. The evictions of a gang's members add up. */
     public boolean revocable(int ordinal) {
-        return prefersRevocable(ordinal) || live(ordinal).filter(LiveTask::fallback).isPresent();
+        return prefersRevocable(ordinal)
+                || live(ordinal).filter(LiveTask::fallback).isPresent();
     }
 
     boolean prefersRevocable(int ordinal) {

@@ -92,7 +92,10 @@ final class Launches {
     }
 
     private static boolean savesOutputs(JobDefinition job, int ordinal) {
-        return job.options().outputsFrom().map(index -> index == job.work().range().index(ordinal)).orElse(true);
+        return job.options()
+                .outputsFrom()
+                .map(index -> index == job.work().range().index(ordinal))
+                .orElse(true);
     }
 
     private static boolean usesFiles(JobDefinition job) {

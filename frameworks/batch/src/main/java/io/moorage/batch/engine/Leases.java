@@ -1,11 +1,11 @@
 package io.moorage.batch.engine;
 
 import io.moorage.workload.Turn;
-import java.util.Optional;
-import java.util.Map;
+import io.moorage.workload.launch.Alarms;
 import java.time.Instant;
 import java.util.HashMap;
-import io.moorage.workload.launch.Alarms;
+import java.util.Map;
+import java.util.Optional;
 
 /** Cancels the jobs whose clients have stopped renewing them. Deadlines are not stored, so they start again after a failover. */
 public final class Leases {
@@ -35,10 +35,12 @@ public final class Leases {
             deadlines.set(id.get(), Optional.empty());
             // A later job may have the same ID. A finished job holds no resources, and its client may want its outputs.
             var expired = leased.remove(id.get());
-            state.job(id.get()).filter(job -> job.equals(expired) && !job.removing() && !job.over()).ifPresent(job -> {
-                state.remove(job);
-                job.live().forEach(turn::kill);
-            });
+            state.job(id.get())
+                    .filter(job -> job.equals(expired) && !job.removing() && !job.over())
+                    .ifPresent(job -> {
+                        state.remove(job);
+                        job.live().forEach(turn::kill);
+                    });
         }
     }
 

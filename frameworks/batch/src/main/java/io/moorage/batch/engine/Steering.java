@@ -65,7 +65,9 @@ final class Steering implements EventDispatcher.Planner {
 
             outputs.settle(turn);
             var wakeAt = earlier(reconciliation.wakeAt(turn.now()), Optional.of(queue.settle(turn)));
-            timer.wakeAt(turn, earlier(earlier(earlier(wakeAt, state.nextDeadline()), forgetting.first()), leases.nextDeadline()));
+            timer.wakeAt(
+                    turn,
+                    earlier(earlier(earlier(wakeAt, state.nextDeadline()), forgetting.first()), leases.nextDeadline()));
         }
         state.flush(turn);
     }

@@ -83,7 +83,9 @@ final class TaskPlacement implements Placement<TaskClass, TaskClass, TaskCandida
         var launchable = new ArrayList<Launchable<TaskClass>>();
         for (var next : wanted) {
             var job = next.key().job();
-            if (!next.key().revocable() && !next.key().gang() && job.definition().claim().revocable()) {
+            if (!next.key().revocable()
+                    && !next.key().gang()
+                    && job.definition().claim().revocable()) {
                 var ordinals = job.overdue(turn.now());
                 int count = Math.min(ordinals.size(), launches.allowed(next.key()));
                 if (count > 0) {

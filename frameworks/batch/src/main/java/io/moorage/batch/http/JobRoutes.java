@@ -1,6 +1,5 @@
 package io.moorage.batch.http;
 
-import java.util.Optional;
 import static io.moorage.framework.http.Routes.reject;
 import static io.moorage.framework.http.Routes.require;
 import static io.moorage.framework.http.Routes.requireMethod;
@@ -25,6 +24,7 @@ import io.moorage.workload.json.JsonText;
 import io.moorage.workload.json.Parsed;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /** Jobs, all and one, and trying again. */
 record JobRoutes(BatchEngine engine) {
@@ -60,7 +60,10 @@ record JobRoutes(BatchEngine engine) {
     Response create(Turn turn, Call call, JsonNode definition, boolean idempotent) {
         var earlier = idempotent ? engine.commands().createdBy(turn, definition) : Optional.<List<Job>>empty();
         if (earlier.isPresent()) {
-            return Answer.json(200, withDefinition(turn, definition.path("id").asText(), earlier.get()).put("created", false));
+            return Answer.json(
+                    200,
+                    withDefinition(turn, definition.path("id").asText(), earlier.get())
+                            .put("created", false));
         }
         boolean dryRun = call.flag("dryRun", false);
         var jobs = require(engine.commands().create(turn, definition, !dryRun));

@@ -1,9 +1,9 @@
 package io.moorage.batch.model;
 
-import java.util.Optional;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import java.util.List;
 import io.moorage.workload.json.Cursor;
+import java.util.List;
+import java.util.Optional;
 
 /**
  * The fields of a job that interactive and distributed runs need. The steps of a workflow cannot have them.
@@ -24,11 +24,15 @@ public record JobOptions(int ports, Optional<Integer> leaseSeconds, Optional<Int
         FIELDS.stream()
                 .filter(field -> step && job.has(field))
                 .forEach(field -> job.invalidAt(field, "Cannot be set in a workflow."));
-        if (options.ports() > 0 && !job.bool("gang", false) && range.filter(one -> one.count() > 1).isPresent()) {
+        if (options.ports() > 0
+                && !job.bool("gang", false)
+                && range.filter(one -> one.count() > 1).isPresent()) {
             job.invalidAt("ports", "Needs a job with one task, or a gang.");
         }
-        options.outputsFrom().ifPresent(index -> range.filter(all -> !contains(all, index))
-                .ifPresent(all -> job.invalidAt("outputsFrom", "Must be one of the job's indices, which are %s.", all)));
+        options.outputsFrom()
+                .ifPresent(index -> range.filter(all -> !contains(all, index))
+                        .ifPresent(all ->
+                                job.invalidAt("outputsFrom", "Must be one of the job's indices, which are %s.", all)));
         return options;
     }
 

@@ -1,8 +1,7 @@
 package io.moorage.batch.model;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.moorage.workload.spec.SharedFields;
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.moorage.batch.model.JobDefinition.Work;
 import io.moorage.framework.model.Refusal;
 import io.moorage.framework.model.Refusal.Kind;
@@ -11,6 +10,7 @@ import io.moorage.workload.gang.Gang;
 import io.moorage.workload.json.Cursor;
 import io.moorage.workload.json.Dialect;
 import io.moorage.workload.json.Problems;
+import io.moorage.workload.spec.SharedFields;
 import io.moorage.workload.spec.UnreachablePolicy;
 import java.util.List;
 import java.util.Optional;
@@ -81,10 +81,13 @@ public final class JobReader {
         }
         var unused = new Cursor(job, problems).text(SharedFields.IMAGE, Cursor.VALUE_LENGTH_MAX);
         if (job.hasNonNull(SharedFields.IMAGE) && job.at("/container/docker").has(SharedFields.IMAGE) && !step) {
-            new Cursor(job, problems).invalidAt(SharedFields.IMAGE, "Cannot be combined with 'container.docker.image'.");
+            new Cursor(job, problems)
+                    .invalidAt(SharedFields.IMAGE, "Cannot be combined with 'container.docker.image'.");
         }
         var converted = SharedFields.toBatch(job.deepCopy().without(SharedFields.WORKDIR));
-        return job.has(SharedFields.WORKDIR) ? converted.set(SharedFields.WORKDIR, job.get(SharedFields.WORKDIR)) : converted;
+        return job.has(SharedFields.WORKDIR)
+                ? converted.set(SharedFields.WORKDIR, job.get(SharedFields.WORKDIR))
+                : converted;
     }
 
     static <T> Result<T> result(Problems problems, String message, Supplier<T> value) {

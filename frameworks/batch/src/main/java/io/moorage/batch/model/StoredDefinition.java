@@ -63,7 +63,8 @@ public record StoredDefinition(String id, List<Parameter> parameters, List<JobDe
         var defaults = parameters.stream()
                 .collect(Collectors.toMap(
                         Parameter::name, one -> one.defaultValue().orElse("")));
-        return DefinitionReader.read(changed.definitionOfRun(id + "-" + SAMPLE_TAG, defaults)).flatMap(valid -> read(changed.toJson()));
+        return DefinitionReader.read(changed.definitionOfRun(id + "-" + SAMPLE_TAG, defaults))
+                .flatMap(valid -> read(changed.toJson()));
     }
 
     /** Returns the definition of one run. The request has the values in {@code parameters}, and may have an {@code id}. */

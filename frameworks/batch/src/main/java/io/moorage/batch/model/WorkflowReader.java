@@ -1,6 +1,5 @@
 package io.moorage.batch.model;
 
-import io.moorage.workload.spec.SharedFields;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.moorage.framework.model.Result;
@@ -8,6 +7,7 @@ import io.moorage.workload.json.Cursor;
 import io.moorage.workload.json.Dialect;
 import io.moorage.workload.json.JsonText;
 import io.moorage.workload.json.Problems;
+import io.moorage.workload.spec.SharedFields;
 import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
 import java.util.List;

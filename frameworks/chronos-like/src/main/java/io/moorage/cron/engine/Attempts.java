@@ -55,7 +55,8 @@ final class Attempts {
             }
             boolean counted = !instance.revocable() || Evictions.counts(instance.stagedAt(), turn.now());
             var regularWait = Optional.of(turn.now())
-                    .filter(now -> instance.revocable() && instance.run().evictions() + (counted ? 1 : 0) >= Evictions.MAX);
+                    .filter(now ->
+                            instance.revocable() && instance.run().evictions() + (counted ? 1 : 0) >= Evictions.MAX);
             state.put(instance.run().evicted(turn.entropy().hex(), counted, regularWait));
             return;
         }

@@ -1,6 +1,5 @@
 package io.moorage.cron.http;
 
-import io.moorage.workload.spec.SharedFields;
 import io.moorage.api.TaskState;
 import io.moorage.cron.engine.CronEngine;
 import io.moorage.cron.engine.HistoryEntry;
@@ -15,6 +14,7 @@ import io.moorage.workload.kind.ForwardingKind;
 import io.moorage.workload.kind.ListEntry;
 import io.moorage.workload.kind.Workload;
 import io.moorage.workload.notify.Notifier;
+import io.moorage.workload.spec.SharedFields;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.Map;
@@ -86,7 +86,8 @@ public final class CronKind extends ForwardingKind {
 
     @Override
     public String readId(Cursor definition) {
-        return definition.requiredText(definition.has("id") && !definition.has("name") ? "id" : "name", JobName.LENGTH_MAX);
+        return definition.requiredText(
+                definition.has("id") && !definition.has("name") ? "id" : "name", JobName.LENGTH_MAX);
     }
 
     @Override

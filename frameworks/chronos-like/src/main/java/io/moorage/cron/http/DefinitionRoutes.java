@@ -5,7 +5,6 @@ import static io.moorage.framework.http.Routes.require;
 import static io.moorage.framework.http.Routes.requireMethod;
 import static io.moorage.framework.http.Routes.unknownEndpoint;
 
-import io.moorage.workload.spec.SharedFields;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.moorage.api.scheduler.Response;
@@ -22,6 +21,7 @@ import io.moorage.workload.http.Answer;
 import io.moorage.workload.http.Call;
 import io.moorage.workload.http.Revision;
 import io.moorage.workload.json.JsonText;
+import io.moorage.workload.spec.SharedFields;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

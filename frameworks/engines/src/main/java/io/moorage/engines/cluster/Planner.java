@@ -120,7 +120,10 @@ record Planner(Clusters clusters, Cluster cluster, Turn turn) {
             clusters.volumes().destroy(key);
         }
         var history = clusters.history(cluster.id(), component.name());
-        var member = cluster.member(component, index, component.revocable() && clusters.evictions().of(key) < Evictions.MAX)
+        var member = cluster.member(
+                        component,
+                        index,
+                        component.revocable() && clusters.evictions().of(key) < Evictions.MAX)
                 .withPreferredPorts(history.ports())
                 .withExcludedAgents(history.setupErrors().stream()
                         .collect(Collectors.toMap(ComponentHistory.Failure::agentId, error -> "had a setup error")));

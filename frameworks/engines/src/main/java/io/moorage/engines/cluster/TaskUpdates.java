@@ -59,8 +59,7 @@ record TaskUpdates(Clusters clusters) implements InstanceListener<Instance> {
         if (task.goal() != Instance.Goal.RUN || (launch.elastic() && status.state() == TaskState.TASK_FINISHED)) {
             clusters.evictions().reset(cluster.key(launch.component(), launch.index()));
         } else if (status.preempted()) {
-            component(task)
-                    .ifPresent(component -> clusters.evictions().preempted(turn, cluster, component, task));
+            component(task).ifPresent(component -> clusters.evictions().preempted(turn, cluster, component, task));
         }
     }
 

@@ -8,11 +8,10 @@ import static io.moorage.service.http.MarathonCall.appOrPod;
 import static io.moorage.service.http.MarathonCall.body;
 import static io.moorage.service.http.MarathonCall.force;
 
-import io.moorage.framework.model.Refusal.Kind;
 import com.fasterxml.jackson.databind.JsonNode;
-import io.moorage.workload.spec.SharedFields;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.moorage.api.scheduler.Response;
+import io.moorage.framework.model.Refusal.Kind;
 import io.moorage.service.engine.ServiceEngine;
 import io.moorage.service.engine.stored.App;
 import io.moorage.service.model.AppDefinition;
@@ -24,6 +23,7 @@ import io.moorage.workload.http.Answer;
 import io.moorage.workload.http.Call;
 import io.moorage.workload.http.Revision;
 import io.moorage.workload.json.JsonText;
+import io.moorage.workload.spec.SharedFields;
 import java.util.List;
 import java.util.Optional;
 
@@ -58,7 +58,9 @@ record DefinitionRoutes(ServiceEngine engine) {
         SharedFields.problem(given).ifPresent(problem -> {
             throw reject(Kind.INVALID, problem);
         });
-        return given.has("containers") ? SharedFields.toMarathonPod(given) : SharedFields.toMarathon(given, JsonText.object());
+        return given.has("containers")
+                ? SharedFields.toMarathonPod(given)
+                : SharedFields.toMarathon(given, JsonText.object());
     }
 
     private Response apply(Turn turn, Call call, AppDefinition given) {

@@ -1,18 +1,18 @@
 package io.moorage.service.http;
 
-import io.moorage.api.Role;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.moorage.workload.spec.SharedFields;
-import io.moorage.service.model.AppDefinition;
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.moorage.api.Role;
 import io.moorage.service.engine.ServiceEngine;
 import io.moorage.service.engine.stored.App;
+import io.moorage.service.model.AppDefinition;
 import io.moorage.service.model.AppWriter;
 import io.moorage.service.model.PodReader;
 import io.moorage.workload.json.Cursor;
 import io.moorage.workload.json.JsonText;
 import io.moorage.workload.kind.Change;
 import io.moorage.workload.kind.RejectedException;
+import io.moorage.workload.spec.SharedFields;
 import java.util.Map;
 import java.util.Optional;
 
@@ -36,7 +36,9 @@ public final class PodKind extends ServiceKind {
 
     @Override
     public Role roleOf(Change change, Cursor definition) {
-        return preview(change, SharedFields.toMarathonPod(fields(definition))).roles().role();
+        return preview(change, SharedFields.toMarathonPod(fields(definition)))
+                .roles()
+                .role();
     }
 
     private AppDefinition preview(Change change, ObjectNode pod) {

@@ -1,8 +1,7 @@
 package io.moorage.service.http;
 
-import io.moorage.api.Role;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.moorage.workload.spec.SharedFields;
+import io.moorage.api.Role;
 import io.moorage.service.engine.ServiceEngine;
 import io.moorage.service.engine.stored.App;
 import io.moorage.service.engine.stored.AppHistory;
@@ -17,6 +16,7 @@ import io.moorage.workload.kind.ForwardingKind;
 import io.moorage.workload.kind.ListEntry;
 import io.moorage.workload.kind.Workload;
 import io.moorage.workload.notify.Notifier;
+import io.moorage.workload.spec.SharedFields;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
@@ -94,8 +94,7 @@ public sealed class ServiceKind extends ForwardingKind permits PodKind {
         if (!definition.problems().all().isEmpty()) {
             return () -> {};
         }
-        var flags =
-                Map.of("force", change.force(), "partialUpdate", isPartial(change));
+        var flags = Map.of("force", change.force(), "partialUpdate", isPartial(change));
         forward(change, "POST", "/v2/dry-run", flags, app);
         return () -> forward(change, "PUT", path(change), flags, app);
     }

@@ -115,7 +115,8 @@ public final class Fleet {
                 .isPresent();
         put(new Pool(spec, definition, Pool.Phase.ACTIVE, reached, old.flatMap(Pool::boot)));
         poolWatches.remove(spec.id());
-        old.ifPresent(pool -> rentals(pool).forEach(rental -> watch(rental).unserved.clear()));
+        old.ifPresent(
+                pool -> rentals(pool).forEach(rental -> watch(rental).unserved.clear()));
         // A repeated create call must equal the first one.
         old.ifPresent(pool -> rentals(pool).stream()
                 .filter(rental -> rental.phase() == Rental.Phase.REQUESTED

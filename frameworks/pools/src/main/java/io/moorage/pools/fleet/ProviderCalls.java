@@ -136,7 +136,9 @@ final class ProviderCalls {
                                         ProviderHealth.Step.JOIN,
                                         rental.type().orElse(""),
                                         "'%s' ended at once.%s"
-                                                .formatted(rental.id(), Listing.reason(machine).orElse("")),
+                                                .formatted(
+                                                        rental.id(),
+                                                        Listing.reason(machine).orElse("")),
                                         now));
             }
         }

@@ -87,8 +87,8 @@ public final class ProviderHealth {
     /** Returns whether a setback is too recent to forget, given how long the attempt with the next type may take. */
     boolean setBackRecently(Duration joinTimeout, Instant now) {
         return setbacks.values().stream()
-                .anyMatch(setback ->
-                        now.isBefore(setback.last().plus(joinTimeout).plus(MEMORY)));
+                .anyMatch(
+                        setback -> now.isBefore(setback.last().plus(joinTimeout).plus(MEMORY)));
     }
 
     void forgetSetbacks() {

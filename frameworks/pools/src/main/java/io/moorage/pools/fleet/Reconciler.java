@@ -125,7 +125,8 @@ record Reconciler(Fleet fleet, ProviderCalls calls, Turn turn, Pool pool) {
                     ProviderHealth.Step.CAPACITY,
                     type,
                     "'%s' was interrupted while it started.%s"
-                            .formatted(rental.id(), listing().reason(rental.id()).orElse("")),
+                            .formatted(
+                                    rental.id(), listing().reason(rental.id()).orElse("")),
                     now);
             enter(rental, Rental.Phase.TERMINATING);
         } else if (ended(rental) || rental.isOverdue(pool.spec(), now)) {

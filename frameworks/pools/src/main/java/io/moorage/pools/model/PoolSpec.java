@@ -1,9 +1,7 @@
 package io.moorage.pools.model;
 
-import java.util.TreeSet;
-import java.util.Set;
-import io.moorage.api.Devices;
 import io.moorage.api.AgentInfo;
+import io.moorage.api.Devices;
 import io.moorage.api.FaultDomain;
 import io.moorage.api.Resources;
 import io.moorage.api.RuntimeStatus;
@@ -16,8 +14,10 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.TreeSet;
 
 /** The validated definition of a pool. */
 public record PoolSpec(
@@ -90,7 +90,15 @@ public record PoolSpec(
         var values = new TreeMap<String, Value>();
         agentAttributes(type, "new").forEach((name, text) -> values.put(name, new Value.Text(text)));
         var resources = type.machineType().resources().with(Resources.PORTS, DEFAULT_PORTS);
-        var agent = new AgentInfo(idPrefix(type) + "new", "0.0.0.0", 0, resources, values, "", domain, new TreeSet<>(Set.of(Devices.CAPABILITY)))
+        var agent = new AgentInfo(
+                        idPrefix(type) + "new",
+                        "0.0.0.0",
+                        0,
+                        resources,
+                        values,
+                        "",
+                        domain,
+                        new TreeSet<>(Set.of(Devices.CAPABILITY)))
                 .withRuntimes(RUNTIMES.stream()
                         .map(name -> new RuntimeStatus(name, runtimes.contains(name), ""))
                         .toList());

@@ -147,7 +147,15 @@ final class GrowthTest {
                 budget,
                 Optional.empty());
         return new Supply(
-                spec, starting.size(), starting.size(), 0, starting, Set.of(), Map.of(), Map.of(), Duration.ofMinutes(2));
+                spec,
+                starting.size(),
+                starting.size(),
+                0,
+                starting,
+                Set.of(),
+                Map.of(),
+                Map.of(),
+                Duration.ofMinutes(2));
     }
 
     private static Shortage.Tasks tasks(int count, int perAgentMax, String... templates) {

@@ -112,7 +112,8 @@ abstract class HostContract {
         assertThat(offersIn(10)).isZero();
 
         assertThat(offersIn(2, REVIVE)).isOne();
-        assertThat(offersIn(2, new Kill(TASK, Optional.empty(), Optional.empty()))).isOne();
+        assertThat(offersIn(2, new Kill(TASK, Optional.empty(), Optional.empty())))
+                .isOne();
     }
 
     @Test
@@ -140,9 +141,11 @@ abstract class HostContract {
     @Test
     void shouldRejectInvalidTasksOneByOne() {
         var noCommand = task("empty").toBuilder().command(CommandInfo.shell("", Map.of()));
-        var elsewhere = TaskInfo.process(new TaskId("far"), "", new AgentId("other"), SMALL, task("t").command());
+        var elsewhere = TaskInfo.process(
+                new TaskId("far"), "", new AgentId("other"), SMALL, task("t").command());
 
-        var events = call(launching(List.of(hold()), noCommand.build(), elsewhere, task("free").with(Resources.NONE), task("t")));
+        var events = call(launching(
+                List.of(hold()), noCommand.build(), elsewhere, task("free").with(Resources.NONE), task("t")));
 
         assertThat(events)
                 .containsExactly(
@@ -207,7 +210,11 @@ abstract class HostContract {
         launch();
 
         assertThat(call(new Reconcile(List.of()))).containsExactly("t TASK_RUNNING RECONCILIATION");
-        assertThat(call(withoutAgent("t"), withoutAgent("x"), reconcile("y", agent), reconcile("z", new AgentId("other"))))
+        assertThat(call(
+                        withoutAgent("t"),
+                        withoutAgent("x"),
+                        reconcile("y", agent),
+                        reconcile("z", new AgentId("other"))))
                 .containsExactly(
                         "t TASK_RUNNING RECONCILIATION",
                         "x TASK_UNKNOWN RECONCILIATION",
@@ -300,7 +307,9 @@ abstract class HostContract {
 
     @Test
     void shouldFailATestWhoseBatchHasTooManyCalls() {
-        var calls = Stream.<SchedulerCall>generate(() -> new CancelTimer("t")).limit(10_000).toList();
+        var calls = Stream.<SchedulerCall>generate(() -> new CancelTimer("t"))
+                .limit(10_000)
+                .toList();
 
         assertThatThrownBy(() -> call(calls)).hasMessageContaining("10001 calls (limit 10000)");
     }
@@ -309,7 +318,12 @@ abstract class HostContract {
     void shouldFireEachTimerOnceAtItsLatestTimeAndNotAfterAFailover() {
         call();
 
-        assertThat(call(timer("past", -5), timer("moved", 5), timer("moved", 30), timer("cancelled", 5), timer("first", 20)))
+        assertThat(call(
+                        timer("past", -5),
+                        timer("moved", 5),
+                        timer("moved", 30),
+                        timer("cancelled", 5),
+                        timer("first", 20)))
                 .containsExactly("timer past");
         call(new CancelTimer("cancelled"), timer("lost", 60));
         run(40);
@@ -330,7 +344,8 @@ abstract class HostContract {
         run(5);
 
         assertThat(events()).containsExactly("Subscribed", "agent BACK", "Recovered", "t TASK_RUNNING");
-        assertThat(probe.statuses.getLast().uuid()).isEqualTo(probe.statuses.getFirst().uuid());
+        assertThat(probe.statuses.getLast().uuid())
+                .isEqualTo(probe.statuses.getFirst().uuid());
     }
 
     @Test
@@ -396,8 +411,10 @@ abstract class HostContract {
     }
 
     private static List<SchedulerCall> launching(List<Offer> offers, TaskInfo... tasks) {
-        var accept = new Accept(offers.stream().map(Offer::id).toList(), List.of(new Launch(List.of(tasks))), Filters.NONE);
-        return Stream.concat(Stream.of(tasks).map(task -> put("task/" + task.taskId().value(), "")), Stream.of(accept))
+        var accept =
+                new Accept(offers.stream().map(Offer::id).toList(), List.of(new Launch(List.of(tasks))), Filters.NONE);
+        return Stream.concat(
+                        Stream.of(tasks).map(task -> put("task/" + task.taskId().value(), "")), Stream.of(accept))
                 .toList();
     }
 
@@ -414,8 +431,10 @@ abstract class HostContract {
     }
 
     private UpdateFramework hostMatching(String regex) {
-        var constraint = new OfferConstraints.Constraint(new OfferConstraints.Hostname(), new OfferConstraints.TextMatches(regex));
-        return new UpdateFramework(probe.info().with(Map.of(Probe.ROLE, OfferTerms.NONE.with(OfferConstraints.all(constraint)))));
+        var constraint = new OfferConstraints.Constraint(
+                new OfferConstraints.Hostname(), new OfferConstraints.TextMatches(regex));
+        return new UpdateFramework(
+                probe.info().with(Map.of(Probe.ROLE, OfferTerms.NONE.with(OfferConstraints.all(constraint)))));
     }
 
     private static SchedulerCall put(String key, String value) {

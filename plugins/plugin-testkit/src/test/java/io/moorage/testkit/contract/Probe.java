@@ -81,12 +81,14 @@ final class Probe implements SchedulerFactory {
             case SchedulerEvent.Offers made -> {
                 offers.addAll(made.offers());
                 if (!holdsOffers) {
-                    calls.add(new Decline(made.offers().stream().map(Offer::id).toList(), new Filters(Duration.ofDays(1))));
+                    calls.add(new Decline(
+                            made.offers().stream().map(Offer::id).toList(), new Filters(Duration.ofDays(1))));
                 }
             }
             case SchedulerEvent.Update(var status) -> {
                 statuses.add(status);
-                var source = status.uuid().isPresent() ? "" : " " + status.reason().orElseThrow();
+                var source =
+                        status.uuid().isPresent() ? "" : " " + status.reason().orElseThrow();
                 events.add(status.taskId().value() + " " + status.state() + source);
                 if (acknowledges && status.uuid().isPresent()) {
                     calls.add(acknowledgement(status));

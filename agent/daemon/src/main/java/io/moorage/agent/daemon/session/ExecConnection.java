@@ -31,7 +31,9 @@ public final class ExecConnection {
         var connection = new ExecConnection(socket);
         Target.ofTask(image, open.task())
                 .ifPresentOrElse(
-                        target -> connection.bind(sessions.start(target, open.request(), connection::output), "The command did not start"),
+                        target -> connection.bind(
+                                sessions.start(target, open.request(), connection::output),
+                                "The command did not start"),
                         () -> connection.finish(NOT_RUNNING));
     }
 
@@ -40,7 +42,8 @@ public final class ExecConnection {
         var connection = new ExecConnection(socket);
         Target.ofTask(image, open.task())
                 .ifPresentOrElse(
-                        target -> connection.bind(sessions.connect(target, open, connection::output), "Cannot connect to the task"),
+                        target -> connection.bind(
+                                sessions.connect(target, open, connection::output), "Cannot connect to the task"),
                         () -> connection.finish(NOT_RUNNING));
     }
 

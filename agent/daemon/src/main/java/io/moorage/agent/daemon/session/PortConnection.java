@@ -1,15 +1,15 @@
 package io.moorage.agent.daemon.session;
 
-import io.moorage.api.TerminalSize;
-import java.net.Socket;
-import org.slf4j.LoggerFactory;
-import org.slf4j.Logger;
-import java.io.IOException;
 import io.moorage.api.ExitStatus;
+import io.moorage.api.TerminalSize;
 import io.moorage.api.containerizer.ExecProcess;
 import io.moorage.link.ExecFrame;
-import java.util.function.Consumer;
+import java.io.IOException;
+import java.net.Socket;
 import java.util.Arrays;
+import java.util.function.Consumer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** A TCP connection in the role of a session's command. It exits when the task closes its side. */
 record PortConnection(Socket socket) implements ExecProcess {

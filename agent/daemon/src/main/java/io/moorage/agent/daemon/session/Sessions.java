@@ -1,16 +1,16 @@
 package io.moorage.agent.daemon.session;
 
-import io.moorage.link.ToAgent;
-import java.net.Socket;
-import java.util.concurrent.Callable;
 import io.moorage.api.ContainerId;
 import io.moorage.api.ExitStatus;
 import io.moorage.api.containerizer.ContainerConfig;
 import io.moorage.api.containerizer.ExecProcess;
 import io.moorage.api.containerizer.ExecRequest;
+import io.moorage.link.ToAgent;
 import java.io.IOException;
+import java.net.Socket;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;

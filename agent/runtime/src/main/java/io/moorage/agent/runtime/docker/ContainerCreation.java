@@ -64,7 +64,8 @@ final class ContainerCreation {
                 .withMounts(ContainerMounts.of(container, info.volumes(), isolation));
         var command = container.task().command();
         mesos.ifPresentOrElse(image -> image.describe(command, create), () -> command(command, create));
-        if (command.uris().stream().anyMatch(uri -> uri.bundle().isPresent() && uri.outputFile().isEmpty())) {
+        if (command.uris().stream()
+                .anyMatch(uri -> uri.bundle().isPresent() && uri.outputFile().isEmpty())) {
             create.withWorkingDir(ContainerMounts.SANDBOX); // The parameter 'workdir' replaces it below.
         }
         container.task().terminal().ifPresent(size -> create.withTty(true).withStdinOpen(true));

@@ -1,15 +1,15 @@
 package io.moorage.agent.runtime.fetch;
 
-import java.util.Optional;
-import java.util.List;
-import java.nio.charset.StandardCharsets;
-import java.util.Set;
-import java.io.OutputStream;
-import java.io.InputStream;
-import java.io.IOException;
-import java.util.HashSet;
-import java.io.DataInputStream;
 import io.moorage.api.bundle.BundleEntry;
+import java.io.DataInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.nio.charset.StandardCharsets;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
 import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
 import org.apache.commons.compress.archivers.tar.TarArchiveOutputStream;
 import org.apache.commons.compress.archivers.tar.TarConstants;
@@ -26,6 +26,7 @@ final class BundleArchive {
     private final List<String> inputDirectories;
     /** Relative to the sandbox. */
     private final Set<String> links = new HashSet<>();
+
     private final byte[] buffer = new byte[64 * 1024];
 
     /** Takes the directories into which the task's inputs are extracted later, which no link may redirect either. */
@@ -76,9 +77,9 @@ final class BundleArchive {
                 yield file;
             }
             case LINK -> {
-                        in.readFully(buffer, 0, (int) entry.size());
-                        yield link(prefix, path, new String(buffer, 0, (int) entry.size(), StandardCharsets.UTF_8));
-                    }
+                in.readFully(buffer, 0, (int) entry.size());
+                yield link(prefix, path, new String(buffer, 0, (int) entry.size(), StandardCharsets.UTF_8));
+            }
         };
         header.setMode(entry.type() == BundleEntry.Type.FILE ? FILE_MODE : EXECUTABLE_MODE);
         header.setModTime(0);
@@ -86,7 +87,7 @@ final class BundleArchive {
     }
 
     private void checkPath(String path) {
-        if ( BundleEntry.isReserved(path)) {
+        if (BundleEntry.isReserved(path)) {
             throw new IllegalArgumentException("the name '%.200s' is reserved".formatted(path));
         }
         for (int end = path.length(); end > 0 && !links.isEmpty(); end = path.lastIndexOf('/', end - 1)) {
@@ -101,8 +102,10 @@ final class BundleArchive {
             throw new IllegalArgumentException("the link '%.200s' leads out of the bundle".formatted(path));
         }
         var inSandbox = prefix + path + "/";
-        if (inputDirectories.stream().anyMatch(input -> inSandbox.startsWith(input + "/") || (input + "/").startsWith(inSandbox))) {
-            throw new IllegalArgumentException("the link '%.200s' is in the place of the task's inputs".formatted(path));
+        if (inputDirectories.stream()
+                .anyMatch(input -> inSandbox.startsWith(input + "/") || (input + "/").startsWith(inSandbox))) {
+            throw new IllegalArgumentException(
+                    "the link '%.200s' is in the place of the task's inputs".formatted(path));
         }
         if (links.add(prefix + path) && links.size() > BundleEntry.LINKS_MAX) {
             throw new IllegalArgumentException("it has more than %d links".formatted(BundleEntry.LINKS_MAX));

@@ -1,13 +1,13 @@
 package io.moorage.agent.runtime.fetch;
 
-import io.moorage.api.TaskFiles;
-import java.io.EOFException;
 import io.moorage.agent.runtime.HostUser;
 import io.moorage.api.ContainerId;
 import io.moorage.api.FetchUri;
 import io.moorage.api.Role;
+import io.moorage.api.TaskFiles;
 import io.moorage.api.containerizer.ContainerConfig;
 import java.io.ByteArrayInputStream;
+import java.io.EOFException;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -46,7 +46,9 @@ public final class Fetcher {
 
     /** Extracts a container's bundles. They come first, so that no other file is replaced and no other link is followed. */
     void fetchBundles(ContainerConfig container, Optional<HostUser> user) throws IOException, InterruptedException {
-        var archive = new BundleArchive(TaskInputs.of(container).stream().map(TaskFiles.Input::directory).toList());
+        var archive = new BundleArchive(TaskInputs.of(container).stream()
+                .map(TaskFiles.Input::directory)
+                .toList());
         for (var uri : container.task().command().uris()) {
             try {
                 if (uri.bundle().isPresent()) {

@@ -1,24 +1,24 @@
 package io.moorage.agent.runtime.fetch;
 
-import java.io.EOFException;
-import io.moorage.api.Role;
-import java.nio.file.Path;
-import java.util.Optional;
-import java.util.Map;
-import java.util.List;
-import java.util.Iterator;
-import java.io.InterruptedIOException;
-import java.io.InputStream;
-import java.io.IOException;
 import io.moorage.agent.runtime.HostUser;
-import java.nio.file.Files;
 import io.moorage.api.FetchUri;
-import java.util.concurrent.CompletableFuture;
-import java.io.ByteArrayInputStream;
+import io.moorage.api.Role;
 import io.moorage.api.bundle.BundleManifest;
-import java.io.BufferedOutputStream;
 import java.io.BufferedInputStream;
+import java.io.BufferedOutputStream;
+import java.io.ByteArrayInputStream;
+import java.io.EOFException;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.InterruptedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 
 /** Extracts the bundles of a starting task into its sandbox. Their manifests and parts go through the fetcher cache. Blocks. */
 public final class TaskBundles {
@@ -53,7 +53,8 @@ public final class TaskBundles {
             manifest = BundleManifest.decode(in.readAllBytes());
         }
         try (var content = new Parts(role, manifest.parts().iterator());
-                var tar = new TarProcess(sandbox, user, List.of("/bin/sh", "-c", EXTRACT, "./" + directory.orElse("")))) {
+                var tar =
+                        new TarProcess(sandbox, user, List.of("/bin/sh", "-c", EXTRACT, "./" + directory.orElse("")))) {
             try (var out = new BufferedOutputStream(tar.process().getOutputStream(), BUFFER_BYTES)) {
                 archive.convert(new BufferedInputStream(content, BUFFER_BYTES), directory, out);
             } catch (IOException e) {

@@ -1,22 +1,22 @@
 package io.moorage.agent.runtime.forwarder;
 
-import java.nio.charset.StandardCharsets;
-import java.net.Socket;
-import java.nio.file.Path;
-import java.util.Optional;
-import java.net.NetworkInterface;
-import java.util.List;
-import java.util.LinkedHashSet;
-import java.io.InterruptedIOException;
-import java.net.InetSocketAddress;
-import java.net.InetAddress;
-import java.io.IOException;
 import io.moorage.agent.runtime.HostUsers;
-import java.util.concurrent.FutureTask;
-import java.nio.file.Files;
-import java.util.concurrent.ExecutionException;
 import io.moorage.api.containerizer.ContainerConfig;
+import java.io.IOException;
+import java.io.InterruptedIOException;
 import java.net.Inet4Address;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.NetworkInterface;
+import java.net.Socket;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
 
 /** Connects to a port of a task from inside the task's network, with a socket that belongs to the task's user. Blocks. */
 public record TaskSockets(HostUsers users, String hostIp) {
@@ -66,7 +66,8 @@ public record TaskSockets(HostUsers users, String hostIp) {
     }
 
     private static int id(List<String> status, String field) {
-        var line = status.stream().filter(one -> one.startsWith(field)).findFirst().orElseThrow();
+        var line =
+                status.stream().filter(one -> one.startsWith(field)).findFirst().orElseThrow();
         return Integer.parseUnsignedInt(line.substring(line.lastIndexOf('\t') + 1));
     }
 

@@ -30,7 +30,8 @@ final class HostsFile {
     /** The line of a service, as Docker writes it too. */
     private static final Pattern LINE = Pattern.compile("(?md)^[1#]" + REST + "\n");
 
-    private static final Pattern REMOVED = Pattern.compile("(?md)^#" + REST + Pattern.quote(ServiceHostName.SUFFIX) + "\n");
+    private static final Pattern REMOVED =
+            Pattern.compile("(?md)^#" + REST + Pattern.quote(ServiceHostName.SUFFIX) + "\n");
 
     private HostsFile() {}
 

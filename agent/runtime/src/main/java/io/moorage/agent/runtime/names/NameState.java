@@ -199,7 +199,9 @@ final class NameState {
 
     private void writeNames(Path file, NamedTask task) throws IOException {
         if (book.services().isPresent()) {
-            var names = withdrawn ? Map.<String, String>of() : task.aliases().addTo(views(task.role()).of(task.role()));
+            var names = withdrawn
+                    ? Map.<String, String>of()
+                    : task.aliases().addTo(views(task.role()).of(task.role()));
             if (!names.equals(written.get(file))) {
                 HostsFile.update(file, names, task.aliases().targets().keySet());
                 written.put(file, names);

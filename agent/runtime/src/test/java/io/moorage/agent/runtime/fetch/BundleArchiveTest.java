@@ -29,9 +29,12 @@ class BundleArchiveTest {
     @Test
     void shouldConvertFilesAndInnerLinks() throws IOException {
         var name = "é".repeat(100);
-        var tar = new TarArchiveInputStream(new ByteArrayInputStream(convert(bundle(name + ", d/up -> ../" + name))), "UTF-8");
+        var tar = new TarArchiveInputStream(
+                new ByteArrayInputStream(convert(bundle(name + ", d/up -> ../" + name))), "UTF-8");
 
-        assertThat(tar.getNextEntry()).extracting(TarArchiveEntry::getName, TarArchiveEntry::getMode).containsExactly(name, 0755);
+        assertThat(tar.getNextEntry())
+                .extracting(TarArchiveEntry::getName, TarArchiveEntry::getMode)
+                .containsExactly(name, 0755);
         assertThat(tar.readAllBytes()).asString(StandardCharsets.UTF_8).isEqualTo("content");
         assertThat(tar.getNextEntry().getLinkName()).isEqualTo("../" + name);
         assertThat(tar.getNextEntry()).isNull();
@@ -54,16 +57,20 @@ class BundleArchiveTest {
             inputs/build/l -> ..     | inputs
             """)
     void shouldRejectWhatCouldLeaveTheSandbox(String entries, String cause) {
-        assertThatThrownBy(() -> convert(bundle(entries))).isInstanceOf(IllegalArgumentException.class).hasMessageContaining(cause);
+        assertThatThrownBy(() -> convert(bundle(entries)))
+                .isInstanceOf(IllegalArgumentException.class)
+                .hasMessageContaining(cause);
     }
 
     @Test
     void shouldNotFollowTheLinksOfAnEarlierBundle() throws IOException {
-        archive.convert(new ByteArrayInputStream(bundle("d/up -> ..")), Optional.of("first"), OutputStream.nullOutputStream());
+        archive.convert(
+                new ByteArrayInputStream(bundle("d/up -> ..")), Optional.of("first"), OutputStream.nullOutputStream());
 
         assertThatThrownBy(() -> convert(bundle("first/d/up/out -> ../../.."))).hasMessageContaining("through a link");
         for (var destination : List.of("first/d/up", "first/d/up/x", "..", "/tmp", "stdout")) {
-            assertThatThrownBy(() -> archive.checkDestination(destination)).isInstanceOf(IllegalArgumentException.class);
+            assertThatThrownBy(() -> archive.checkDestination(destination))
+                    .isInstanceOf(IllegalArgumentException.class);
         }
     }
 
@@ -72,12 +79,15 @@ class BundleArchiveTest {
     void shouldRejectAnEntryThatIsTruncatedAnywhere(String entry) {
         var whole = bundle(entry);
         IntStream.range(1, whole.length)
-                .forEach(length -> assertThatThrownBy(() -> convert(Arrays.copyOf(whole, length))).isInstanceOf(EOFException.class));
+                .forEach(length -> assertThatThrownBy(() -> convert(Arrays.copyOf(whole, length)))
+                        .isInstanceOf(EOFException.class));
     }
 
     @Test
     void shouldLimitTheLinks() {
-        var links = IntStream.rangeClosed(0, BundleEntry.LINKS_MAX).mapToObj(number -> number + " -> x").collect(Collectors.joining(", "));
+        var links = IntStream.rangeClosed(0, BundleEntry.LINKS_MAX)
+                .mapToObj(number -> number + " -> x")
+                .collect(Collectors.joining(", "));
 
         assertThatThrownBy(() -> convert(bundle(links))).hasMessageContaining("more than 10000 links");
     }

@@ -8,8 +8,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.Set;
 import java.util.Random;
+import java.util.Set;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -48,7 +48,8 @@ class HostsFileTest {
             many.put("s" + n + ".moorage", "127.200.0.1");
         }
 
-        assertThat(HostsFile.updated(HostsFile.updated(OTHERS, many, Set.of()), Map.of(), Set.of())).isEqualTo(OTHERS + "\n");
+        assertThat(HostsFile.updated(HostsFile.updated(OTHERS, many, Set.of()), Map.of(), Set.of()))
+                .isEqualTo(OTHERS + "\n");
     }
 
     @Test

@@ -70,7 +70,10 @@ class NameStateTest {
     void shouldListAliasesOfVisibleServicesForOneTaskAlsoAfterARestart() throws IOException {
         var shared = hosts;
         var other = new ContainerId("other");
-        state.change(other, RED, task -> task.withAliases(new Aliases("db=/red/db,hidden=/blue/db,a b=/red/db,late=/red/new")));
+        state.change(
+                other,
+                RED,
+                task -> task.withAliases(new Aliases("db=/red/db,hidden=/blue/db,a b=/red/db,late=/red/new")));
         hosts = state.copyHostsFile(other, RED, directory.resolve("original"));
         assertThat(names()).containsExactly("localhost", "api.blue.moorage", "db", "db.red.moorage");
 

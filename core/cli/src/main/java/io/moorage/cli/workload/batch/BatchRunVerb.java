@@ -1,30 +1,30 @@
 package io.moorage.cli.workload.batch;
 
-import java.util.UUID;
-import io.moorage.api.TaskKey;
-import io.moorage.api.TaskFiles;
-import io.moorage.cli.client.Surroundings;
-import io.moorage.cli.tasks.PortForward;
-import java.nio.file.Path;
-import io.moorage.cli.workdir.OutputCopy;
-import java.util.Optional;
-import io.moorage.cli.client.MasterClient;
-import java.util.Map;
-import io.moorage.cli.workdir.LocalBundle;
-import java.util.List;
 import com.fasterxml.jackson.databind.JsonNode;
-import java.nio.file.InvalidPathException;
-import java.io.IOException;
-import io.moorage.cli.client.FailedException;
+import io.moorage.api.TaskFiles;
+import io.moorage.api.TaskKey;
 import io.moorage.cli.client.ExitCode;
-import io.moorage.cli.tasks.ExecSession;
-import java.time.Duration;
-import java.util.Comparator;
-import java.util.stream.Collectors;
+import io.moorage.cli.client.FailedException;
+import io.moorage.cli.client.MasterClient;
+import io.moorage.cli.client.Surroundings;
 import io.moorage.cli.command.AskingVerb;
-import java.util.ArrayList;
+import io.moorage.cli.tasks.ExecSession;
+import io.moorage.cli.tasks.PortForward;
 import io.moorage.cli.tasks.client.Sandbox;
+import io.moorage.cli.workdir.LocalBundle;
+import io.moorage.cli.workdir.OutputCopy;
 import java.io.File;
+import java.io.IOException;
+import java.nio.file.InvalidPathException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -63,10 +63,14 @@ public final class BatchRunVerb extends AskingVerb {
     @Option(names = "--overwrite", description = "let outputs replace local files")
     private boolean overwrite;
 
-    @Option(names = {"-i", "--interactive"}, description = "pass standard input to the command")
+    @Option(
+            names = {"-i", "--interactive"},
+            description = "pass standard input to the command")
     private boolean interactive;
 
-    @Option(names = {"-t", "--tty"}, description = "run the command on a terminal")
+    @Option(
+            names = {"-t", "--tty"},
+            description = "run the command on a terminal")
     private boolean tty;
 
     @Option(
@@ -77,7 +81,10 @@ public final class BatchRunVerb extends AskingVerb {
             description = "give the task a port in $PORT, and forward this local port to it (default: any free one)")
     private Optional<Integer> port = Optional.empty();
 
-    @Option(names = "--id", paramLabel = "ID", description = "name the job and keep it for a day; the same command then joins it")
+    @Option(
+            names = "--id",
+            paramLabel = "ID",
+            description = "name the job and keep it for a day; the same command then joins it")
     private Optional<String> id = Optional.empty();
 
     private final List<String> outputs = new ArrayList<>();
@@ -109,7 +116,8 @@ public final class BatchRunVerb extends AskingVerb {
             boolean keep = false;
             try (var lease = new Lease(jobs, job.id(), hasLease())) {
                 job.submittedNeverFits().ifPresent(why -> {
-                    throw FailedException.refused("The command cannot be placed on any agent.", why, "Request fewer resources.");
+                    throw FailedException.refused(
+                            "The command cannot be placed on any agent.", why, "Request fewer resources.");
                 });
                 keep = id.isPresent();
                 var follower = new BatchTaskFollower(this, jobs, job.id(), options.nodes());
@@ -156,16 +164,20 @@ public final class BatchRunVerb extends AskingVerb {
                 .filter(path -> !TaskFiles.isValidPath(path) || path.contains("*"))
                 .findFirst()
                 .map("The output '%s' must be a relative path without '..' or wildcards."::formatted)
-                .or(() -> Optional.of("-i and -t cannot be combined with --nodes, --id, --attempts, --revocable or --interruptible.")
+                .or(() -> Optional.of(
+                                "-i and -t cannot be combined with --nodes, --id, --attempts, --revocable or --interruptible.")
                         .filter(any -> hasSession() && (options.nodes() > 1 || id.isPresent() || options.restarts())));
         problem.ifPresent(why -> {
-            throw FailedException.usage("Invalid arguments for 'moor batch run'.", why, "Run 'moor batch run --help' for usage.");
+            throw FailedException.usage(
+                    "Invalid arguments for 'moor batch run'.", why, "Run 'moor batch run --help' for usage.");
         });
     }
 
     private BatchJob submit(BatchJobs jobs) {
         var json = options.job()
-                .put("id", id.orElseGet(() -> "run-" + UUID.randomUUID().toString().substring(0, 8)))
+                .put(
+                        "id",
+                        id.orElseGet(() -> "run-" + UUID.randomUUID().toString().substring(0, 8)))
                 .put("command", hasSession() ? InteractiveRun.HOLDER : shellLine())
                 .put("forgetAfterSeconds", (id.isPresent() ? NAMED_FORGET_AFTER : FORGET_AFTER).toSeconds());
         outputs.forEach(output -> json.withArrayProperty("outputs").add(output));
@@ -177,7 +189,8 @@ public final class BatchRunVerb extends AskingVerb {
             json.put("leaseSeconds", Lease.DURATION.toSeconds());
         }
         workdir.map(directory -> new LocalBundle(this, jobs.master(), directory, outputs))
-                .ifPresent(bundle -> json.put("workdir", bundle.upload(options.role().orElseGet(bundle::defaultRole))));
+                .ifPresent(bundle ->
+                        json.put("workdir", bundle.upload(options.role().orElseGet(bundle::defaultRole))));
         var answer = id.isPresent() ? jobs.createOnce(json) : jobs.create(json, false);
         var job = answer.orFail(
                         "Cannot submit the command.",
@@ -205,7 +218,8 @@ public final class BatchRunVerb extends AskingVerb {
             // Fails now, and not at the first connection, if the caller may not reach the port.
             int remote = PortForward.request(master, task, "PORT0").port();
             local.start(master, follower::firstTask, "PORT0", failure -> warn(failure.why()));
-            note("Forwarding %s to port %d of %s.".formatted(local.address(), remote, task.taskId().value()));
+            note("Forwarding %s to port %d of %s."
+                    .formatted(local.address(), remote, task.taskId().value()));
         }));
         if (hasSession() && running.isPresent()) {
             var words = outputs.isEmpty() ? command : InteractiveRun.inSandbox(command);
@@ -230,7 +244,8 @@ public final class BatchRunVerb extends AskingVerb {
                 note("Saved %s.".formatted(String.join(", ", copy.copy(archive))));
             }
         } catch (IOException | InvalidPathException e) {
-            throw FailedException.refused("Cannot save the outputs.", "The copy failed: %s.".formatted(e.getMessage()), remedy);
+            throw FailedException.refused(
+                    "Cannot save the outputs.", "The copy failed: %s.".formatted(e.getMessage()), remedy);
         } catch (FailedException e) {
             throw FailedException.refused("Cannot save the outputs.", e.why(), remedy);
         }

@@ -1,20 +1,20 @@
 package io.moorage.cli.workload.batch;
 
-import io.moorage.cli.command.Verb;
-import io.moorage.api.TaskKey;
-import io.moorage.api.TaskId;
-import io.moorage.cli.client.Outage;
-import java.util.Optional;
-import java.util.List;
 import com.fasterxml.jackson.databind.JsonNode;
-import io.moorage.cli.client.Json;
-import java.util.stream.IntStream;
 import io.moorage.api.FrameworkId;
+import io.moorage.api.TaskId;
+import io.moorage.api.TaskKey;
 import io.moorage.cli.client.FailedException;
-import java.time.Duration;
+import io.moorage.cli.client.Json;
+import io.moorage.cli.client.Outage;
+import io.moorage.cli.command.Verb;
 import io.moorage.cli.explain.causes.Causes;
-import java.util.ArrayList;
 import io.moorage.cli.tasks.client.Sandbox;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.IntStream;
 
 /**
  * Copies the output of a job's only task, or of a gang's members, until the job finishes. It polls by offset, so a failover repeats
@@ -49,11 +49,14 @@ final class BatchTaskFollower {
 
     /** Returns the latest attempt of the first task. Thread-safe. */
     TaskKey firstTask() {
-        return new TaskKey(new FrameworkId(frameworkId), new TaskId(first.path("taskId").asText()));
+        return new TaskKey(
+                new FrameworkId(frameworkId), new TaskId(first.path("taskId").asText()));
     }
 
     Optional<Sandbox> sandbox(JsonNode result) {
-        return Optional.of(result).filter(one -> one.has("taskId")).map(one -> Sandbox.of(jobs.master(), frameworkId, one));
+        return Optional.of(result)
+                .filter(one -> one.has("taskId"))
+                .map(one -> Sandbox.of(jobs.master(), frameworkId, one));
     }
 
     /** Waits until the first task runs, and returns it; empty if it has ended by then. */
@@ -86,7 +89,8 @@ final class BatchTaskFollower {
             var results = poll();
             var unread = copy(results);
             if (results.stream().allMatch(BatchTaskFollower::isFinal)
-                    && (unread.stream().noneMatch(result -> result.has("exitCode")) || ++finalReads == FINAL_READS_MAX)) {
+                    && (unread.stream().noneMatch(result -> result.has("exitCode"))
+                            || ++finalReads == FINAL_READS_MAX)) {
                 report(results, unread);
                 return results;
             }
@@ -124,7 +128,9 @@ final class BatchTaskFollower {
     }
 
     private void explain() {
-        Causes.of(jobs.master(), "batch", id).before(outage.bridge(() -> jobs.get(id)).why()).forEach(verb::warn);
+        Causes.of(jobs.master(), "batch", id)
+                .before(outage.bridge(() -> jobs.get(id)).why())
+                .forEach(verb::warn);
     }
 
     /** Returns the tasks whose sandbox does not exist yet, or whose agent is disconnected. */

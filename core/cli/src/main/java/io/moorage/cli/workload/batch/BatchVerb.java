@@ -85,7 +85,10 @@ public final class BatchVerb extends AskingVerb {
     @Option(names = "--stderr", description = "show stderr instead of stdout")
     private boolean stderr;
 
-    @Option(names = "--id", paramLabel = "ID", description = "the ID of a dispatched run; repeating it starts no second run")
+    @Option(
+            names = "--id",
+            paramLabel = "ID",
+            description = "the ID of a dispatched run; repeating it starts no second run")
     private Optional<String> runId = Optional.empty();
 
     @Option(names = "--detach", description = "dispatch and return without waiting")
@@ -136,7 +139,11 @@ public final class BatchVerb extends AskingVerb {
 
     private void dispatch(BatchJobs jobs) throws InterruptedException {
         var job = new BatchJob(jobs, new StoredDefinitions(master()).run(id(), arguments, runId));
-        say("%s %s: %s.".formatted(job.json().path("created").asBoolean(true) ? "Created" : "Already dispatched", job.id(), Words.count(job.count("tasks"), "task")));
+        say("%s %s: %s."
+                .formatted(
+                        job.json().path("created").asBoolean(true) ? "Created" : "Already dispatched",
+                        job.id(),
+                        Words.count(job.count("tasks"), "task")));
         answer(job.follow(this, detach, Duration.ofSeconds(timeoutSeconds)));
     }
 

@@ -1,12 +1,12 @@
 package io.moorage.cli.workload.batch;
 
-import io.moorage.cli.command.Verb;
-import java.util.stream.Stream;
-import io.moorage.cli.client.MasterClient;
-import java.util.Map;
-import java.util.List;
 import io.moorage.cli.client.FailedException;
+import io.moorage.cli.client.MasterClient;
+import io.moorage.cli.command.Verb;
 import io.moorage.cli.tasks.ExecSession;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
 
 /**
  * Runs the command of {@code moor batch run -it} as an exec session. The job's task only holds the resources, and exits with the
@@ -16,11 +16,14 @@ record InteractiveRun(Verb verb, MasterClient master, BatchTaskFollower follower
     private static final String PIPE = "\"$MESOS_SANDBOX/.moorage-exit\"";
 
     /** The task's command. If the session is over before the pipe exists, the code is in a plain file. */
-    static final String HOLDER = "[ -e %1$s ] || mkfifo %1$s; read code < %1$s; rm -f %1$s; exit \"${code:-125}\"".formatted(PIPE);
+    static final String HOLDER =
+            "[ -e %1$s ] || mkfifo %1$s; read code < %1$s; rm -f %1$s; exit \"${code:-125}\"".formatted(PIPE);
 
     /** Returns a command that starts where outputs are collected, also in an image. */
     static List<String> inSandbox(List<String> command) {
-        return Stream.concat(Stream.of("/bin/sh", "-c", "cd \"$MESOS_SANDBOX\" && exec \"$@\"", "moor"), command.stream()).toList();
+        return Stream.concat(
+                        Stream.of("/bin/sh", "-c", "cd \"$MESOS_SANDBOX\" && exec \"$@\"", "moor"), command.stream())
+                .toList();
     }
 
     /** Returns when the task is ending: after the command, or before it, as at its time limit. */

@@ -1,8 +1,8 @@
 package io.moorage.cli.workload.batch;
 
-import java.util.Optional;
 import io.moorage.cli.client.FailedException;
 import java.time.Duration;
+import java.util.Optional;
 
 /** Renews a job's lease until it is closed, so that the job is cancelled if this process or its host vanishes. */
 final class Lease implements AutoCloseable {

@@ -1,15 +1,15 @@
 package io.moorage.cli.workload.batch;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.moorage.cli.client.FailedException;
+import io.moorage.cli.client.Json;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
-import java.util.Optional;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import java.util.Map;
-import java.util.Locale;
-import java.util.List;
-import io.moorage.cli.client.Json;
-import io.moorage.cli.client.FailedException;
-import java.util.ArrayList;
 import picocli.CommandLine.Option;
 
 /** The flags of {@code moor batch run} that become fields of its job. */
@@ -74,7 +74,10 @@ final class RunOptions {
     @Option(names = "--attempts", paramLabel = "N", description = "run a failed command up to N times in all")
     private Optional<Integer> attempts = Optional.empty();
 
-    @Option(names = "--constraint", paramLabel = "FIELD:OPERATOR[:VALUE]", description = "restrict the agents, such as hostname:UNIQUE")
+    @Option(
+            names = "--constraint",
+            paramLabel = "FIELD:OPERATOR[:VALUE]",
+            description = "restrict the agents, such as hostname:UNIQUE")
     private List<String> constraints = new ArrayList<>();
 
     @Option(names = "--volume", paramLabel = "HOST:PATH[:ro]", description = "mount a directory of the agent")
@@ -120,7 +123,8 @@ final class RunOptions {
         nodes.ifPresent(count -> json.put("gang", true));
         attempts.ifPresent(count -> json.putObject("retry").put("attempts", count));
         for (var constraint : constraints) {
-            Stream.of(constraint.split(":", 3)).forEach(json.withArrayProperty("constraints").addArray()::add);
+            Stream.of(constraint.split(":", 3))
+                    .forEach(json.withArrayProperty("constraints").addArray()::add);
         }
         volumes.forEach(volume -> addVolume(json, volume));
         return json;

@@ -1,15 +1,15 @@
 package io.moorage.cli.workload.batch;
 
-import io.moorage.endpoints.TrimNotice;
-import io.moorage.cli.client.Surroundings;
-import java.nio.charset.StandardCharsets;
-import io.moorage.cli.tasks.client.RemoteFile;
-import java.io.PrintStream;
-import java.util.Optional;
-import java.util.List;
 import io.moorage.cli.client.FailedException;
-import java.io.ByteArrayOutputStream;
+import io.moorage.cli.client.Surroundings;
+import io.moorage.cli.tasks.client.RemoteFile;
 import io.moorage.cli.tasks.client.Sandbox;
+import io.moorage.endpoints.TrimNotice;
+import java.io.ByteArrayOutputStream;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Optional;
 
 /** Copies the new output of one task of a job, through all its attempts, to this process's streams. */
 final class TaskOutput {

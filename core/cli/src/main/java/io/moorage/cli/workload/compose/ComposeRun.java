@@ -52,9 +52,11 @@ public final class ComposeRun implements DefinitionFile.Translator {
         Stream.of("yml", "yaml")
                 .map(extension -> file.replaceFirst("\\.ya?ml$", ".override." + extension))
                 .filter(override -> !override.equals(file) && Files.exists(Path.of(override)))
-                .forEach(override -> warn("'%s' is not read. To apply it, run the output of 'docker compose config'.".formatted(override)));
+                .forEach(override -> warn("'%s' is not read. To apply it, run the output of 'docker compose config'."
+                        .formatted(override)));
         var local = new LocalFiles(directory, verb.surroundings().home());
-        project = Optional.of(new Project(documents.getFirst(), source, new Project.Inputs(file, local, environment, verb.now(), this::warn)));
+        project = Optional.of(new Project(
+                documents.getFirst(), source, new Project.Inputs(file, local, environment, verb.now(), this::warn)));
         return Optional.of(json());
     }
 
@@ -97,7 +99,10 @@ public final class ComposeRun implements DefinitionFile.Translator {
             Ports.mappings(service).stream()
                     .filter(port -> port.path("servicePort").asInt() > 0)
                     .forEach(port -> verb.say("Port %d of %s is port %d of 'moor proxy'."
-                            .formatted(port.path("containerPort").asInt(), service.id(), port.path("servicePort").asInt())));
+                            .formatted(
+                                    port.path("containerPort").asInt(),
+                                    service.id(),
+                                    port.path("servicePort").asInt())));
         }
     }
 
@@ -105,7 +110,8 @@ public final class ComposeRun implements DefinitionFile.Translator {
         var stages = new TreeMap<Integer, List<Definition>>();
         var services = project().services();
         for (int i = 0; i < services.size(); i++) {
-            stages.computeIfAbsent(project().stage(services.get(i)), stage -> new ArrayList<>()).add(definitions.get(i));
+            stages.computeIfAbsent(project().stage(services.get(i)), stage -> new ArrayList<>())
+                    .add(definitions.get(i));
         }
         return List.copyOf(stages.values());
     }
@@ -120,9 +126,15 @@ public final class ComposeRun implements DefinitionFile.Translator {
             if (accepted.ok() && dryRun(service.json(), service.job()).status() == HttpURLConnection.HTTP_FORBIDDEN) {
                 startInSandbox(mount);
             }
-            var role = stored(accepted).path("role").asText(service.json().path("role").asText(bundle.defaultRole()));
+            var role = stored(accepted)
+                    .path("role")
+                    .asText(service.json().path("role").asText(bundle.defaultRole()));
             var id = upload && accepted.ok() ? bundle.upload(role) : bundle.id(role);
-            service.json().withArrayProperty("fetch").addObject().put("uri", FetchUri.ofBundle(id).value()).put("destPath", mount.destPath());
+            service.json()
+                    .withArrayProperty("fetch")
+                    .addObject()
+                    .put("uri", FetchUri.ofBundle(id).value())
+                    .put("destPath", mount.destPath());
         }
     }
 
@@ -131,17 +143,25 @@ public final class ComposeRun implements DefinitionFile.Translator {
         var service = mount.service();
         var target = mount.target().replaceFirst("/*$", "");
         var workdir = service.all("/container/docker/parameters").stream()
-                .filter(parameter -> parameter.path("key").asText().equals("workdir") && (parameter.path("value").asText() + "/").startsWith(target + "/"))
+                .filter(parameter -> parameter.path("key").asText().equals("workdir")
+                        && (parameter.path("value").asText() + "/").startsWith(target + "/"))
                 .map(ObjectNode.class::cast)
                 .findFirst()
                 .orElseThrow(() -> FailedException.refused(
-                        "Cannot mount '%s' from '%s', line %d.".formatted(mount.directory(), file, mount.from().line()),
+                        "Cannot mount '%s' from '%s', line %d."
+                                .formatted(mount.directory(), file, mount.from().line()),
                         "The directory is too large for a definition or has binary files, and the launch policy forbids mounting an uploaded one ('host_paths').",
-                        "Set 'working_dir: %s' and use relative paths, mount fewer text files, or put the directory in the image.".formatted(target)));
+                        "Set 'working_dir: %s' and use relative paths, mount fewer text files, or put the directory in the image."
+                                .formatted(target)));
         var moved = "/mnt/mesos/sandbox/" + mount.destPath();
         workdir.put("value", moved + workdir.path("value").asText().substring(target.length()));
-        service.json().withArray("/container/volumes").removeIf(volume -> volume.path("hostPath").asText().equals(mount.destPath()));
-        mount.from().warn("is at %s instead of %s, because the launch policy forbids the mount; the container starts there, so use relative paths".formatted(moved, target));
+        service.json()
+                .withArray("/container/volumes")
+                .removeIf(volume -> volume.path("hostPath").asText().equals(mount.destPath()));
+        mount.from()
+                .warn(
+                        "is at %s instead of %s, because the launch policy forbids the mount; the container starts there, so use relative paths"
+                                .formatted(moved, target));
     }
 
     private void validate(List<Definition> definitions) {
@@ -149,26 +169,39 @@ public final class ComposeRun implements DefinitionFile.Translator {
             var answer = dryRun(definition.json(), definition.kind() == Definition.Kind.BATCH);
             var what = "Cannot run '%s' from '%s'.".formatted(definition.id(), file);
             if (answer.status() == HttpURLConnection.HTTP_FORBIDDEN) {
-                answer.orFail(what, definition.json().has("user") && answer.reason().contains("'users'")
-                        ? "Remove 'user' to run as the role's own user, or ask an operator to add it to 'users' in the launch policy."
-                        : "Remove the setting from the service, or ask an operator to allow it (docs/operate/tenancy.md).");
+                answer.orFail(
+                        what,
+                        definition.json().has("user") && answer.reason().contains("'users'")
+                                ? "Remove 'user' to run as the role's own user, or ask an operator to add it to 'users' in the launch policy."
+                                : "Remove the setting from the service, or ask an operator to allow it (docs/operate/tenancy.md).");
             }
             Rejections.check(answer, definition, what, "Fix the file and retry. --dry-run prints the definitions.");
-            if (!definition.json().has("user") && RoleUser.id(stored(answer).path("user").asText()).isPresent()) {
-                warn("The launch policy runs the containers as the role's user, not as their images' users. If an image must start as root, "
-                        + "use an unprivileged variant, or set 'user: root' and ask an operator to add root to 'users' in the policy.");
+            if (!definition.json().has("user")
+                    && RoleUser.id(stored(answer).path("user").asText()).isPresent()) {
+                warn(
+                        "The launch policy runs the containers as the role's user, not as their images' users. If an image must start as root, "
+                                + "use an unprivileged variant, or set 'user: root' and ask an operator to add root to 'users' in the policy.");
             }
         }
         var ids = definitions.stream().map(Definition::id).toList();
-        verb.master().get("/v2/apps?id=" + MasterClient.query(project().group() + "/")).json().path("apps").valueStream()
+        verb.master()
+                .get("/v2/apps?id=" + MasterClient.query(project().group() + "/"))
+                .json()
+                .path("apps")
+                .valueStream()
                 .map(app -> app.path("id").asText())
                 .filter(id -> id.startsWith(project().group() + "/") && !ids.contains(id))
-                .forEach(id -> warn("'%s' is not among the file's services and keeps running. Remove it with 'moor rm %s'.".formatted(id, id)));
+                .forEach(id ->
+                        warn("'%s' is not among the file's services and keeps running. Remove it with 'moor rm %s'."
+                                .formatted(id, id)));
     }
 
     /** It is forced, because the submission reports a conflict with a deployment. */
     private Answer dryRun(JsonNode definition, boolean job) {
-        return verb.master().post(job ? "/moorage/v1/batch?dryRun=true" : "/v2/dry-run?partialUpdate=false&force=true", Optional.of(definition));
+        return verb.master()
+                .post(
+                        job ? "/moorage/v1/batch?dryRun=true" : "/v2/dry-run?partialUpdate=false&force=true",
+                        Optional.of(definition));
     }
 
     /** Returns the definition as the master would store it, with its role and user. */
@@ -177,7 +210,9 @@ public final class ComposeRun implements DefinitionFile.Translator {
     }
 
     private JsonNode json() {
-        return Json.object().arrayNode().addAll(project().services().stream().map(Service::json).toList());
+        return Json.object()
+                .arrayNode()
+                .addAll(project().services().stream().map(Service::json).toList());
     }
 
     private Project project() {

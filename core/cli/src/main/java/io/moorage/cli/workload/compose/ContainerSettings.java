@@ -15,10 +15,33 @@ final class ContainerSettings {
 
     /** Keys whose values become Docker parameters, with the parameter's name if that is not the key with dashes. */
     private static final List<String> PARAMETERS = List.of(
-            "cap_add", "cap_drop", "cgroup_parent", "cpu_period", "cpu_quota", "cpuset=cpuset-cpus", "dns", "dns_opt", "dns_search",
-            "domainname", "group_add", "hostname", "ipc", "mac_address", "mem_swappiness=memory-swappiness",
-            "memswap_limit=memory-swap", "oom_score_adj", "pid", "pids_limit", "runtime", "security_opt", "shm_size", "stop_signal",
-            "tmpfs", "userns_mode=userns", "uts", "working_dir=workdir");
+            "cap_add",
+            "cap_drop",
+            "cgroup_parent",
+            "cpu_period",
+            "cpu_quota",
+            "cpuset=cpuset-cpus",
+            "dns",
+            "dns_opt",
+            "dns_search",
+            "domainname",
+            "group_add",
+            "hostname",
+            "ipc",
+            "mac_address",
+            "mem_swappiness=memory-swappiness",
+            "memswap_limit=memory-swap",
+            "oom_score_adj",
+            "pid",
+            "pids_limit",
+            "runtime",
+            "security_opt",
+            "shm_size",
+            "stop_signal",
+            "tmpfs",
+            "userns_mode=userns",
+            "uts",
+            "working_dir=workdir");
 
     private ContainerSettings() {}
 
@@ -27,14 +50,21 @@ final class ContainerSettings {
         command(service);
         resources(service);
         parameters(service);
-        service.get("user").optional().filter(user -> !user.isEmpty()).ifPresent(user -> service.json().put("user", user));
+        service.get("user")
+                .optional()
+                .filter(user -> !user.isEmpty())
+                .ifPresent(user -> service.json().put("user", user));
         service.trace("user", service.get("user"));
         if (service.job()) {
             Stream.of("healthcheck", "labels", "tty", "stop_grace_period", "scale", "restart")
                     .map(service::get)
-                    .filter(setting -> setting.present() && !setting.json().asText().equals("no"))
+                    .filter(setting ->
+                            setting.present() && !setting.json().asText().equals("no"))
                     .forEach(ContainerSettings::ignoreInJob);
-            Stream.of("replicas", "mode").map(service.get("deploy")::get).filter(Setting::present).forEach(ContainerSettings::ignoreInJob);
+            Stream.of("replicas", "mode")
+                    .map(service.get("deploy")::get)
+                    .filter(Setting::present)
+                    .forEach(ContainerSettings::ignoreInJob);
         } else {
             lifecycle(service);
             healthCheck(service, service.get("healthcheck"));
@@ -52,10 +82,12 @@ final class ContainerSettings {
         var image = service.get("image").optional().filter(name -> !name.isBlank());
         if (image.isEmpty()) {
             throw build.present()
-                    ? build.invalid("needs an 'image', because Moorage builds nothing; add 'image: REGISTRY/NAME:TAG' and run 'docker compose build --push'")
+                    ? build.invalid(
+                            "needs an 'image', because Moorage builds nothing; add 'image: REGISTRY/NAME:TAG' and run 'docker compose build --push'")
                     : service.setting().invalid("needs an 'image'");
         } else if (build.present()) {
-            build.warn("is ignored, and agents pull '%s'; publish it with 'docker compose build --push'".formatted(image.get()));
+            build.warn("is ignored, and agents pull '%s'; publish it with 'docker compose build --push'"
+                    .formatted(image.get()));
         }
         service.json().putObject("container").put("type", "DOCKER");
         service.docker().put("image", image.get());
@@ -63,7 +95,8 @@ final class ContainerSettings {
         switch (pull.optional().orElse("missing")) {
             case "always" -> service.docker().put("forcePullImage", true);
             case "missing", "if_not_present" -> {}
-            default -> pull.warn("is ignored; an agent pulls the image if it lacks it, or at every start with 'always'");
+            default ->
+                pull.warn("is ignored; an agent pulls the image if it lacks it, or at every start with 'always'");
         }
     }
 
@@ -77,7 +110,8 @@ final class ContainerSettings {
             throw service.setting().invalid("needs a 'command', because it runs without the image's entrypoint");
         } else if (service.job()) {
             if (!entrypoint.present()) {
-                command.warn("runs once, as a batch job, without the image's entrypoint; repeat that in 'entrypoint' if the command needs it");
+                command.warn(
+                        "runs once, as a batch job, without the image's entrypoint; repeat that in 'entrypoint' if the command needs it");
             }
             service.json().put("command", "exec " + ShellWords.join(words));
             return;
@@ -94,10 +128,17 @@ final class ContainerSettings {
     private static void resources(Service service) {
         var limits = service.get("deploy").get("resources").get("limits");
         var reserved = service.get("deploy").get("resources").get("reservations");
-        var cpusMax = either(limits.get("cpus").number(), service.get("cpus").number()).filter(cpus -> cpus > 0);
-        var memMax = either(limits.get("memory").mebibytes(), service.get("mem_limit").mebibytes()).filter(mem -> mem > 0);
-        var mem = either(reserved.get("memory").mebibytes(), service.get("mem_reservation").mebibytes());
-        var json = service.json().put("cpus", either(reserved.get("cpus").number(), cpusMax).orElse(CPUS));
+        var cpusMax = either(limits.get("cpus").number(), service.get("cpus").number())
+                .filter(cpus -> cpus > 0);
+        var memMax = either(
+                        limits.get("memory").mebibytes(),
+                        service.get("mem_limit").mebibytes())
+                .filter(mem -> mem > 0);
+        var mem = either(
+                reserved.get("memory").mebibytes(),
+                service.get("mem_reservation").mebibytes());
+        var json = service.json()
+                .put("cpus", either(reserved.get("cpus").number(), cpusMax).orElse(CPUS));
         if (service.job()) {
             json.put("mem", memMax.orElse(Math.max(JOB_MEM_MIB, mem.orElse(0L))));
         } else {
@@ -124,7 +165,11 @@ final class ContainerSettings {
         if (all) {
             device.warn("gets one GPU; set 'count' for more");
         }
-        service.json().put("gpus", service.json().path("gpus").asInt() + (all ? 1 : count.count().orElse(1)));
+        service.json()
+                .put(
+                        "gpus",
+                        service.json().path("gpus").asInt()
+                                + (all ? 1 : count.count().orElse(1)));
     }
 
     private static <T> Optional<T> either(Optional<T> preferred, Optional<T> other) {
@@ -136,7 +181,8 @@ final class ContainerSettings {
             var names = List.of(entry.split("=", -1));
             var setting = service.get(names.getFirst());
             if (entry.matches("ipc|pid") && setting.optional().orElse("").matches("(service|container):.*")) {
-                throw setting.invalid("cannot refer to another service, which can run on another agent; use a pod (docs/workloads/pods.md)");
+                throw setting.invalid(
+                        "cannot refer to another service, which can run on another agent; use a pod (docs/workloads/pods.md)");
             }
             setting.texts().forEach(value -> service.parameter(names.getLast().replace('_', '-'), value));
         }
@@ -146,17 +192,35 @@ final class ContainerSettings {
         if (service.get("privileged").flag(false)) {
             service.docker().put("privileged", true);
         }
-        service.get("sysctls").pairs().forEach((name, value) -> service.parameter("sysctl", name + "=" + value.orElse("")));
-        service.get("ulimits").entries().forEach((name, limit) ->
-                service.parameter("ulimit", "%s=%s:%s".formatted(name, limit.orKey("soft").text(), limit.orKey("hard").text())));
+        service.get("sysctls")
+                .pairs()
+                .forEach((name, value) -> service.parameter("sysctl", name + "=" + value.orElse("")));
+        service.get("ulimits")
+                .entries()
+                .forEach((name, limit) -> service.parameter(
+                        "ulimit",
+                        "%s=%s:%s"
+                                .formatted(
+                                        name,
+                                        limit.orKey("soft").text(),
+                                        limit.orKey("hard").text())));
         for (var device : service.get("devices").list()) {
             var source = device.orKey("source").text();
-            service.parameter("device", !device.json().isObject() ? source : String.join(
-                    ":", source, device.get("target").optional().orElse(source), device.get("permissions").optional().orElse("rwm")));
+            service.parameter(
+                    "device",
+                    !device.json().isObject()
+                            ? source
+                            : String.join(
+                                    ":",
+                                    source,
+                                    device.get("target").optional().orElse(source),
+                                    device.get("permissions").optional().orElse("rwm")));
         }
         var hosts = service.get("extra_hosts");
         if (hosts.json().isObject()) {
-            hosts.entries().forEach((name, addresses) -> addresses.texts().forEach(address -> addHost(service, name + ":" + address)));
+            hosts.entries()
+                    .forEach((name, addresses) ->
+                            addresses.texts().forEach(address -> addHost(service, name + ":" + address)));
         } else {
             hosts.texts().forEach(entry -> addHost(service, entry));
         }
@@ -169,30 +233,43 @@ final class ContainerSettings {
     private static void lifecycle(Service service) {
         var json = service.json();
         var deploy = service.get("deploy");
-        var replicas = either(deploy.get("replicas").count(), service.get("scale").count());
-        if (deploy.get("mode").matching("global|replicated", "'replicated' or 'global' (for a job, use 'moor batch run')").equals(Optional.of("global"))) {
+        var replicas =
+                either(deploy.get("replicas").count(), service.get("scale").count());
+        if (deploy.get("mode")
+                .matching("global|replicated", "'replicated' or 'global' (for a job, use 'moor batch run')")
+                .equals(Optional.of("global"))) {
             json.put("everyAgent", true);
             replicas.ifPresent(count -> json.put("instances", count));
         } else {
             json.put("instances", replicas.orElse(1));
         }
         if (!service.get("restart").optional().orElse("always").matches("always|unless-stopped")) {
-            service.get("restart").warn("is ignored, because a service always restarts; run one-time work with 'moor batch run'");
+            service.get("restart")
+                    .warn("is ignored, because a service always restarts; run one-time work with 'moor batch run'");
         }
-        service.get("stop_grace_period").seconds().ifPresent(seconds -> json.put("taskKillGracePeriodSeconds", seconds));
+        service.get("stop_grace_period")
+                .seconds()
+                .ifPresent(seconds -> json.put("taskKillGracePeriodSeconds", seconds));
         if (service.get("tty").flag(false)) {
             service.get("tty").warn("is ignored; use 'moor exec -it'");
         }
-        Stream.of(deploy.get("labels"), service.get("labels")).forEach(labels ->
-                labels.pairs().forEach((key, value) -> json.withObjectProperty("labels").put(key, value.orElse(""))));
+        Stream.of(deploy.get("labels"), service.get("labels"))
+                .forEach(labels -> labels.pairs()
+                        .forEach((key, value) ->
+                                json.withObjectProperty("labels").put(key, value.orElse(""))));
     }
 
     private static void healthCheck(Service service, Setting check) {
         var test = check.get("test");
-        var words = test.json().isArray() ? test.texts() : test.optional().map(line -> List.of("CMD-SHELL", line)).orElse(List.of());
-        if (check.get("disable").flag(false) || words.isEmpty() || words.getFirst().equals("NONE")) {
+        var words = test.json().isArray()
+                ? test.texts()
+                : test.optional().map(line -> List.of("CMD-SHELL", line)).orElse(List.of());
+        if (check.get("disable").flag(false)
+                || words.isEmpty()
+                || words.getFirst().equals("NONE")) {
             if (check.present() && !check.get("disable").flag(false) && words.isEmpty()) {
-                check.warn("is ignored, because it has no 'test' and the image's HEALTHCHECK is not used; add the test");
+                check.warn(
+                        "is ignored, because it has no 'test' and the image's HEALTHCHECK is not used; add the test");
             }
             check.skip();
             return;
@@ -200,15 +277,26 @@ final class ContainerSettings {
             throw test.invalid("must be NONE, or CMD or CMD-SHELL followed by a command");
         }
         var rest = words.subList(1, words.size());
-        long interval = check.get("interval").seconds().filter(seconds -> seconds > 0).orElse(30L);
+        long interval =
+                check.get("interval").seconds().filter(seconds -> seconds > 0).orElse(30L);
         int retries = check.get("retries").count().filter(count -> count > 0).orElse(3);
         var json = service.json().putArray("healthChecks").addObject().put("protocol", "COMMAND");
-        json.putObject("command").put("value", words.getFirst().equals("CMD") ? ShellWords.join(rest) : String.join(" ", rest));
-        json.put("delaySeconds", Math.min(interval, check.get("start_interval").seconds().orElse(5L)))
+        json.putObject("command")
+                .put("value", words.getFirst().equals("CMD") ? ShellWords.join(rest) : String.join(" ", rest));
+        json.put(
+                        "delaySeconds",
+                        Math.min(interval, check.get("start_interval").seconds().orElse(5L)))
                 .put("intervalSeconds", interval)
-                .put("timeoutSeconds", check.get("timeout").seconds().filter(seconds -> seconds > 0).orElse(30L))
+                .put(
+                        "timeoutSeconds",
+                        check.get("timeout")
+                                .seconds()
+                                .filter(seconds -> seconds > 0)
+                                .orElse(30L))
                 // Compose never kills a container that is slow to start, so files rarely allow enough time for that.
-                .put("gracePeriodSeconds", Math.max(300, check.get("start_period").seconds().orElse(0L)))
+                .put(
+                        "gracePeriodSeconds",
+                        Math.max(300, check.get("start_period").seconds().orElse(0L)))
                 .put("maxConsecutiveFailures", retries);
         service.trace("healthChecks", check);
     }

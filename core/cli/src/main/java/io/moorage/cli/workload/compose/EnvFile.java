@@ -10,7 +10,8 @@ import java.util.regex.Pattern;
 /** Reads {@code .env} and the files of {@code env_file}. Errors quote no value, because values are often passwords. */
 final class EnvFile {
     private static final Pattern SKIPPED = Pattern.compile("(?:\\s++|#[^\\n]*+)*+");
-    private static final Pattern NAME = Pattern.compile("(?:export[ \\t]+)?([\\w.\\[\\]-]+)[ \\t]*(?:([=:])|(?=\\n|\\z))");
+    private static final Pattern NAME =
+            Pattern.compile("(?:export[ \\t]+)?([\\w.\\[\\]-]+)[ \\t]*(?:([=:])|(?=\\n|\\z))");
     private static final Pattern VALUE = Pattern.compile(
             "(?s)[ \\t]*+(?:\"((?:[^\"\\\\]++|\\\\.)*+)\"|'((?:[^'\\\\]++|\\\\.)*+)'|(?![\"'])([^\\n]*))");
     private static final Pattern RAW_VALUE = Pattern.compile("[^\\n]*");
@@ -23,7 +24,9 @@ final class EnvFile {
         var values = new LinkedHashMap<String, String>();
         var interpolation = new Interpolation(
                 name -> outer.variables().apply(name).or(() -> Optional.ofNullable(values.get(name))), outer.unset());
-        for (int at = match(SKIPPED, text, 0).end(); at < text.length(); at = match(SKIPPED, text, at).end()) {
+        for (int at = match(SKIPPED, text, 0).end();
+                at < text.length();
+                at = match(SKIPPED, text, at).end()) {
             var name = match(NAME, text, at);
             if (name.group(2) == null) {
                 outer.variables().apply(name.group(1)).ifPresent(value -> values.put(name.group(1), value));
@@ -48,18 +51,22 @@ final class EnvFile {
         return interpolation.apply(
                 value.group(1) == null
                         ? value.group(3).split(" #", 2)[0].strip()
-                        : ESCAPE.matcher(value.group(1)).replaceAll(escape -> Matcher.quoteReplacement(unescape(escape.group(1)))));
+                        : ESCAPE.matcher(value.group(1))
+                                .replaceAll(escape -> Matcher.quoteReplacement(unescape(escape.group(1)))));
     }
 
     private static String unescape(String letter) {
         int index = "abfnrtv\\\"".indexOf(letter);
-        return index >= 0 ? "\007\b\f\n\r\t\013\\\"".substring(index, index + 1) : letter.equals("$") ? "$$" : "\\" + letter;
+        return index >= 0
+                ? "\007\b\f\n\r\t\013\\\"".substring(index, index + 1)
+                : letter.equals("$") ? "$$" : "\\" + letter;
     }
 
     private static Matcher match(Pattern pattern, String text, int at) {
         var matcher = pattern.matcher(text).region(at, text.length());
         if (!matcher.lookingAt()) {
-            throw new InvalidTextException(line(text, at), "expected NAME=VALUE, with no space in the name and all quotes closed");
+            throw new InvalidTextException(
+                    line(text, at), "expected NAME=VALUE, with no space in the name and all quotes closed");
         }
         return matcher;
     }

@@ -52,7 +52,8 @@ record Interpolation(Function<String, Optional<String>> variables, Consumer<Stri
         var parts = BRACED.matcher(inside);
         if (!parts.matches() || depth > DEPTH_MAX) {
             throw new IllegalArgumentException(
-                    "has the invalid reference '${%s}'; write ${NAME}, ${NAME:-DEFAULT}, or '$$' for a dollar sign".formatted(inside));
+                    "has the invalid reference '${%s}'; write ${NAME}, ${NAME:-DEFAULT}, or '$$' for a dollar sign"
+                            .formatted(inside));
         }
         var name = parts.group(1);
         if (parts.group(3) == null) {
@@ -64,8 +65,9 @@ record Interpolation(Function<String, Optional<String>> variables, Consumer<Stri
             case "-" -> value.orElseGet(() -> apply(rest, depth + 1));
             case "+" -> value.isPresent() ? apply(rest, depth + 1) : "";
             default ->
-                value.orElseThrow(() -> new IllegalArgumentException("needs the variable '%s'%s; set it in the environment or in .env"
-                        .formatted(name, rest.isEmpty() ? "" : " (" + apply(rest, depth + 1) + ")")));
+                value.orElseThrow(() ->
+                        new IllegalArgumentException("needs the variable '%s'%s; set it in the environment or in .env"
+                                .formatted(name, rest.isEmpty() ? "" : " (" + apply(rest, depth + 1) + ")")));
         };
     }
 

@@ -19,7 +19,8 @@ import java.util.TreeMap;
 record LocalFiles(Path directory, Path home) {
     Path resolve(Setting from, String path) {
         try {
-            return (path.matches("~(/.*)?") ? home.resolve("." + path.substring(1)) : directory.resolve(path)).normalize();
+            return (path.matches("~(/.*)?") ? home.resolve("." + path.substring(1)) : directory.resolve(path))
+                    .normalize();
         } catch (InvalidPathException e) {
             throw from.invalid("is not a valid path");
         }
@@ -29,7 +30,8 @@ record LocalFiles(Path directory, Path home) {
         try {
             return EnvFile.parse(UserText.read(file), raw, interpolation);
         } catch (InvalidTextException e) {
-            throw from.invalid("reads '%s', which is invalid. %s".formatted(file, String.valueOf(e.getMessage()).replaceFirst("\\.$", "")));
+            throw from.invalid("reads '%s', which is invalid. %s"
+                    .formatted(file, String.valueOf(e.getMessage()).replaceFirst("\\.$", "")));
         } catch (IOException e) {
             throw unreadable(from, file);
         }
@@ -52,10 +54,15 @@ record LocalFiles(Path directory, Path home) {
     static Optional<Map<String, String>> texts(Setting from, Path directory) {
         try (var walk = Files.walk(directory.toRealPath())) {
             var root = directory.toRealPath();
-            var files = walk.filter(path -> !Files.isDirectory(path, LinkOption.NOFOLLOW_LINKS)).limit(ConfigFile.FILES_MAX + 1L).toList();
+            var files = walk.filter(path -> !Files.isDirectory(path, LinkOption.NOFOLLOW_LINKS))
+                    .limit(ConfigFile.FILES_MAX + 1L)
+                    .toList();
             var texts = new TreeMap<String, String>();
-            files.stream().filter(file -> !Files.isSymbolicLink(file)).forEach(file -> text(from, file)
-                    .ifPresent(text -> texts.put(root.relativize(file).toString().replace(File.separatorChar, '/'), text)));
+            files.stream()
+                    .filter(file -> !Files.isSymbolicLink(file))
+                    .forEach(file -> text(from, file)
+                            .ifPresent(text -> texts.put(
+                                    root.relativize(file).toString().replace(File.separatorChar, '/'), text)));
             return texts.size() == files.size() ? Optional.of(texts) : Optional.empty();
         } catch (IOException | UncheckedIOException e) {
             throw unreadable(from, directory);
@@ -63,6 +70,9 @@ record LocalFiles(Path directory, Path home) {
     }
 
     private static InvalidTextException unreadable(Setting from, Path file) {
-        return from.invalid((Files.exists(file) ? "cannot read '%s'; check its type and permissions" : "needs '%s', which does not exist; create it or correct the path").formatted(file));
+        return from.invalid((Files.exists(file)
+                        ? "cannot read '%s'; check its type and permissions"
+                        : "needs '%s', which does not exist; create it or correct the path")
+                .formatted(file));
     }
 }

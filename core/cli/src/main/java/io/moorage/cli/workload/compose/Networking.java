@@ -16,9 +16,14 @@ final class Networking {
 
     static void translate(Setting networks, List<Service> services) {
         networks.entries().values().forEach(network -> network.get("name").skip());
-        if (services.stream().map(service -> service.get("networks").entries().keySet())
-                .map(joined -> joined.isEmpty() ? Set.of("default") : joined).distinct().count() > 1) {
-            networks.warn("do not separate services, because all tasks of a role can reach each other; use roles for that");
+        if (services.stream()
+                        .map(service -> service.get("networks").entries().keySet())
+                        .map(joined -> joined.isEmpty() ? Set.of("default") : joined)
+                        .distinct()
+                        .count()
+                > 1) {
+            networks.warn(
+                    "do not separate services, because all tasks of a role can reach each other; use roles for that");
         }
         var names = new LinkedHashMap<String, Set<String>>();
         services.forEach(service -> names.put(service.name(), names(service, services)));
@@ -32,7 +37,9 @@ final class Networking {
                 own.forEach(name -> addAlias(aliases, name, service));
                 replaceMarathonVariables(service);
             } else if (services.size() > 1) {
-                service.setting().warn("has no known port, so other services cannot reach it; if it listens, list its ports in 'expose'");
+                service.setting()
+                        .warn(
+                                "has no known port, so other services cannot reach it; if it listens, list its ports in 'expose'");
             }
         }
         services.forEach(service -> giveNames(service, new TreeMap<>(aliases)));
@@ -40,29 +47,47 @@ final class Networking {
 
     private static Set<String> names(Service service, List<Service> all) {
         var names = new TreeSet<>(Set.of(service.name()));
-        Stream.of("container_name", "hostname").forEach(key -> service.get(key).optional().ifPresent(names::add));
-        service.get("networks").entries().values().forEach(network -> names.addAll(network.get("aliases").texts()));
-        all.stream().flatMap(other -> other.get("links").texts().stream())
+        Stream.of("container_name", "hostname")
+                .forEach(key -> service.get(key).optional().ifPresent(names::add));
+        service.get("networks")
+                .entries()
+                .values()
+                .forEach(network -> names.addAll(network.get("aliases").texts()));
+        all.stream()
+                .flatMap(other -> other.get("links").texts().stream())
                 .filter(link -> link.startsWith(service.name() + ":"))
                 .forEach(link -> names.add(link.split(":", 2)[1]));
-        names.stream().filter(name -> !name.matches("\\w[\\w.-]{0,252}")).findFirst().ifPresent(name -> {
-            throw service.setting().invalid("has the name or alias '%s', which is not a host name; use letters, digits, '.', '_' and '-'".formatted(name));
-        });
+        names.stream()
+                .filter(name -> !name.matches("\\w[\\w.-]{0,252}"))
+                .findFirst()
+                .ifPresent(name -> {
+                    throw service.setting()
+                            .invalid(
+                                    "has the name or alias '%s', which is not a host name; use letters, digits, '.', '_' and '-'"
+                                            .formatted(name));
+                });
         return names;
     }
 
     /** Sets the network, and returns whether the service can have mapped ports. */
     private static boolean joinsBridge(Service service) {
         var mode = service.get("network_mode");
-        boolean host = mode.matching("host|bridge|default", "'bridge' or 'host' (containers share a network only in a pod)").orElse("").equals("host");
+        boolean host = mode.matching(
+                        "host|bridge|default", "'bridge' or 'host' (containers share a network only in a pod)")
+                .orElse("")
+                .equals("host");
         service.json().putArray("networks").addObject().put("mode", host ? "host" : "container/bridge");
-        var ports = Stream.of("ports", "expose").map(service::get).filter(Setting::present).toList();
+        var ports = Stream.of("ports", "expose")
+                .map(service::get)
+                .filter(Setting::present)
+                .toList();
         if (service.job()) {
             ports.forEach(ContainerSettings::ignoreInJob);
         } else if (host) {
             ports.forEach(Setting::skip);
             service.json().putArray("portDefinitions");
-            mode.warn("gives the service no name and reserves no port, and 'ports' and 'expose' are ignored; remove it to get them");
+            mode.warn(
+                    "gives the service no name and reserves no port, and 'ports' and 'expose' are ignored; remove it to get them");
         }
         return !host && !service.job();
     }
@@ -70,7 +95,9 @@ final class Networking {
     private static void addAlias(Map<String, String> aliases, String name, Service service) {
         var other = aliases.putIfAbsent(name, service.id());
         if (other != null) {
-            service.setting().warn("does not get the name '%s', which leads to '%s'; give each service its own".formatted(name, other));
+            service.setting()
+                    .warn("does not get the name '%s', which leads to '%s'; give each service its own"
+                            .formatted(name, other));
         }
     }
 
@@ -78,7 +105,10 @@ final class Networking {
     private static void replaceMarathonVariables(Service service) {
         var env = service.json().withObjectProperty("env");
         env.putIfAbsent("HOST", env.textNode("0.0.0.0"));
-        env.putIfAbsent("PORT", env.textNode(Ports.mappings(service).getFirst().path("containerPort").asText()));
+        env.putIfAbsent(
+                "PORT",
+                env.textNode(
+                        Ports.mappings(service).getFirst().path("containerPort").asText()));
     }
 
     /** A name leads only to healthy instances. A single container therefore gets its own as its host name, which works at once. */
@@ -90,9 +120,13 @@ final class Networking {
         }
         hostname.ifPresent(aliases::remove);
         if (!aliases.isEmpty()) {
-            service.json().withObjectProperty("env").put(
-                    ServiceHostName.ALIASES_VARIABLE,
-                    aliases.entrySet().stream().map(alias -> alias.getKey() + "=" + alias.getValue()).collect(Collectors.joining(",")));
+            service.json()
+                    .withObjectProperty("env")
+                    .put(
+                            ServiceHostName.ALIASES_VARIABLE,
+                            aliases.entrySet().stream()
+                                    .map(alias -> alias.getKey() + "=" + alias.getValue())
+                                    .collect(Collectors.joining(",")));
         }
     }
 }

@@ -38,16 +38,28 @@ final class Ports {
         for (var port : service.get("ports").list()) {
             if (port.json().isObject()) {
                 port.get("name").skip();
-                port.get("mode").matching("ingress|host", "'ingress' or 'host'").filter("host"::equals)
+                port.get("mode")
+                        .matching("ingress|host", "'ingress' or 'host'")
+                        .filter("host"::equals)
                         .ifPresent(mode -> port.get("mode").warn("is ignored; 'moor proxy' serves the port"));
-                publish(service, port, port.get("host_ip").optional().orElse(""), port.get("published").optional().orElse(""),
-                        port.get("target").text() + "/" + port.get("protocol").optional().orElse("tcp"));
+                publish(
+                        service,
+                        port,
+                        port.get("host_ip").optional().orElse(""),
+                        port.get("published").optional().orElse(""),
+                        port.get("target").text() + "/"
+                                + port.get("protocol").optional().orElse("tcp"));
             } else {
                 var parts = SHORT.matcher(port.text());
                 if (!parts.matches()) {
-                    throw port.invalid("must have the form [[ADDRESS:]PUBLISHED:]PORT[/PROTOCOL], but is '%s'".formatted(port.text()));
+                    throw port.invalid("must have the form [[ADDRESS:]PUBLISHED:]PORT[/PROTOCOL], but is '%s'"
+                            .formatted(port.text()));
                 }
-                publish(service, port, parts.group(1) == null ? "" : parts.group(1), parts.group(2) == null ? "" : parts.group(2),
+                publish(
+                        service,
+                        port,
+                        parts.group(1) == null ? "" : parts.group(1),
+                        parts.group(2) == null ? "" : parts.group(2),
                         port.text().substring(parts.start(3)));
             }
         }
@@ -65,11 +77,13 @@ final class Ports {
             throw port.invalid("has ranges of different lengths");
         }
         if (!address.matches("|0\\.0\\.0\\.0|\\[?::]?")) {
-            port.warn("is not published, because the proxy cannot limit a port to one address; remove the address, or use 'moor port-forward'");
+            port.warn(
+                    "is not published, because the proxy cannot limit a port to one address; remove the address, or use 'moor port-forward'");
             targets.forEach(number -> expose(service, number, protocol));
             return;
         } else if (protocol.equals("udp")) {
-            port.warn("gets a random port on its agent, because the proxy and service names support only TCP; see 'moor describe'");
+            port.warn(
+                    "gets a random port on its agent, because the proxy and service names support only TCP; see 'moor describe'");
         }
         for (int i = 0; i < targets.size(); i++) {
             add(service, targets.get(i), protocol, outer.isEmpty() || protocol.equals("udp") ? 0 : outer.get(i));
@@ -88,10 +102,13 @@ final class Ports {
             var ends = Stream.of(text.split("-", -1)).map(Integer::valueOf).toList();
             int count = ends.getLast() - ends.getFirst() + 1;
             if (isPort(ends.getFirst()) && isPort(ends.getLast()) && count > 0 && count <= ServiceAddresses.PORTS_MAX) {
-                return IntStream.rangeClosed(ends.getFirst(), ends.getLast()).boxed().toList();
+                return IntStream.rangeClosed(ends.getFirst(), ends.getLast())
+                        .boxed()
+                        .toList();
             }
         }
-        throw port.invalid("has '%s', but needs a port from 1 to 65535 or a range of at most %d".formatted(text, ServiceAddresses.PORTS_MAX));
+        throw port.invalid("has '%s', but needs a port from 1 to 65535 or a range of at most %d"
+                .formatted(text, ServiceAddresses.PORTS_MAX));
     }
 
     private static boolean isPort(int number) {
@@ -101,15 +118,21 @@ final class Ports {
     /** Maps the ports that the image's name, the service's own health check and the {@code clients} suggest. */
     static void infer(Service service, Set<String> names, List<Service> clients) {
         var found = new TreeSet<Integer>();
-        var image = service.docker().path("image").asText().replaceAll("@.*|.*/", "").replaceFirst(":.*", "");
+        var image = service.docker()
+                .path("image")
+                .asText()
+                .replaceAll("@.*|.*/", "")
+                .replaceFirst(":.*", "");
         IMAGES.forEach((pattern, ports) -> found.addAll(image.matches(pattern) ? ports : List.of()));
         find(service.json().path("healthChecks"), "localhost|127\\.0\\.0\\.1", found);
         var host = String.join("|", names.stream().map(Pattern::quote).toList());
         for (var client : clients) {
-            Stream.of("env", "args", "command", "files", "healthChecks").forEach(field -> find(client.json().path(field), host, found));
+            Stream.of("env", "args", "command", "files", "healthChecks")
+                    .forEach(field -> find(client.json().path(field), host, found));
             var env = client.json().path("env");
             env.forEachEntry((variable, value) -> {
-                var port = env.path(variable.replaceFirst("HOST(NAME)?$|SERVER$|ADDR(ESS)?$", "PORT")).asText();
+                var port = env.path(variable.replaceFirst("HOST(NAME)?$|SERVER$|ADDR(ESS)?$", "PORT"))
+                        .asText();
                 if (names.contains(value.asText()) && port.matches("\\d{1,5}")) {
                     found.add(Integer.valueOf(port));
                 }
@@ -119,10 +142,14 @@ final class Ports {
     }
 
     private static void find(JsonNode value, String host, Set<Integer> found) {
-        var address = Pattern.compile("(?:(https?)://|(?<![\\w.-]))(?:%s)(?::(\\d{1,5}))?(?![\\w.:@-])".formatted(host));
+        var address =
+                Pattern.compile("(?:(https?)://|(?<![\\w.-]))(?:%s)(?::(\\d{1,5}))?(?![\\w.:@-])".formatted(host));
         address.matcher(value.asText()).results().forEach(match -> {
             if (match.group(2) != null || match.group(1) != null) {
-                found.add(match.group(2) != null ? Integer.parseInt(match.group(2)) : match.group(1).equals("http") ? 80 : 443);
+                found.add(
+                        match.group(2) != null
+                                ? Integer.parseInt(match.group(2))
+                                : match.group(1).equals("http") ? 80 : 443);
             }
         });
         value.forEach(child -> find(child, host, found));
@@ -131,15 +158,22 @@ final class Ports {
     /** Every port gets a service port, so the proxy must be told to leave this one closed. */
     private static void expose(Service service, int number, String protocol) {
         var mapped = mappings(service);
-        if (mapped.stream().noneMatch(port -> port.path("containerPort").asInt() == number && port.path("protocol").asText().equals(protocol))) {
+        if (mapped.stream()
+                .noneMatch(port -> port.path("containerPort").asInt() == number
+                        && port.path("protocol").asText().equals(protocol))) {
             service.json().withObjectProperty("labels").put("HAPROXY_%d_ENABLED".formatted(mapped.size()), "false");
             add(service, number, protocol, 0);
         }
     }
 
     private static void add(Service service, int number, String protocol, int servicePort) {
-        service.json().withArray("/container/portMappings").addObject()
-                .put("containerPort", number).put("hostPort", 0).put("servicePort", servicePort).put("protocol", protocol);
+        service.json()
+                .withArray("/container/portMappings")
+                .addObject()
+                .put("containerPort", number)
+                .put("hostPort", 0)
+                .put("servicePort", servicePort)
+                .put("protocol", protocol);
     }
 
     static List<JsonNode> mappings(Service service) {

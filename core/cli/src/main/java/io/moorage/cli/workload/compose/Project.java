@@ -27,14 +27,29 @@ final class Project {
 
     /** Every other file that 'moor run' accepts has one of these keys, and no Compose file does. */
     private static final List<String> NATIVE_KEYS = List.of(
-            "id", "kind", "schedule", "parents", "array", "matrix", "steps", "tasks", "app", "definition", "apps", "pods", "groups", "jobs", "*");
+            "id",
+            "kind",
+            "schedule",
+            "parents",
+            "array",
+            "matrix",
+            "steps",
+            "tasks",
+            "app",
+            "definition",
+            "apps",
+            "pods",
+            "groups",
+            "jobs",
+            "*");
 
     /**
      * What a translation depends on besides the file.
      *
      * @param now makes the IDs of batch jobs unique, because Compose runs such a service every time
      */
-    record Inputs(String file, LocalFiles local, Map<String, String> environment, Instant now, Consumer<String> warnings) {}
+    record Inputs(
+            String file, LocalFiles local, Map<String, String> environment, Instant now, Consumer<String> warnings) {}
 
     private final Map<String, String> variables = new HashMap<>();
     private final Map<String, Service> services = new LinkedHashMap<>();
@@ -50,8 +65,19 @@ final class Project {
         this.inputs = inputs;
         interpolation = new Interpolation(
                 variable -> Optional.ofNullable(inputs.environment().getOrDefault(variable, variables.get(variable))),
-                variable -> inputs.warnings().accept("The variable '%s' is not set, and counts as empty. Set it in the environment or in .env, or write '$$' for a dollar sign.".formatted(variable)));
-        root = new Setting(new Setting.Origin(source, interpolation, (line, message) -> inputs.warnings().accept("%s, line %d: %s".formatted(inputs.file(), line, message))), document, "", 1);
+                variable -> inputs.warnings()
+                        .accept(
+                                "The variable '%s' is not set, and counts as empty. Set it in the environment or in .env, or write '$$' for a dollar sign."
+                                        .formatted(variable)));
+        root = new Setting(
+                new Setting.Origin(
+                        source,
+                        interpolation,
+                        (line, message) ->
+                                inputs.warnings().accept("%s, line %d: %s".formatted(inputs.file(), line, message))),
+                document,
+                "",
+                1);
         mounts = new Mounts(root, inputs.local(), interpolation);
         var dotEnv = inputs.local().directory().resolve(".env");
         if (Files.isRegularFile(dotEnv)) {
@@ -70,7 +96,9 @@ final class Project {
         Networking.translate(root.get("networks"), services());
         for (var service : services.values()) {
             order(service, new ArrayList<>());
-            service.get(EXTENSION).get("id").matching("(?!)", "absent, because the ID follows from the names of the project and the service");
+            service.get(EXTENSION)
+                    .get("id")
+                    .matching("(?!)", "absent, because the ID follows from the names of the project and the service");
             merge(service.json(), service.get(EXTENSION).tree(), source);
         }
         UnusedKeys.report(root);
@@ -102,11 +130,17 @@ final class Project {
 
     private String readName() {
         var given = root.get("name").optional();
-        var chosen = interpolation.variables().apply(NAME_VARIABLE).filter(text -> !text.isEmpty())
+        var chosen = interpolation
+                .variables()
+                .apply(NAME_VARIABLE)
+                .filter(text -> !text.isEmpty())
                 .or(() -> given)
-                .orElse(Optional.ofNullable(inputs.local().directory().getFileName()).map(Object::toString).orElse(""));
+                .orElse(Optional.ofNullable(inputs.local().directory().getFileName())
+                        .map(Object::toString)
+                        .orElse(""));
         if (Service.label(chosen).isEmpty()) {
-            throw root.get("name").invalid("must have an ASCII letter or digit; the default is the name of the file's directory");
+            throw root.get("name")
+                    .invalid("must have an ASCII letter or digit; the default is the name of the file's directory");
         }
         variables.put(NAME_VARIABLE, chosen);
         return Service.label(chosen);
@@ -114,12 +148,14 @@ final class Project {
 
     private static void rejectMerge(Setting setting) {
         if (setting.present()) {
-            throw setting.invalid("is not supported; merge the files with 'docker compose config > merged.yaml' and run that");
+            throw setting.invalid(
+                    "is not supported; merge the files with 'docker compose config > merged.yaml' and run that");
         }
     }
 
     private void selectServices(SourceMap source) {
-        var active = List.of(interpolation.variables().apply("COMPOSE_PROFILES").orElse("").split("\\s*,\\s*", -1));
+        var active = List.of(
+                interpolation.variables().apply("COMPOSE_PROFILES").orElse("").split("\\s*,\\s*", -1));
         var selected = new LinkedHashMap<String, Setting>();
         root.get("services").entries().forEach((key, service) -> {
             var profiles = service.get("profiles").texts();
@@ -136,15 +172,25 @@ final class Project {
         }
         selected.forEach((key, setting) -> {
             var label = Service.label(key);
-            if (label.isEmpty() || services.keySet().stream().map(Service::label).anyMatch(label::equals)) {
+            if (label.isEmpty()
+                    || services.keySet().stream().map(Service::label).anyMatch(label::equals)) {
                 throw setting.invalid("needs a name that differs from all others in its letters or digits; rename it");
             }
             boolean job = selected.values().stream()
-                    .flatMap(other -> Stream.ofNullable(other.get("depends_on").entries().get(key)))
-                    .anyMatch(dependency -> dependency.get("condition").optional().orElse("").equals(COMPLETED));
-            var json = Json.object().put("id", job ? "%s-%s-%d".formatted(name, label, inputs.now().getEpochSecond()) : group() + "/" + label);
+                    .flatMap(other ->
+                            Stream.ofNullable(other.get("depends_on").entries().get(key)))
+                    .anyMatch(dependency ->
+                            dependency.get("condition").optional().orElse("").equals(COMPLETED));
+            var json = Json.object()
+                    .put(
+                            "id",
+                            job
+                                    ? "%s-%s-%d"
+                                            .formatted(name, label, inputs.now().getEpochSecond())
+                                    : group() + "/" + label);
             if (job) {
-                json.put("array", 1).put("forgetAfterSeconds", Duration.ofDays(1).toSeconds());
+                json.put("array", 1)
+                        .put("forgetAfterSeconds", Duration.ofDays(1).toSeconds());
             }
             var service = new Service(key, setting, job, json, source);
             service.trace("id", setting);
@@ -154,7 +200,9 @@ final class Project {
 
     private void environment(Service service) {
         var env = new TreeMap<String, String>();
-        var earlier = new Interpolation(key -> interpolation.variables().apply(key).or(() -> Optional.ofNullable(env.get(key))), interpolation.unset());
+        var earlier = new Interpolation(
+                key -> interpolation.variables().apply(key).or(() -> Optional.ofNullable(env.get(key))),
+                interpolation.unset());
         for (var entry : service.get("env_file").list()) {
             var file = inputs.local().resolve(entry, entry.orKey("path").text());
             boolean raw = entry.option("format").matching("raw", "'raw'").isPresent();
@@ -162,8 +210,13 @@ final class Project {
                 env.putAll(LocalFiles.variables(entry, file, raw, earlier));
             }
         }
-        service.get("environment").pairs().forEach((key, value) ->
-                env.compute(key, (same, overridden) -> value.or(() -> interpolation.variables().apply(key)).orElse(null)));
+        service.get("environment")
+                .pairs()
+                .forEach((key, value) -> env.compute(
+                        key,
+                        (same, overridden) -> value.or(
+                                        () -> interpolation.variables().apply(key))
+                                .orElse(null)));
         env.forEach((key, value) -> service.json().withObjectProperty("env").put(key, value));
         service.trace("env", service.get("environment"));
     }
@@ -171,13 +224,17 @@ final class Project {
     /** Sets the service's stage and dependencies, after those of the services that it needs. */
     private void order(Service service, List<String> path) {
         if (path.contains(service.name())) {
-            throw service.get("depends_on").invalid("forms the cycle %s -> %s; remove one dependency".formatted(String.join(" -> ", path), service.name()));
+            throw service.get("depends_on")
+                    .invalid("forms the cycle %s -> %s; remove one dependency"
+                            .formatted(String.join(" -> ", path), service.name()));
         } else if (stages.containsKey(service.name())) {
             return;
         }
         path.add(service.name());
         var needs = new LinkedHashMap<>(service.get("depends_on").entries());
-        service.get("links").list().forEach(link -> needs.putIfAbsent(link.text().split(":", 2)[0], link.option("")));
+        service.get("links")
+                .list()
+                .forEach(link -> needs.putIfAbsent(link.text().split(":", 2)[0], link.option("")));
         int stage = 0;
         for (var need : needs.entrySet()) {
             var other = dependency(need.getKey(), need.getValue());
@@ -186,7 +243,9 @@ final class Project {
                 boolean separate = service.job() || other.get().job();
                 stage = Math.max(stage, stage(other.get()) + (separate ? 1 : 0));
                 if (!separate) {
-                    service.json().withArrayProperty("dependencies").add(other.get().id());
+                    service.json()
+                            .withArrayProperty("dependencies")
+                            .add(other.get().id());
                 }
             }
         }
@@ -196,16 +255,26 @@ final class Project {
 
     private Optional<Service> dependency(String key, Setting need) {
         var other = Optional.ofNullable(services.get(key));
-        var condition = need.get("condition").matching("service_started|service_healthy|" + COMPLETED, "service_started, service_healthy or " + COMPLETED);
+        var condition = need.get("condition")
+                .matching(
+                        "service_started|service_healthy|" + COMPLETED,
+                        "service_started, service_healthy or " + COMPLETED);
         if (need.get("required").flag(true) && other.isEmpty()) {
-            throw need.invalid("names '%s', which is not a service or is in an inactive profile; correct the name or set COMPOSE_PROFILES".formatted(key));
+            throw need.invalid(
+                    "names '%s', which is not a service or is in an inactive profile; correct the name or set COMPOSE_PROFILES"
+                            .formatted(key));
         } else if (other.isEmpty()) {
             need.warn("is ignored, because that service does not run");
-        } else if (condition.orElse("").equals("service_healthy") && !other.get().json().has("healthChecks")) {
-            need.warn("waits only until '%s' runs, because an image's HEALTHCHECK is not used; give it a 'healthcheck'".formatted(key));
+        } else if (condition.orElse("").equals("service_healthy")
+                && !other.get().json().has("healthChecks")) {
+            need.warn("waits only until '%s' runs, because an image's HEALTHCHECK is not used; give it a 'healthcheck'"
+                    .formatted(key));
         }
         if (need.get("restart").flag(false)) {
-            need.get("restart").warn("is ignored; the name of '%s' keeps working after an update, and 'moor restart' restarts a service".formatted(key));
+            need.get("restart")
+                    .warn(
+                            "is ignored; the name of '%s' keeps working after an update, and 'moor restart' restarts a service"
+                                    .formatted(key));
         }
         return other;
     }

@@ -59,8 +59,13 @@ final class Setting {
         if (present() && !json.isObject()) {
             throw invalid("must be a mapping");
         }
-        return read.computeIfAbsent(key, absent -> new Setting(
-                origin, json.path(key), path.isEmpty() ? key : path + "." + key, json.has(key) ? origin.source().line(json, key) : line));
+        return read.computeIfAbsent(
+                key,
+                absent -> new Setting(
+                        origin,
+                        json.path(key),
+                        path.isEmpty() ? key : path + "." + key,
+                        json.has(key) ? origin.source().line(json, key) : line));
     }
 
     /** Returns a key of the long syntax, or else this value, which is the short syntax. */
@@ -81,7 +86,11 @@ final class Setting {
         return IntStream.range(0, json.size())
                 .mapToObj(i -> read.computeIfAbsent(
                         "[" + i + "]",
-                        key -> new Setting(origin, json.get(i), path + key, json.get(i).isObject() ? origin.source().line(json.get(i), "") : line)))
+                        key -> new Setting(
+                                origin,
+                                json.get(i),
+                                path + key,
+                                json.get(i).isObject() ? origin.source().line(json.get(i), "") : line)))
                 .toList();
     }
 
@@ -102,7 +111,9 @@ final class Setting {
         if (json.isObject()) {
             entries().forEach((key, value) -> pairs.put(key, value.optional()));
         } else {
-            texts().stream().map(text -> text.split("=", 2)).forEach(pair -> pairs.put(pair[0], Stream.of(pair).skip(1).findFirst()));
+            texts().stream()
+                    .map(text -> text.split("=", 2))
+                    .forEach(pair -> pairs.put(pair[0], Stream.of(pair).skip(1).findFirst()));
         }
         return pairs;
     }
@@ -129,9 +140,12 @@ final class Setting {
     /** Returns the whole value with its variables replaced. */
     JsonNode tree() {
         if (json.isObject()) {
-            json.properties().forEach(field -> field.setValue(get(field.getKey()).tree()));
+            json.properties()
+                    .forEach(field -> field.setValue(get(field.getKey()).tree()));
         } else if (json.isArray()) {
-            return Json.object().arrayNode().addAll(list().stream().map(Setting::tree).toList());
+            return Json.object()
+                    .arrayNode()
+                    .addAll(list().stream().map(Setting::tree).toList());
         }
         return json.asText().contains("$") ? TextNode.valueOf(text()) : json;
     }
@@ -154,10 +168,14 @@ final class Setting {
 
     /** Reads a size, and rounds it up. */
     Optional<Long> mebibytes() {
-        return matching(SIZE.pattern(), "a size such as 512m or 2g").flatMap(text -> SIZE.matcher(text).results().findFirst()).map(size -> {
-            int power = size.group(2) == null ? 0 : 1 + "kmgt".indexOf(size.group(2).toLowerCase(Locale.ROOT));
-            return (long) Math.ceil(Double.parseDouble(size.group(1)) * Math.pow(1024, power - 2));
-        });
+        return matching(SIZE.pattern(), "a size such as 512m or 2g")
+                .flatMap(text -> SIZE.matcher(text).results().findFirst())
+                .map(size -> {
+                    int power = size.group(2) == null
+                            ? 0
+                            : 1 + "kmgt".indexOf(size.group(2).toLowerCase(Locale.ROOT));
+                    return (long) Math.ceil(Double.parseDouble(size.group(1)) * Math.pow(1024, power - 2));
+                });
     }
 
     /** Reads a duration, and rounds it up. */
@@ -165,7 +183,8 @@ final class Setting {
         return matching("0|(%s){1,6}".formatted(DURATION.pattern()), "a duration such as 10s or 1m30s")
                 .map(text -> (long) Math.ceil(DURATION.matcher(text)
                         .results()
-                        .mapToDouble(part -> Double.parseDouble(part.group(1)) * SECONDS.getOrDefault(part.group(2), 1.0))
+                        .mapToDouble(
+                                part -> Double.parseDouble(part.group(1)) * SECONDS.getOrDefault(part.group(2), 1.0))
                         .sum()));
     }
 

@@ -25,7 +25,8 @@ final class ShellWords {
         var piece = PIECE.matcher(text);
         for (int at = 0; at < text.length(); at = piece.end()) {
             if (!piece.region(at, text.length()).lookingAt()) {
-                throw command.invalid("has an unclosed quote or a shell operator, but no shell runs it; write sh -c '...'");
+                throw command.invalid(
+                        "has an unclosed quote or a shell operator, but no shell runs it; write sh -c '...'");
             }
             var part = piece.group(2) != null
                     ? unescape(piece.group(2))

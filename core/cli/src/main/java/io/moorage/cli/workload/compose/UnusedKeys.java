@@ -30,7 +30,9 @@ final class UnusedKeys {
         var message = MESSAGES.get(key);
         if (message == null) {
             throw setting.invalid("is not a key of Compose here; "
-                    + Spelling.nearest(key, known).map("correct it to '%s' or "::formatted).orElse("") + "check its indentation");
+                    + Spelling.nearest(key, known)
+                            .map("correct it to '%s' or "::formatted)
+                            .orElse("") + "check its indentation");
         } else if (!message.startsWith(IGNORED)) {
             throw setting.invalid(message);
         }
@@ -40,11 +42,15 @@ final class UnusedKeys {
     private static Map<String, String> load() {
         try (var in = Objects.requireNonNull(UnusedKeys.class.getResourceAsStream("unused-keys.txt"))) {
             var messages = new HashMap<String, String>();
-            UserText.read(in).lines().filter(line -> !line.startsWith("#")).map(line -> line.split(": ", 2)).forEach(entry -> {
-                for (var key : entry[0].split(" ", -1)) {
-                    messages.put(key, entry[1]);
-                }
-            });
+            UserText.read(in)
+                    .lines()
+                    .filter(line -> !line.startsWith("#"))
+                    .map(line -> line.split(": ", 2))
+                    .forEach(entry -> {
+                        for (var key : entry[0].split(" ", -1)) {
+                            messages.put(key, entry[1]);
+                        }
+                    });
             return messages;
         } catch (IOException broken) {
             throw new UncheckedIOException(broken);

@@ -1,10 +1,10 @@
 package io.moorage.cli.workload.definition;
 
-import io.moorage.workload.spec.SharedFields;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.moorage.cli.client.Json;
 import io.moorage.codec.text.SourceMap;
+import io.moorage.workload.spec.SharedFields;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Stream;

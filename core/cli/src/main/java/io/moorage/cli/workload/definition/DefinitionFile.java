@@ -56,7 +56,11 @@ public final class DefinitionFile {
 
     /** The same for a file that may need translation. The translator then handles the variables. */
     public static List<Definition> parse(
-            String file, String text, Optional<Map<String, String>> variables, Consumer<String> warnings, Translator translator) {
+            String file,
+            String text,
+            Optional<Map<String, String>> variables,
+            Consumer<String> warnings,
+            Translator translator) {
         return new DefinitionFile(file, warnings).read(text, variables, translator);
     }
 

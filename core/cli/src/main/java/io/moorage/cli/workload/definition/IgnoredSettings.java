@@ -1,9 +1,9 @@
 package io.moorage.cli.workload.definition;
 
-import java.util.List;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.moorage.api.SecretRules;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
@@ -30,11 +30,25 @@ final class IgnoredSettings {
     /** The fields that need a {@code kind}, each with the older fields that take precedence over it. */
     private static final Map<Definition.Kind, Map<String, List<String>>> OLDER_SPELLINGS = Map.of(
             Definition.Kind.SERVICE,
-            Map.of("command", List.of("/cmd", "/args"), "image", List.of("/container/docker/image"), "workdir", List.of()),
+            Map.of(
+                    "command",
+                    List.of("/cmd", "/args"),
+                    "image",
+                    List.of("/container/docker/image"),
+                    "workdir",
+                    List.of()),
             Definition.Kind.POD,
             Map.of("workdir", List.of()),
             Definition.Kind.CRON,
-            Map.of("env", List.of(), "id", List.of("/name"), "image", List.of("/container/image"), "workdir", List.of()));
+            Map.of(
+                    "env",
+                    List.of(),
+                    "id",
+                    List.of("/name"),
+                    "image",
+                    List.of("/container/image"),
+                    "workdir",
+                    List.of()));
 
     private record Shape(String name, Predicate<JsonNode> test) {}
 
@@ -87,7 +101,8 @@ final class IgnoredSettings {
     private static void reportSharedFields(Definition definition, BiConsumer<Integer, String> warnings) {
         var json = definition.json();
         if (definition.kind() == Definition.Kind.POD && !definition.namesKind()) {
-            json.path("containers").valueStream()
+            json.path("containers")
+                    .valueStream()
                     .filter(container -> container.hasNonNull("workdir"))
                     .forEach(container -> warnings.accept(
                             definition.source().line(container, "workdir"),
@@ -98,12 +113,26 @@ final class IgnoredSettings {
                 .sorted(Map.Entry.comparingByKey())
                 .forEach(field -> {
                     int line = definition.source().line(json, field.getKey());
-                    var older = field.getValue().stream().filter(pointer -> !json.at(pointer).isMissingNode()).findFirst();
+                    var older = field.getValue().stream()
+                            .filter(pointer -> !json.at(pointer).isMissingNode())
+                            .findFirst();
                     if (!definition.namesKind()) {
-                        warnings.accept(line, "'%s' is ignored, because the definition has no 'kind'. Add 'kind: %s'%s."
-                                .formatted(field.getKey(), definition.kindName(), definition.kind() == Definition.Kind.SERVICE ? ", or 'kind: batch' to run it once" : ""));
+                        warnings.accept(
+                                line,
+                                "'%s' is ignored, because the definition has no 'kind'. Add 'kind: %s'%s."
+                                        .formatted(
+                                                field.getKey(),
+                                                definition.kindName(),
+                                                definition.kind() == Definition.Kind.SERVICE
+                                                        ? ", or 'kind: batch' to run it once"
+                                                        : ""));
                     } else if (older.isPresent()) {
-                        warnings.accept(line, "'%s' is ignored, because '%s' is set.".formatted(field.getKey(), older.get().substring(1).replace('/', '.')));
+                        warnings.accept(
+                                line,
+                                "'%s' is ignored, because '%s' is set."
+                                        .formatted(
+                                                field.getKey(),
+                                                older.get().substring(1).replace('/', '.')));
                     }
                 });
     }

@@ -1,8 +1,8 @@
 package io.moorage.cli.workload.kind;
 
-import com.fasterxml.jackson.databind.node.TextNode;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.fasterxml.jackson.databind.node.TextNode;
 import io.moorage.cli.client.Json;
 import io.moorage.cli.command.Verb;
 import java.util.ArrayList;
@@ -27,12 +27,18 @@ public final class FieldDiff {
         public String line() {
             var only = before.isPresent() == after.isPresent() ? Optional.<JsonNode>empty() : before.or(() -> after);
             if (only.filter(value -> value.isObject() && hasLines(value)).isPresent()) {
-                return only.get().propertyStream()
-                        .map(field -> new Entry(path + "." + field.getKey(), before.map(any -> field.getValue()), after.map(any -> field.getValue())))
+                return only.get()
+                        .propertyStream()
+                        .map(field -> new Entry(
+                                path + "." + field.getKey(),
+                                before.map(any -> field.getValue()),
+                                after.map(any -> field.getValue())))
                         .map(Entry::line)
                         .collect(Collectors.joining("\n"));
             }
-            var texts = Stream.of(before, after).map(side -> side.orElse(TextNode.valueOf(""))).toList();
+            var texts = Stream.of(before, after)
+                    .map(side -> side.orElse(TextNode.valueOf("")))
+                    .toList();
             if (texts.stream().allMatch(JsonNode::isTextual) && texts.stream().anyMatch(Entry::hasLines)) {
                 return LineDiff.of(texts.getFirst().asText(), texts.getLast().asText()).stream()
                         .collect(Collectors.joining("\n      ", "  %s %s:\n      ".formatted(sign(), path), ""));

@@ -1,8 +1,8 @@
 package io.moorage.cli.workload.kind;
 
-import java.util.stream.Stream;
-import java.util.List;
 import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
 
 /** The lines that differ between two texts, with two unchanged lines around each change. */
 final class LineDiff {
@@ -27,7 +27,10 @@ final class LineDiff {
         }
         return before.endsWith("\n") == after.endsWith("\n") || before.isEmpty() || after.isEmpty()
                 ? shown
-                : Stream.concat(shown.stream(), Stream.of(after.endsWith("\n") ? "+ (final line break)" : "- (final line break)")).toList();
+                : Stream.concat(
+                                shown.stream(),
+                                Stream.of(after.endsWith("\n") ? "+ (final line break)" : "- (final line break)"))
+                        .toList();
     }
 
     /** A carriage return stays visible, because it may be the only change. */
@@ -43,7 +46,8 @@ final class LineDiff {
             head++;
         }
         int tail = 0;
-        while (head + tail < shorter && before.reversed().get(tail).equals(after.reversed().get(tail))) {
+        while (head + tail < shorter
+                && before.reversed().get(tail).equals(after.reversed().get(tail))) {
             tail++;
         }
         var lines = new ArrayList<String>();

@@ -14,8 +14,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class EnvFileTest {
-    private static final Interpolation OUTER =
-            new Interpolation(name -> Optional.ofNullable(Map.of("SET", "s", "EMPTY", "").get(name)), name -> {});
+    private static final Interpolation OUTER = new Interpolation(
+            name -> Optional.ofNullable(Map.of("SET", "s", "EMPTY", "").get(name)), name -> {});
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
@@ -42,7 +42,8 @@ class EnvFileTest {
     void shouldReadBackAnyEscapedValueAndNeverCrash() {
         var alphabet = "A1 \n\\\"'${}:-?#=";
         for (int seed = 0; seed < 2000; seed++) {
-            var text = new Random(seed).ints(seed % 16, 0, alphabet.length())
+            var text = new Random(seed)
+                    .ints(seed % 16, 0, alphabet.length())
                     .mapToObj(i -> alphabet.substring(i, i + 1))
                     .collect(Collectors.joining());
 

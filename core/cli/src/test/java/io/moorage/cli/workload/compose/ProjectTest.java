@@ -81,7 +81,8 @@ class ProjectTest {
 
         assertThat(apps.get(1).findValuesAsText("containerPort")).containsExactly("80", "81");
         assertThat(apps.get(2).findValuesAsText("containerPort")).containsExactly("6379", "7000");
-        assertThat(apps.get(0).at("/env/MOORAGE_SERVICE_ALIASES").asText()).isEqualTo("api=/p/api,kv=/p/my-cache,my_cache=/p/my-cache");
+        assertThat(apps.get(0).at("/env/MOORAGE_SERVICE_ALIASES").asText())
+                .isEqualTo("api=/p/api,kv=/p/my-cache,my_cache=/p/my-cache");
         assertThat(warnings).singleElement().asString().contains("line 3", "'services.web' has no known port");
     }
 
@@ -119,8 +120,12 @@ class ProjectTest {
                 secrets: {key: {external: true, name: tls/key}}
                 """).getFirst();
 
-        assertThat(web.get("files")).isEqualTo(json("{'/etc/motd':{'template':false,'text':'hello'},'/conf/sub/a':{'template':false,'text':'{{x}}\\r\\n'}}"));
-        assertThat(web.at("/container/volumes").findValuesAsText("containerPath")).containsExactly("/run/secrets/key", "/data", "/assets");
+        assertThat(web.get("files"))
+                .isEqualTo(
+                        json(
+                                "{'/etc/motd':{'template':false,'text':'hello'},'/conf/sub/a':{'template':false,'text':'{{x}}\\r\\n'}}"));
+        assertThat(web.at("/container/volumes").findValuesAsText("containerPath"))
+                .containsExactly("/run/secrets/key", "/data", "/assets");
         assertThat(web.findValuesAsText("size")).containsExactly("2048");
         assertThat(web.at("/secrets/key/source").asText()).isEqualTo("tls/key");
         assertThat(project.uploads()).map(Mounts.Upload::directory).containsExactly(directory.resolve("assets"));
@@ -144,11 +149,22 @@ class ProjectTest {
             user: "${NAME:?who}"               | needs the variable 'NAME' (who)
             """)
     void shouldRejectWithTheLineAndTheWayOut(String settings, String message) {
-        assertThatThrownBy(() -> web(settings)).isInstanceOf(InvalidTextException.class).hasMessageContainingAll("Line 3:", message);
+        assertThatThrownBy(() -> web(settings))
+                .isInstanceOf(InvalidTextException.class)
+                .hasMessageContainingAll("Line 3:", message);
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"build: .", "logging: {driver: none}", "deploy: {placement: {}}", "restart: no", "volumes: [/data]", "volumes: [./new:/data]", "ports: [53/udp]"})
+    @ValueSource(
+            strings = {
+                "build: .",
+                "logging: {driver: none}",
+                "deploy: {placement: {}}",
+                "restart: no",
+                "volumes: [/data]",
+                "volumes: [./new:/data]",
+                "ports: [53/udp]"
+            })
     void shouldWarnOfWhatDiffers(String settings) {
         web(settings);
 
@@ -156,26 +172,41 @@ class ProjectTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"{id: a, services: {}}", "{name: a, schedule: R1//P1D, services: {}}", "{apps: [{id: a}], services: {}}"})
+    @ValueSource(
+            strings = {
+                "{id: a, services: {}}",
+                "{name: a, schedule: R1//P1D, services: {}}",
+                "{apps: [{id: a}], services: {}}"
+            })
     void shouldLeaveOtherFilesAlone(String text) {
         assertThat(translate(text)).hasSize(1);
         assertThat(project).isNull();
     }
 
     private JsonNode web(String settings) {
-        return translate("services:\n  web:\n    {<<: {image: w}, %s}".formatted(settings)).getFirst();
+        return translate("services:\n  web:\n    {<<: {image: w}, %s}".formatted(settings))
+                .getFirst();
     }
 
     private List<JsonNode> translate(String text) {
-        var inputs = new Project.Inputs("compose.yaml", new LocalFiles(directory, directory), Map.of("SHELL_VALUE", "shell"), Instant.EPOCH, warnings::add);
+        var inputs = new Project.Inputs(
+                "compose.yaml",
+                new LocalFiles(directory, directory),
+                Map.of("SHELL_VALUE", "shell"),
+                Instant.EPOCH,
+                warnings::add);
         DefinitionFile.Translator translator = (documents, source) -> {
             if (!Project.isCompose(documents)) {
                 return Optional.empty();
             }
             project = new Project(documents.getFirst(), source, inputs);
-            return Optional.of(Json.object().arrayNode().addAll(project.services().stream().map(Service::json).toList()));
+            return Optional.of(Json.object()
+                    .arrayNode()
+                    .addAll(project.services().stream().map(Service::json).toList()));
         };
-        return DefinitionFile.parse("compose.yaml", text, Optional.empty(), warnings::add, translator).stream().<JsonNode>map(Definition::json).toList();
+        return DefinitionFile.parse("compose.yaml", text, Optional.empty(), warnings::add, translator).stream()
+                .<JsonNode>map(Definition::json)
+                .toList();
     }
 
     private void write(String path, String text) throws IOException {

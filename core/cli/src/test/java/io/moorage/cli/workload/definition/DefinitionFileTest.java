@@ -177,7 +177,11 @@ class DefinitionFileTest {
     @ParameterizedTest
     @ValueSource(strings = {"kind: service", "kind: cron\nschedule: s", "kind: batch", "array: 2"})
     void shouldAcceptTheSharedFieldsInEveryKind(String kind) {
-        assertThat(parse(kind + "\nid: a\ncommand: x\nimage: i\nenv: {A: b}\nworkdir: .")).map(Definition::id).singleElement().asString().endsWith("a");
+        assertThat(parse(kind + "\nid: a\ncommand: x\nimage: i\nenv: {A: b}\nworkdir: ."))
+                .map(Definition::id)
+                .singleElement()
+                .asString()
+                .endsWith("a");
         assertThat(warnings).isEmpty();
     }
 

@@ -16,8 +16,12 @@ class LineDiffTest {
     void shouldTurnOneTextIntoTheOther() {
         for (long seed = 1; seed <= 300; seed++) {
             var random = new Random(seed);
-            var before = random.ints(random.nextInt(12), 0, 4).mapToObj(Integer::toString).toList();
-            var after = random.ints(random.nextInt(12), 0, 4).mapToObj(Integer::toString).toList();
+            var before = random.ints(random.nextInt(12), 0, 4)
+                    .mapToObj(Integer::toString)
+                    .toList();
+            var after = random.ints(random.nextInt(12), 0, 4)
+                    .mapToObj(Integer::toString)
+                    .toList();
 
             var lines = LineDiff.compare(before, after);
 
@@ -46,10 +50,15 @@ class LineDiffTest {
     }
 
     private static String printed(JsonNode before, JsonNode after) {
-        return FieldDiff.ofComplete(before, after).stream().map(FieldDiff.Entry::line).collect(Collectors.joining("\n"));
+        return FieldDiff.ofComplete(before, after).stream()
+                .map(FieldDiff.Entry::line)
+                .collect(Collectors.joining("\n"));
     }
 
     private static List<String> without(String sign, List<String> lines) {
-        return lines.stream().filter(line -> !line.startsWith(sign)).map(line -> line.substring(2)).toList();
+        return lines.stream()
+                .filter(line -> !line.startsWith(sign))
+                .map(line -> line.substring(2))
+                .toList();
     }
 }

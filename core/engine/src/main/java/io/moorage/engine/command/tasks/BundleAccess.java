@@ -1,12 +1,12 @@
 package io.moorage.engine.command.tasks;
 
-import io.moorage.api.TaskState;
-import io.moorage.api.TaskInfo;
-import java.util.stream.Stream;
-import io.moorage.api.Role;
-import io.moorage.api.ExecutorInfo;
-import io.moorage.engine.state.ClusterState;
 import io.moorage.api.AgentId;
+import io.moorage.api.ExecutorInfo;
+import io.moorage.api.Role;
+import io.moorage.api.TaskInfo;
+import io.moorage.api.TaskState;
+import io.moorage.engine.state.ClusterState;
+import java.util.stream.Stream;
 
 /** Decides whether the master serves a bundle. An agent can read only those of a role for which it is starting a task with one. */
 public final class BundleAccess {
@@ -16,7 +16,8 @@ public final class BundleAccess {
         return state.agent(requester).stream()
                 .flatMap(agent -> agent.tasks().values().stream())
                 .filter(task -> task.latest() == TaskState.TASK_STAGING || task.latest() == TaskState.TASK_STARTING)
-                .anyMatch(task -> task.role().equals(role) && bundles(task.info()).findAny().isPresent());
+                .anyMatch(task -> task.role().equals(role)
+                        && bundles(task.info()).findAny().isPresent());
     }
 
     /** Returns the IDs of the bundles of a task and of its executor. */

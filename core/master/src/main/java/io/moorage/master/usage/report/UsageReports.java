@@ -89,7 +89,8 @@ public final class UsageReports {
         var range = request.range();
         var step = store.resolution(range.from(), range.now());
         var evicted = RecentEvictions.select(log, sight, request.filter(), Optional.empty()).stream()
-                .filter(row -> row.at().toEpochMilli() >= range.from() && row.at().toEpochMilli() < range.to())
+                .filter(row ->
+                        row.at().toEpochMilli() >= range.from() && row.at().toEpochMilli() < range.to())
                 .collect(Collectors.summarizingDouble(EvictionLog.Entry::lostCpuSeconds));
         return store.query(range.from(), Math.min(range.to(), range.now()), range.now(), step, blocks -> {
             var savings = new Savings(request.filter(), sight, request.prices());

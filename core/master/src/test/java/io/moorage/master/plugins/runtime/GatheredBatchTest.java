@@ -49,8 +49,7 @@ class GatheredBatchTest {
 
         assertThat(BatchLimits.problem(new Batch(Collections.nCopies(8, write))))
                 .isEmpty();
-        assertThat(BatchLimits.problem(new Batch(Collections.nCopies(9, write)))
-                        .orElseThrow())
+        assertThat(BatchLimits.problem(new Batch(Collections.nCopies(9, write))).orElseThrow())
                 .contains("sends about");
     }
 }
