@@ -4,7 +4,6 @@ import static io.moorage.protocol.Consistency.LEADER;
 import static io.moorage.protocol.Permission.READ;
 import static io.moorage.protocol.Permission.WRITE;
 
-import io.moorage.api.bundle.BundleManifest;
 import io.moorage.protocol.Confidential;
 import io.moorage.protocol.Content;
 import io.moorage.protocol.Empty;
@@ -15,7 +14,9 @@ import java.util.List;
 
 /** Bundles: the local directories that definitions name in {@code workdir}. */
 public final class BundleApi {
-    private static final int MANIFEST_BYTES_MAX = 110 * BundleManifest.PARTS_MAX;
+    /** Enough for the 65,536 parts that a bundle may have. */
+    private static final int MANIFEST_BYTES_MAX = 8 << 20;
+
     private static final Parameter ROLE = Parameter.text("role", "By default the token's only role, or else `*`.");
 
     public static final Operation<Empty, BundleList> LIST_BUNDLES = Operation.get(
