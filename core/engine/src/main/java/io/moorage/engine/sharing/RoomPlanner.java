@@ -206,7 +206,10 @@ final class RoomPlanner {
         victims += tasks.size();
         var latest = new LinkedHashMap<LiveTask, Instant>();
         for (var task : tasks) {
-            plan.delays.yieldedAt.put(task.owner, cluster.now);
+            if (!task.finite) {
+                // A job's owner would count as a lender for as long as it has a backlog, and keep large jobs from their turn.
+                plan.delays.yieldedAt.put(task.owner, cluster.now);
+            }
             if (task.asked) {
                 latest.put(
                         task.task,
