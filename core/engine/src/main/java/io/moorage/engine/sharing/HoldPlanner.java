@@ -259,6 +259,7 @@ final class HoldPlanner {
                     tasks.stream().map(task -> task.task.key()).toList());
         });
         awaited.forEach(task -> task.awaited = true);
+        keepRoomUnderLimit(work, placement.plain());
         var untimed = (quotaShort ? found.ended() : awaited)
                 .stream()
                         .filter(task -> task.finite && !task.timed())
@@ -285,6 +286,22 @@ final class HoldPlanner {
             plan.wakeAt(expiry);
         }
         holding.add(work.role());
+    }
+
+    /**
+     * A limit that has room for the held work now can be filled by other work from resources that the hold does not need. The
+     * role's other work then gets only direct offers, for what the limit leaves beside the hold.
+     */
+    private void keepRoomUnderLimit(Work work, long[] needed) {
+        var role = work.role();
+        if (cluster.quota.nearestLimit(role).isPresent() && cluster.quota.shortLimit(role, needed).isEmpty()) {
+            var withFree = cluster.spaces.stream().map(space -> space.free).reduce(needed, Vectors::plus);
+            cluster.quota.shortLimit(role, withFree).ifPresent(limited -> {
+                plan.pause(limited, Instant.MAX);
+                cluster.quota.take(role, needed);
+                cluster.quota.setAside(needed, -1);
+            });
+        }
     }
 
     /** Returns as many leading tasks as it takes to free the amounts. */

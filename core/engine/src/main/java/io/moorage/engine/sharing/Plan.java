@@ -103,6 +103,10 @@ final class Plan {
                                 work.role().within(entry.getKey()) && work.end().isAfter(entry.getValue()));
     }
 
+    boolean getsNoOrdinaryOffers(Role role) {
+        return !paused.isEmpty() && paused.keySet().stream().anyMatch(role::within);
+    }
+
     void note(Waiting waiting, Remedy.Kind kind) {
         remedies.putIfAbsent(waiting.key, Remedy.of(kind));
     }

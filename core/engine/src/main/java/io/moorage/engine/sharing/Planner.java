@@ -173,7 +173,7 @@ final class Planner {
             plan.note(waiting, Remedy.Kind.TOO_LARGE);
             return;
         }
-        if (promised == 0 && (turns.isHolding(work.role()) || plan.isPaused(work))) {
+        if (promised == 0 && (turns.isHolding(work.role()) || plan.getsNoOrdinaryOffers(work.role()))) {
             behind.computeIfAbsent(work.role(), role -> new ArrayList<>()).add(work);
             if (!room.enabled() || cluster.placeNow(work, 1).units() > 0) {
                 work.history.wasBlocked = true;
@@ -293,7 +293,7 @@ final class Planner {
             boolean usesGap = placement.parts().entrySet().stream()
                     .anyMatch(entry -> Vectors.overlap(
                             gap.apply(entry.getKey()), entry.getValue().plain()));
-            boolean paused = plan.paused.keySet().stream().anyMatch(work.role()::within);
+            boolean paused = plan.getsNoOrdinaryOffers(work.role());
             if (placement.units() == 0 || !(usesGap || paused)) {
                 useFree(work, null);
                 continue;
