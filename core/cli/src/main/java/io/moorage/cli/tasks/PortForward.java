@@ -35,7 +35,7 @@ public final class PortForward implements AutoCloseable {
             if (localPort < 0 || localPort > PORT_MAX) {
                 throw new IOException("A port is a number up to " + PORT_MAX);
             }
-            listener = new ServerSocket(localPort, 0, InetAddress.getByName("127.0.0.1"));
+            listener = new ServerSocket(localPort, 0, InetAddress.getByAddress(new byte[] {127, 0, 0, 1}));
         } catch (IOException e) {
             throw FailedException.refused(
                     "Cannot listen on local port %d.".formatted(localPort),

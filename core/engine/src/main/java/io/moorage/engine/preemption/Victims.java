@@ -15,9 +15,9 @@ import java.util.List;
 public record Victims(AgentId agentId, int slot, List<Candidate> tasks, double excess) {
     /** The cheapest come first: by their highest priority, then by the number of lost tasks, then by the room that is wasted. */
     public static final Comparator<Victims> BEST_FIRST = Comparator.comparingInt(Victims::highestPriority)
-            .thenComparing(Victims::lostTasks)
-            .thenComparing(Victims::excess)
-            .thenComparing(Victims::slot);
+            .thenComparingInt(Victims::lostTasks)
+            .thenComparingDouble(Victims::excess)
+            .thenComparingInt(Victims::slot);
 
     public Victims {
         tasks = List.copyOf(tasks);

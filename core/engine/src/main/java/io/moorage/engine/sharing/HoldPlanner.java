@@ -294,7 +294,8 @@ final class HoldPlanner {
      */
     private void keepRoomUnderLimit(Work work, long[] needed) {
         var role = work.role();
-        if (cluster.quota.nearestLimit(role).isPresent() && cluster.quota.shortLimit(role, needed).isEmpty()) {
+        if (cluster.quota.nearestLimit(role).isPresent()
+                && cluster.quota.shortLimit(role, needed).isEmpty()) {
             var withFree = cluster.spaces.stream().map(space -> space.free).reduce(needed, Vectors::plus);
             cluster.quota.shortLimit(role, withFree).ifPresent(limited -> {
                 plan.pause(limited, Instant.MAX);

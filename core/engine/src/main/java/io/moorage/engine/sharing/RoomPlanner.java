@@ -207,7 +207,8 @@ final class RoomPlanner {
         var latest = new LinkedHashMap<LiveTask, Instant>();
         for (var task : tasks) {
             if (!task.finite) {
-                // A job's owner would count as a lender for as long as it has a backlog, and keep large jobs from their turn.
+                // A job's owner would count as a lender for as long as it has a backlog, and keep large jobs from their
+                // turn.
                 plan.delays.yieldedAt.put(task.owner, cluster.now);
             }
             if (task.asked) {

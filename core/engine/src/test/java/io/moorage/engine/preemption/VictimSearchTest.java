@@ -171,7 +171,7 @@ class VictimSearchTest {
                 int sign = direction;
                 var importantFirst = new ArrayList<>(agent.candidates());
                 importantFirst.sort(Comparator.comparingInt((Candidate one) -> -one.priority())
-                        .thenComparing(one -> sign * VictimSearch.part(one.frees(), need))
+                        .thenComparingDouble(one -> sign * VictimSearch.part(one.frees(), need))
                         .thenComparing(one -> one.task().toString()));
                 spareMost(agent, need, losable(importantFirst)).ifPresent(best::add);
             }

@@ -92,7 +92,10 @@ public record TaskSockets(HostUsers users, String hostIp) {
     }
 
     private List<InetAddress> addresses(boolean ownNetwork) throws IOException {
-        var addresses = new LinkedHashSet<>(List.of(InetAddress.getByName("127.0.0.1"), InetAddress.getByName("::1")));
+        var addresses = new LinkedHashSet<InetAddress>();
+        for (var loopback : List.of("127.0.0.1", "::1")) {
+            addresses.addAll(List.of(InetAddress.getAllByName(loopback)));
+        }
         if (ownNetwork) {
             NetworkInterface.networkInterfaces()
                     .flatMap(NetworkInterface::inetAddresses)
