@@ -53,6 +53,7 @@ def scan(directory: Path, omitted: Sequence[str] = ()) -> list[Entry]:
         if _ignore.excludes(rules, prefix + name, True):
             rules = []  # The user named this directory, so the rules that exclude it do not count.
         prefix += name + "/"
+    omitted = [Path(path).as_posix() for path in omitted]
     literal = ["/" + re.sub(r"[^\w/]", r"\\\g<0>", path) for path in omitted]
     rules += _ignore.parse(prefix, "\n".join(["/moor-outputs-*/", *literal]))
     entries = []
@@ -62,7 +63,23 @@ def scan(directory: Path, omitted: Sequence[str] = ()) -> list[Entry]:
             raise _refused(directory, f"it has more than {ENTRIES_MAX} files and directories")
     if sum(entry.kind == b"l" for entry in entries) > LINKS_MAX:
         raise _refused(directory, f"it has more than {LINKS_MAX} links")
-    return entries
+    return entries + _output_directories(root, omitted, {entry.path for entry in entries})
+
+
+def _output_directories(root: Path, outputs: Sequence[str], listed: set[str]) -> list[Entry]:
+    """A program expects the local directories of its outputs, even if their contents are not sent."""
+    found = []
+    for output in outputs:
+        path = ""
+        for name in output.split("/"):
+            path += name
+            if name in ("", "..") or (root / path).is_symlink() or not (root / path).is_dir():
+                break
+            if path not in listed:
+                listed.add(path)
+                found.append(Entry(b"d", path, 0, b""))
+            path += "/"
+    return found
 
 
 def _refused(path: Path, cause: str) -> MoorageError:

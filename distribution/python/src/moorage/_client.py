@@ -52,6 +52,8 @@ class Client:
         if "steps" in fields:
             definition["steps"] = [dict(step) for step in fields["steps"]]
         for work in (definition, *definition.get("steps", ())):
+            if isinstance(work.get("outputs"), (list, tuple)):
+                work["outputs"] = [Path(output).as_posix() for output in work["outputs"]]
             if work.get("workdir") is not None:
                 work["workdir"] = self.upload(work["workdir"], role=fields.get("role"), omit=work.get("outputs", ()))
         self._transport.request("POST", url("batch", idempotent="true"), definition)
@@ -230,7 +232,8 @@ class Job:
         lines = [f"Job '{self.id}' failed. {result.sentence or ''}"]
         with contextlib.suppress(MoorageError):
             failures = self._transport.json("GET", url("batch", self.id))["lastFailures"]
-            lines += [one["sentence"] for one in failures if one["taskId"] == result.task_id]
+            own = [one["sentence"] for one in failures if one["taskId"] == result.task_id]
+            lines += [sentence for sentence in own if sentence != result.sentence]
             tail = b"".join(data for _, data in self._read(result, "stderr", -4096))
             lines += tail.decode(errors="replace").splitlines()[-10:]
         return JobFailedError("\n".join(lines))

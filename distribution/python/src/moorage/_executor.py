@@ -39,6 +39,7 @@ class _Call:
         self.chunked = chunked
         self.collected = 0
         self.renewed_at = time.monotonic()
+        self.explain_at = self.renewed_at + 30
         self.unreadable_since: dict[int, float] = {}
 
     def settle(self, index: int, value: Any, error: BaseException | None) -> None:
@@ -167,6 +168,9 @@ class Executor(concurrent.futures.Executor):
         status = call.job.status()
         if status.state in ("removing", "skipped"):
             raise JobFailedError(f"Job '{call.job.id}' was cancelled, or its lease expired.")
+        if status.state == "waiting" and time.monotonic() >= call.explain_at:
+            call.explain_at = float("inf")
+            warnings.warn(f"Job '{call.job.id}' is waiting. {' '.join(call.job.why())}", stacklevel=1)
         if status.succeeded + status.failed > call.collected:
             for result in call.job.results(min(call.pending)):
                 if result.done and result.index in call.pending and not call.pending[result.index].cancelled():

@@ -1,6 +1,5 @@
 package io.moorage.api;
 
-import io.moorage.api.bundle.BundleManifest;
 import io.moorage.api.format.Compatible;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -26,6 +25,7 @@ public record FetchUri(
     private static final Pattern HADOOP = Pattern.compile("(?i)(?!(?:file|https?|ftps?):)[a-z][a-z0-9+.-]*://");
 
     private static final String BUNDLE = "bundle:";
+    private static final Pattern BUNDLE_URI = Pattern.compile(BUNDLE + "sha256:[0-9a-f]{64}");
 
     public FetchUri {
         if (value.isBlank()) {
@@ -69,8 +69,8 @@ public record FetchUri(
      * @since 0.4
      */
     public Optional<String> bundle() {
-        return value.startsWith(BUNDLE)
-                ? Optional.of(value.substring(BUNDLE.length())).filter(BundleManifest::isId)
+        return value.startsWith(BUNDLE) && BUNDLE_URI.matcher(value).matches()
+                ? Optional.of(value.substring(BUNDLE.length()))
                 : Optional.empty();
     }
 }

@@ -24,7 +24,7 @@ class PythonClientTest {
     /** The shared directory only lets the test count the calls, and hold the later ones until the leader is dead. */
     private static final String SCRIPT = """
             import os, time, moorage
-            SHARED = '%s'
+            SHARED = 'SHARED_DIRECTORY'
 
             def square(number):
                 with open(SHARED + '/calls', 'a') as calls:
@@ -63,7 +63,9 @@ class PythonClientTest {
         var team = cluster.team();
         var calls = Files.createFile(cluster.shared().resolve("calls"));
         Files.setPosixFilePermissions(calls, PosixFilePermissions.fromString("rw-rw-rw-"));
-        Files.writeString(team.home().resolve("squares.py"), SCRIPT.formatted(cluster.shared()));
+        Files.writeString(
+                team.home().resolve("squares.py"),
+                SCRIPT.replace("SHARED_DIRECTORY", cluster.shared().toString()));
         var script = team.with("MOOR_MASTER", "https://" + MultiHostCluster.endpoint(leader))
                 .with("PYTHONPATH", AuthorShell.ROOT + "/distribution/python/src")
                 .start("squares", "/usr/bin/python3 -B squares.py");

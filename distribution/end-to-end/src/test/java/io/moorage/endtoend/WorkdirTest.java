@@ -130,6 +130,31 @@ class WorkdirTest {
     }
 
     @Test
+    void shouldKeepTheDirectoryOfAnOutputAndRunARetryOnlyOnce() throws IOException {
+        Files.createDirectory(project.resolve("out"));
+        write("main.sh", "echo $MOORAGE_TASK_ID > out/id");
+        var command = "batch run --id retried --workdir %s --output out -- sh main.sh".formatted(project);
+        moor.output(command);
+        var first = Files.readString(project.resolve("out/id"));
+        write("notes.txt", "written after the first run");
+
+        assertThat(moor.run(command).text()).contains("exists already", "Saved out");
+        assertThat(project.resolve("out/id")).hasContent(first);
+    }
+
+    @Test
+    void shouldSaveTheOutputsOfANotebookThatASignalStops() throws IOException {
+        write("main.sh", "echo notes > saved; echo ready; exec sleep 600");
+        var client =
+                spawn("notebook", "batch run --port 0 --workdir %s --output saved -- sh main.sh".formatted(project));
+        cluster.await("the task has written", () -> client.output().contains("ready"));
+
+        client.stop();
+
+        assertThat(project.resolve("saved")).hasContent("notes");
+    }
+
+    @Test
     void shouldPassStandardInputAndTheExitCode() throws IOException {
         var command = MoorProcess.command(
                 List.of("sh", "-c", "echo 'echo $((6 * 7)); exit 3' | \"$@\"", "pipe"),

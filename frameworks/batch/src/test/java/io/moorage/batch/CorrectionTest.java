@@ -77,6 +77,23 @@ class CorrectionTest {
     }
 
     @Test
+    void shouldGiveANewDirectoryOnlyToTheStepsThatRunAgain() {
+        var old = "sha256:" + "a".repeat(64);
+        var fixed = "sha256:" + "b".repeat(64);
+        var workflow =
+                "{'id':'ci','workdir':'" + old + "','command':'x','steps':[{'name':'a'},{'name':'b','after':['a']}]}";
+        host.submit(workflow);
+        run("a", 0);
+        run("b", 1);
+
+        var response = BatchHost.json(put("/ci", workflow.replace(old, fixed)));
+
+        assertThat(response.path("corrected")).hasToString("[\"b\"]");
+        assertThat(response.path("definition").findValuesAsText("uri"))
+                .containsExactly("bundle:" + old, "bundle:" + fixed);
+    }
+
+    @Test
     void shouldRerunAListedTaskWhoseCommandChanged() {
         var listed = "{'id':'ci','steps':[{'name':'a','tasks':['one','two','typo']}]}";
         host.submit(listed);

@@ -54,6 +54,7 @@ public final class TerminalText {
     }
 
     /** Returns whether both input and output are a terminal. Since Java 22, a console can exist without one. */
+    @SuppressWarnings("SystemConsoleNull") // On Java 21, it is null without a terminal.
     private static boolean hasConsole() {
         var console = System.console();
         try {

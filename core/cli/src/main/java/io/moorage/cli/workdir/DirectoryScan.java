@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.StringJoiner;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
@@ -54,7 +55,25 @@ final class DirectoryScan {
         var scan = new DirectoryScan(directory.toRealPath(), now, warnings);
         scan.readOuterRules(omitted);
         scan.visit(scan.root, "");
+        omitted.forEach(scan::addDirectoriesOf);
         return scan.entries;
+    }
+
+    /** A program expects the directories of its outputs where they exist locally, even if their contents are not sent. */
+    private void addDirectoriesOf(String output) {
+        var path = new StringJoiner("/");
+        for (var name : output.split("/", -1)) {
+            var relative = path.add(name).toString();
+            if (!BundleEntry.isInside(relative)
+                    || BundleEntry.isReserved(relative)
+                    || !Files.isDirectory(root.resolve(relative), LinkOption.NOFOLLOW_LINKS)) {
+                return;
+            }
+            if (entries.stream().noneMatch(entry -> entry.header().path().equals(relative))) {
+                var header = new BundleEntry(BundleEntry.Type.DIRECTORY, relative, 0);
+                entries.add(new LocalEntry(header, root.resolve(relative), "", Optional.of("")));
+            }
+        }
     }
 
     /** A directory inside a repository also obeys the ignore files above it, unless they exclude the directory itself. */

@@ -71,6 +71,15 @@ public final class LocalBundle {
         cache.save();
     }
 
+    /** Returns the relative paths of the files and links that a directory's bundle would have. */
+    public static List<String> files(Path directory) throws IOException {
+        return DirectoryScan.of(directory, List.of(), Instant.now(), warning -> {}).stream()
+                .map(LocalEntry::header)
+                .filter(header -> header.type() != BundleEntry.Type.DIRECTORY)
+                .map(BundleEntry::path)
+                .toList();
+    }
+
     /** Returns the role of the caller's workloads that name none. */
     public String defaultRole() {
         return limits.defaultRole();

@@ -88,7 +88,7 @@ public record OutputCopy(Path directory, List<String> outputs, boolean overwrite
     private List<String> extract(InputStream archive, Path staging) throws IOException {
         var paths = new LinkedHashSet<String>();
         var tar = new TarArchiveInputStream(new BufferedInputStream(archive), StandardCharsets.UTF_8.name()) {
-            /** The library takes a missing header for the end, which would drop the remaining outputs silently. */
+            // The library takes a missing header for the end, which would drop the remaining outputs silently.
             @Override
             protected byte[] readRecord() throws IOException {
                 return Optional.ofNullable(super.readRecord())

@@ -62,6 +62,20 @@ class HoldsTest {
     }
 
     @Test
+    void shouldKeepRoomUnderALimitWhileAHoldWaitsForAnotherRole() {
+        pool.batch("other").submit("long", 3, 2).limitedTo(60);
+        pool.run(1);
+        pool.limit("batch", 4);
+        var large = batch.submit("large", 4, 1).running(5);
+        pool.run(10);
+
+        batch.submit("small", 1, 100).running(200);
+        pool.run(55);
+
+        assertThat(large.starts()).hasSize(1);
+    }
+
+    @Test
     void shouldStartALargeTaskOfARoleThatStaysAtItsShare() {
         var other = pool.batch("other");
         stream(other, 8);

@@ -1,6 +1,7 @@
 package io.moorage.batch.engine;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.moorage.api.FetchUri;
 import io.moorage.batch.model.JobDefinition;
 import io.moorage.batch.model.JobDefinition.Work;
 import io.moorage.batch.model.JobWriter;
@@ -16,6 +17,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Function;
 import java.util.stream.IntStream;
 
 /**
@@ -31,6 +33,7 @@ public final class Correction {
     private Correction(Workflow workflow, List<JobDefinition> steps) {
         before = workflow.steps();
         steps.forEach(step -> after.put(step.id(), step));
+        before.stream().filter(this::keepsItsBundle).forEach(job -> after.put(job.id(), job.definition()));
         changed = before.stream()
                 .filter(job ->
                         !after.containsKey(job.id()) || !changedFields(job).isEmpty())
@@ -147,6 +150,17 @@ public final class Correction {
                 state.set(job, ordinal, Outcome.NONE, 0);
             }
         }
+    }
+
+    /** All steps usually share one directory, so a fix for a failed step also changes the bundle of those that cannot change. */
+    private boolean keepsItsBundle(Job job) {
+        Function<JobDefinition, List<FetchUri>> otherFiles = step -> step.spec().fetch().stream()
+                .filter(uri -> uri.bundle().isEmpty())
+                .toList();
+        return after.containsKey(job.id())
+                && (!correctable(job) || !job.live().isEmpty())
+                && changedFields(job).equals(Set.of("fetch"))
+                && otherFiles.apply(job.definition()).equals(otherFiles.apply(corrected(job)));
     }
 
     private static boolean correctable(Job job) {

@@ -114,6 +114,10 @@ public record BatchJobs(MasterClient master) implements BundledKind {
         return master.post(ROOT + "?idempotent=true", Optional.of(definition));
     }
 
+    boolean killTask(String id, String taskId) {
+        return master.delete(path(id) + "/tasks/" + MasterClient.query(taskId)).ok();
+    }
+
     void renewLease(String id) {
         master.post(path(id) + "/lease", Optional.empty());
     }

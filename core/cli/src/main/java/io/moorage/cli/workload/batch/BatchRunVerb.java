@@ -1,6 +1,7 @@
 package io.moorage.cli.workload.batch;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.moorage.api.FetchUri;
 import io.moorage.api.TaskFiles;
 import io.moorage.api.TaskKey;
 import io.moorage.cli.client.ExitCode;
@@ -24,6 +25,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -37,7 +40,7 @@ import picocli.CommandLine.Parameters;
         footer = {
             "",
             "--output also takes a PATH: a file or directory to bring back. It can be repeated.",
-            "Ctrl-C kills the task.",
+            "Ctrl-C kills the task, unless it has an --id.",
             "Examples:",
             "  moor batch run --workdir . --output model.pt -- python train.py",
             "  moor batch run -it -- bash"
@@ -49,6 +52,7 @@ public final class BatchRunVerb extends AskingVerb {
     /** How long a job with an ID stays, so that a retry finds it. */
     private static final Duration NAMED_FORGET_AFTER = Duration.ofDays(1);
 
+    private static final Duration SAVED_WITHIN = Duration.ofMinutes(2);
     private static final int SIGNAL_BASE = 128;
 
     @Parameters(arity = "1..*", paramLabel = "COMMAND", description = "program and arguments")
@@ -105,45 +109,70 @@ public final class BatchRunVerb extends AskingVerb {
         checkFlags();
         var jobs = new BatchJobs(master());
         var copy = new OutputCopy(workdir.orElse(Path.of(".")), outputs, overwrite, this::warn);
-        if (id.isEmpty() || jobs.search(id.get()).isEmpty()) {
+        var earlier = id.flatMap(name -> jobs.search(name).isEmpty() ? Optional.empty() : Optional.of(jobs.get(name)));
+        if (earlier.isEmpty()) {
             copy.checkFree();
         }
         var forward = port.map(PortForward::new);
         try {
-            var job = submit(jobs);
-            var cancel = new Thread(() -> remove(job));
-            Runtime.getRuntime().addShutdownHook(cancel);
-            boolean keep = false;
-            try (var lease = new Lease(jobs, job.id(), hasLease())) {
-                job.submittedNeverFits().ifPresent(why -> {
-                    throw FailedException.refused(
-                            "The command cannot be placed on any agent.", why, "Request fewer resources.");
-                });
-                keep = id.isPresent();
-                var follower = new BatchTaskFollower(this, jobs, job.id(), options.nodes());
-                var results = follow(follower, jobs.master(), forward);
-                boolean wasKept = keep;
-                keep = true; // If the copy fails, the job still has the outputs.
-                save(copy, follower.sandbox(results.getFirst()), job.id());
-                keep = wasKept;
-                return ExitCode.OK;
-            } finally {
-                finish(job, cancel, keep);
-            }
+            attend(submit(jobs, earlier), copy, forward);
+            return ExitCode.OK;
         } finally {
             forward.ifPresent(PortForward::close);
         }
     }
 
-    private void finish(BatchJob job, Thread cancel, boolean keep) throws InterruptedException {
+    /** Follows the job, saves its outputs, and removes it unless it has an ID or its outputs could not be saved. */
+    private void attend(BatchJob job, OutputCopy copy, Optional<PortForward> forward) throws InterruptedException {
+        var follower = new BatchTaskFollower(this, job.jobs(), job.id(), options.nodes(), id.isPresent());
+        var attended = new CountDownLatch(1);
+        var onSignal = new Thread(() -> leave(job, follower, attended));
+        Runtime.getRuntime().addShutdownHook(onSignal);
+        var lease = new Lease(job.jobs(), job.id(), hasLease());
+        boolean keep = false;
         try {
-            Runtime.getRuntime().removeShutdownHook(cancel);
-            if (!keep) {
-                remove(job);
+            job.submittedNeverFits().ifPresent(why -> {
+                throw FailedException.refused(
+                        "The command cannot be placed on any agent.", why, "Request fewer resources.");
+            });
+            keep = id.isPresent();
+            var results = follow(follower, job.jobs().master(), forward);
+            keep = true;
+            save(copy, follower.sandbox(results.getFirst()), job.id());
+            keep = id.isPresent();
+        } finally {
+            lease.close();
+            attended.countDown();
+            try {
+                Runtime.getRuntime().removeShutdownHook(onSignal);
+                if (!keep) {
+                    remove(job);
+                }
+            } catch (IllegalStateException shuttingDown) {
+                onSignal.join();
             }
-        } catch (IllegalStateException shuttingDown) {
-            cancel.join();
         }
+    }
+
+    /** Runs when a signal stops this process. Ctrl-C is the usual end of a notebook, so its outputs are saved first. */
+    private void leave(BatchJob job, BatchTaskFollower follower, CountDownLatch attended) {
+        if (id.isPresent()) {
+            note("Job %s continues. Repeat the command to follow it, or run 'moor batch cancel %s'."
+                    .formatted(job.id(), job.id()));
+            return;
+        }
+        try {
+            if (hasLease() && !outputs.isEmpty() && !options.restarts() && follower.killFirstTask()) {
+                note("Stopping the task to save its outputs.");
+                if (!attended.await(SAVED_WITHIN.toSeconds(), TimeUnit.SECONDS)) {
+                    warn("The outputs have not arrived. Get them with 'moor batch outputs %s 0'.".formatted(job.id()));
+                    return;
+                }
+            }
+        } catch (FailedException | InterruptedException e) {
+            warn("Cannot save the outputs: " + e.getMessage());
+        }
+        remove(job);
     }
 
     @Override
@@ -167,13 +196,14 @@ public final class BatchRunVerb extends AskingVerb {
                 .or(() -> Optional.of(
                                 "-i and -t cannot be combined with --nodes, --id, --attempts, --revocable or --interruptible.")
                         .filter(any -> hasSession() && (options.nodes() > 1 || id.isPresent() || options.restarts())));
-        problem.ifPresent(why -> {
-            throw FailedException.usage(
-                    "Invalid arguments for 'moor batch run'.", why, "Run 'moor batch run --help' for usage.");
-        });
+        problem.or(() -> workdir.filter(path -> path.toString().isBlank()).map(empty -> "--workdir must not be empty."))
+                .ifPresent(why -> {
+                    throw FailedException.usage(
+                            "Invalid arguments for 'moor batch run'.", why, "Run 'moor batch run --help' for usage.");
+                });
     }
 
-    private BatchJob submit(BatchJobs jobs) {
+    private BatchJob submit(BatchJobs jobs, Optional<BatchJob> earlier) {
         var json = options.job()
                 .put(
                         "id",
@@ -188,20 +218,28 @@ public final class BatchRunVerb extends AskingVerb {
         if (hasLease()) {
             json.put("leaseSeconds", Lease.DURATION.toSeconds());
         }
-        workdir.map(directory -> new LocalBundle(this, jobs.master(), directory, outputs))
-                .ifPresent(bundle ->
-                        json.put("workdir", bundle.upload(options.role().orElseGet(bundle::defaultRole))));
+        // A retry takes the first run's bundle, because results and caches have changed the directory since.
+        var sent = earlier.flatMap(job -> Optional.ofNullable(
+                        job.json().at("/definition/fetch/0/uri").textValue()))
+                .flatMap(uri -> FetchUri.of(uri).bundle());
+        workdir.map(directory -> sent.orElseGet(() -> upload(jobs.master(), directory)))
+                .ifPresent(bundle -> json.put("workdir", bundle));
         var answer = id.isPresent() ? jobs.createOnce(json) : jobs.create(json, false);
         var job = answer.orFail(
                         "Cannot submit the command.",
                         answer.conflict() && id.isPresent()
-                                ? "A retry needs the same flags and files. For a new run, use another --id."
+                                ? "A retry needs the same command and flags. For a new run, use another --id."
                                 : "Fix the error above and retry.")
                 .json();
         if (!job.path("created").asBoolean(true)) {
-            note("Job %s exists already; following it.".formatted(id.orElseThrow()));
+            note("Job %s exists already; following it, with the files of its first run.".formatted(id.orElseThrow()));
         }
         return new BatchJob(jobs, job);
+    }
+
+    private String upload(MasterClient master, Path directory) {
+        var bundle = new LocalBundle(this, master, directory, outputs);
+        return bundle.upload(options.role().orElseGet(bundle::defaultRole));
     }
 
     private String shellLine() {

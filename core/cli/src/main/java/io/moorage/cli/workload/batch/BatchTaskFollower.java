@@ -32,12 +32,16 @@ final class BatchTaskFollower {
     private final Verb verb;
     private final BatchJobs jobs;
     private final String id;
+    /** Whether the job outlives this command. */
+    private final boolean named;
+
     private final Outage outage;
     private final List<TaskOutput> members;
     private volatile String frameworkId = "";
     private volatile JsonNode first = Json.object();
 
-    BatchTaskFollower(Verb verb, BatchJobs jobs, String id, int tasks) {
+    BatchTaskFollower(Verb verb, BatchJobs jobs, String id, int tasks, boolean named) {
+        this.named = named;
         this.verb = verb;
         this.jobs = jobs;
         this.id = id;
@@ -51,6 +55,12 @@ final class BatchTaskFollower {
     TaskKey firstTask() {
         return new TaskKey(
                 new FrameworkId(frameworkId), new TaskId(first.path("taskId").asText()));
+    }
+
+    /** Returns whether the first task was running and is being killed. Thread-safe. */
+    boolean killFirstTask() {
+        return first.path("started").asBoolean()
+                && jobs.killTask(id, first.path("taskId").asText());
     }
 
     Optional<Sandbox> sandbox(JsonNode result) {
@@ -143,7 +153,7 @@ final class BatchTaskFollower {
         }
         if (verb.surroundings().out().checkError()) {
             throw FailedException.refused(
-                    "Cancelled job '%s'.".formatted(id),
+                    (named ? "Stopped following job '%s'." : "Cancelled job '%s'.").formatted(id),
                     "Standard output was closed.",
                     "Read all of the output to let the command finish.");
         }

@@ -1,9 +1,12 @@
 package io.moorage.cli.workload.batch;
 
+import io.moorage.api.TaskKey;
 import io.moorage.cli.client.FailedException;
 import io.moorage.cli.client.MasterClient;
+import io.moorage.cli.client.Outage;
 import io.moorage.cli.command.Verb;
 import io.moorage.cli.tasks.ExecSession;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -13,6 +16,8 @@ import java.util.stream.Stream;
  * session's code, so that its outputs, history and notifications are those of any other run.
  */
 record InteractiveRun(Verb verb, MasterClient master, BatchTaskFollower follower) {
+    private static final int SESSION_LOST = 125;
+    private static final Duration OUTAGE_MAX = Duration.ofMinutes(1);
     private static final String PIPE = "\"$MESOS_SANDBOX/.moorage-exit\"";
 
     /** The task's command. If the session is over before the pipe exists, the code is in a plain file. */
@@ -29,23 +34,32 @@ record InteractiveRun(Verb verb, MasterClient master, BatchTaskFollower follower
     /** Returns when the task is ending: after the command, or before it, as at its time limit. */
     void run(ExecSession session) throws InterruptedException {
         var task = follower.firstTask();
-        int code;
         try {
-            code = session.run(verb.surroundings(), master, () -> task);
+            endTask(task, session.run(verb.surroundings(), master, () -> task));
         } catch (FailedException failed) {
-            if (follower.endsSoon()) {
-                return;
-            }
-            throw failed;
-        }
-        try {
-            new ExecSession(List.of("/bin/sh", "-c", "echo %d > %s".formatted(code, PIPE)), Map.of(), false, false)
-                    .run(verb.surroundings(), master, () -> task);
-        } catch (FailedException failed) {
-            // The task's exit can end this session too. A task that had already ended has its own result.
             if (!follower.endsSoon()) {
-                throw failed;
+                // Ending the task keeps its outputs. A caller who may not run commands fails here again.
+                new Outage(master, OUTAGE_MAX, line -> {}).bridge(() -> endTask(task, SESSION_LOST));
+                verb.warn("The session has ended: " + failed.why());
             }
         }
+    }
+
+    /** Makes the task exit with this code, which it returns. */
+    private int endTask(TaskKey task, int code) {
+        try {
+            try {
+                new ExecSession(List.of("/bin/sh", "-c", "echo %d > %s".formatted(code, PIPE)), Map.of(), false, false)
+                        .run(verb.surroundings(), master, () -> task);
+            } catch (FailedException failed) {
+                // The task's exit can end this session too. A task that had already ended has its own result.
+                if (!follower.endsSoon()) {
+                    throw failed;
+                }
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+        return code;
     }
 }

@@ -1,6 +1,7 @@
 package io.moorage.cli.workload.compose;
 
 import io.moorage.api.ConfigFile;
+import io.moorage.cli.workdir.LocalBundle;
 import io.moorage.codec.text.InvalidTextException;
 import io.moorage.codec.text.UserText;
 import java.io.File;
@@ -13,10 +14,13 @@ import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 
 /** Reads the files that a Compose file refers to. Errors name the setting that has the reference. */
 record LocalFiles(Path directory, Path home) {
+    private static final Set<String> PLACEHOLDERS = Set.of(".gitkeep", ".keep", ".gitignore", ".moorignore");
+
     Path resolve(Setting from, String path) {
         try {
             return (path.matches("~(/.*)?") ? home.resolve("." + path.substring(1)) : directory.resolve(path))
@@ -50,21 +54,32 @@ record LocalFiles(Path directory, Path home) {
         }
     }
 
-    /** Returns the files below a directory by their relative paths, if there are only a few and all are text. */
+    /**
+     * Returns the files below a directory by their relative paths, if there are only a few and all are text. Like an upload, it obeys
+     * the ignore files. A file that only keeps the directory in git does not count.
+     */
     static Optional<Map<String, String>> texts(Setting from, Path directory) {
         try (var walk = Files.walk(directory.toRealPath())) {
             var root = directory.toRealPath();
-            var files = walk.filter(path -> !Files.isDirectory(path, LinkOption.NOFOLLOW_LINKS))
-                    .limit(ConfigFile.FILES_MAX + 1L)
+            var names = LocalBundle.files(root).stream()
+                    .filter(name -> !PLACEHOLDERS.contains(name))
                     .toList();
+            if (names.size() > ConfigFile.FILES_MAX) {
+                return Optional.empty();
+            }
             var texts = new TreeMap<String, String>();
-            files.stream()
-                    .filter(file -> !Files.isSymbolicLink(file))
-                    .forEach(file -> text(from, file)
-                            .ifPresent(text -> texts.put(
-                                    root.relativize(file).toString().replace(File.separatorChar, '/'), text)));
-            return texts.size() == files.size() ? Optional.of(texts) : Optional.empty();
-        } catch (IOException | UncheckedIOException e) {
+            names.stream()
+                    .filter(name -> !Files.isSymbolicLink(root.resolve(name)))
+                    .forEach(name -> text(from, root.resolve(name)).ifPresent(text -> texts.put(name, text)));
+            walk.filter(path -> !Files.isDirectory(path, LinkOption.NOFOLLOW_LINKS))
+                    .map(path -> root.relativize(path).toString().replace(File.separatorChar, '/'))
+                    .filter(name -> !names.contains(name) && !PLACEHOLDERS.contains(name) && !name.startsWith(".git/"))
+                    .findFirst()
+                    .ifPresent(name -> from.warn(
+                            "leaves out ignored files and links to the outside, such as '%s'; list '!NAME' in .moorignore to send a file"
+                                    .formatted(name)));
+            return texts.size() == names.size() ? Optional.of(texts) : Optional.empty();
+        } catch (IOException | UncheckedIOException | IllegalArgumentException e) {
             throw unreadable(from, directory);
         }
     }

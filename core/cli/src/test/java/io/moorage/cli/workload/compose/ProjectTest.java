@@ -70,6 +70,27 @@ class ProjectTest {
     }
 
     @Test
+    void shouldLeaveIgnoredFilesOutOfAMountedDirectoryAndSaySo() throws IOException {
+        Files.createDirectory(directory.resolve("app"));
+        write("app/main.py", "print()");
+        write("app/secret.key", "hidden");
+        write("app/.moorignore", "*.key");
+
+        assertThat(web("volumes: ['./app:/app:ro']").path("files").fieldNames())
+                .toIterable()
+                .containsExactly("/app/main.py");
+        assertThat(warnings).singleElement().asString().contains("'secret.key'");
+    }
+
+    @Test
+    void shouldGiveAVolumeToADirectoryThatOnlyGitKeeps() throws IOException {
+        Files.createDirectory(directory.resolve("data"));
+        write("data/.gitkeep", "");
+
+        assertThat(web("volumes: ['./data:/data']").findValues("persistent")).hasSize(1);
+    }
+
+    @Test
     void shouldGiveShortNamesToServicesWithUnlistedPorts() {
         var apps = translate("""
                 name: p
