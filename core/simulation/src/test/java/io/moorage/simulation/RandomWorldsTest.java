@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Timeout;
 @Tag("simulation")
 class RandomWorldsTest {
     /** Chosen to cover every pair of features and all of {@link Reach#EXPECTED} with few worlds. */
-    private static final List<Long> FIXED_SEEDS = List.of(11891L, 5L, 19L, 29L, 32L);
+    private static final List<Long> FIXED_SEEDS = List.of(11891L, 5L, 19L, 29L, 32L, 35L);
 
     /** How many seeds, counting from 1, run in addition. */
     private static final int MORE_SEEDS = TestTier.seeds(0, 40);

@@ -125,7 +125,7 @@ class RemediesTest {
         assertThat(text("new", Sight.ALL)).endsWith("share, run 'moor priority set spark 0 --preemptible'.");
 
         pool.priority("spark", 0, true);
-        assertThat(text("new", Sight.ALL)).contains("preempts tasks after a wait of 60 s");
+        assertThat(text("new", Sight.ALL)).endsWith("1 task will be preempted for it at 2026-01-01T00:01:02Z.");
         pool.run(65);
         assertThat(remedies(Sight.ALL)
                         .demands()
