@@ -6,6 +6,7 @@ import io.moorage.api.Role;
 import io.moorage.api.TaskKey;
 import io.moorage.api.demand.Demand;
 import io.moorage.api.demand.Shape;
+import io.moorage.api.demand.SharingLabels;
 import io.moorage.api.scheduler.SchedulerEvent.ReleaseRequested;
 import io.moorage.engine.change.DurableChange.KillIntended;
 import io.moorage.engine.change.LiveChange.AgentNominated;
@@ -35,7 +36,10 @@ final class RemedyInvariant {
         var state = before;
         before = turn.after();
         var stopped = stopped(state, turn);
-        stopped.forEach(task -> asked.add(task.key()));
+        stopped.forEach(task -> {
+            asked.add(task.key());
+            asked.addAll(gangOf(state, task));
+        });
         return stopped.stream()
                 .flatMap(task -> brokenBy(state, sharing, task, stopped).stream())
                 .findFirst();
@@ -66,6 +70,20 @@ final class RemedyInvariant {
             }
         }
         return tasks;
+    }
+
+    /** A framework stops a whole gang when it loses one member, so all members make room. */
+    private static List<TaskKey> gangOf(ClusterState state, LiveTask member) {
+        var gang = member.info().labels().get(SharingLabels.GANG);
+        if (gang == null) {
+            return List.of();
+        }
+        return state.agents().stream()
+                .flatMap(agent -> agent.tasks().values().stream())
+                .filter(task -> task.key().frameworkId().equals(member.key().frameworkId())
+                        && gang.equals(task.info().labels().get(SharingLabels.GANG)))
+                .map(LiveTask::key)
+                .toList();
     }
 
     private static LiveTask task(ClusterState state, AgentId agentId, TaskKey key) {
