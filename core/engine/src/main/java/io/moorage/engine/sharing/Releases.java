@@ -150,6 +150,9 @@ final class Releases {
             if (request.tasks.isEmpty() || !request.until.isAfter(now)) {
                 open.remove();
                 request.tasks.forEach(task -> spared.put(task, now.plus(IGNORED)));
+                if (!request.tasks.isEmpty() && !request.latest.isAfter(now)) {
+                    preemptInsteadOfAsking(view, request.frameworkId, now);
+                }
                 if (!request.answered) {
                     Outbox.send(
                             view, draft, request.frameworkId, new SchedulerEvent.RescindInverseOffer(entry.getKey()));
@@ -159,6 +162,16 @@ final class Releases {
             }
         }
         return expected;
+    }
+
+    /** A request for the framework's next task would postpone a preemption that is due, once for each task that it has. */
+    private void preemptInsteadOfAsking(View view, FrameworkId frameworkId, Instant now) {
+        var framework = view.live().frameworks().get(frameworkId);
+        if (framework != null) {
+            for (var id : framework.tasks().keySet()) {
+                spared.merge(new TaskKey(frameworkId, id), now.plus(DECLINED_MIN), Times::later);
+            }
+        }
     }
 
     /** Returns whether the task was asked to stop, or stops in place of one that was. Its resources are not held for a replacement. */

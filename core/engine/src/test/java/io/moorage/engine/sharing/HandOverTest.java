@@ -327,6 +327,20 @@ class HandOverTest {
         assertThat(ray.stopped()).isEqualTo(4);
     }
 
+    @Test
+    void shouldNotAskForEachTaskInTurnWhenAnEngineIgnoresRequests() {
+        pool = new Pool(2, TAKING_BACK);
+        pool.priority("ray", 0, true);
+        var ray = holder("ray", 0).that(Team.Cooperation.IGNORES);
+        var batch = pool.batch("batch");
+        batch.submit("job", 1, 1);
+
+        pool.run(40);
+
+        assertThat(batch.cpus()).isEqualTo(1);
+        assertThat(ray.stopped()).isEqualTo(1);
+    }
+
     @ParameterizedTest
     @CsvSource({"2, 0", "1, 2"})
     void shouldGiveEachOfTwoReceiversTheRoomThatWasMadeForIt(double size, double guarantee) {
