@@ -341,9 +341,11 @@ class HandOverTest {
         assertThat(ray.stopped()).isEqualTo(1);
     }
 
+    /** The expected CPUs are the nearest to a third of the pool that whole tasks allow. */
     @ParameterizedTest
-    @CsvSource({"2, 0", "1, 2"})
-    void shouldGiveEachOfTwoReceiversTheRoomThatWasMadeForIt(double size, double guarantee) {
+    @CsvSource({"2, 0, 3, 2", "1, 2, 2.5, 3"})
+    void shouldGiveEachOfTwoReceiversTheRoomThatWasMadeForIt(
+            double size, double guarantee, double smallCpus, double largeCpus) {
         pool = new Pool(2, TAKING_BACK);
         pool.priority("ray", 0, true);
         pool.team("ray")
@@ -359,8 +361,8 @@ class HandOverTest {
 
         pool.run(45);
 
-        assertThat(small.cpus()).isEqualTo(3);
-        assertThat(large.cpus()).isEqualTo(2);
+        assertThat(small.cpus()).isEqualTo(smallCpus);
+        assertThat(large.cpus()).isEqualTo(largeCpus);
         assertThat(small.stopped() + large.stopped()).isZero();
     }
 
