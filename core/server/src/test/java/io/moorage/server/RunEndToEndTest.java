@@ -50,7 +50,7 @@ class RunEndToEndTest {
             delimiter = '|',
             value = {
                 "{id: bad, cmd: x, mem: 512M}|is a number of megabytes: write 512",
-                "{id: bad, comand: x}|Did you mean 'cmd'?",
+                "{id: bad, comand: x}|Did you mean 'command'?",
                 "{id: g, apps: [{id: /bad, cmd: x}, {id: b}]}|'cmd' or 'args'",
                 "{name: bad, command: x, schedule: 61 * * * *}|not a valid minute",
                 "{name: bad, command: x, parents: [absent]}|does not exist",

@@ -138,7 +138,7 @@ class WorkdirTest {
         var first = Files.readString(project.resolve("out/id"));
         write("notes.txt", "written after the first run");
 
-        assertThat(moor.run(command).text()).contains("exists already", "Saved out");
+        assertThat(moor.outputAndWarnings(command)).contains("exists already", "Saved out");
         assertThat(project.resolve("out/id")).hasContent(first);
     }
 

@@ -9,6 +9,7 @@ import io.moorage.cli.client.MasterClient;
 import io.moorage.cli.client.Surroundings;
 import io.moorage.cli.command.AskingVerb;
 import io.moorage.cli.command.Verb;
+import io.moorage.cli.tasks.client.ExecSession;
 import io.moorage.cli.tasks.client.Sandbox;
 import io.moorage.cli.workload.WorkloadResolver;
 import java.util.ArrayList;

@@ -1,4 +1,4 @@
-/** Reads tasks and their sandbox files. */
+/** Reads tasks and their sandbox files, and connects to their processes and ports. */
 @NullMarked
 package io.moorage.cli.tasks.client;
 

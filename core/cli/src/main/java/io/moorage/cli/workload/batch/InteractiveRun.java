@@ -5,7 +5,7 @@ import io.moorage.cli.client.FailedException;
 import io.moorage.cli.client.MasterClient;
 import io.moorage.cli.client.Outage;
 import io.moorage.cli.command.Verb;
-import io.moorage.cli.tasks.ExecSession;
+import io.moorage.cli.tasks.client.ExecSession;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

@@ -1,4 +1,4 @@
-package io.moorage.cli.tasks;
+package io.moorage.cli.tasks.client;
 
 import io.moorage.api.TerminalSize;
 import io.moorage.cli.client.FailedException;
