@@ -62,6 +62,23 @@ class EveryAgentTest {
     }
 
     @Test
+    void shouldTellTheMasterWhatNewAgentsMustKeepUntilTheAppIsRemoved() {
+        start(",'cpus':0.3");
+        host.restart();
+        host.settle(3);
+        assertThat(host.capacity().everyAgent()).singleElement().satisfies(demand -> {
+            assertThat(demand.id()).isEqualTo("/logs");
+            assertThat(demand.shapes().getFirst().resources().units("cpus")).isEqualTo(0.3);
+            assertThat(demand.shapes().getFirst().agents().only()).isEmpty();
+        });
+
+        host.request("DELETE", "/v2/apps/logs", "");
+        host.settle(3);
+
+        assertThat(host.capacity().everyAgent()).isEmpty();
+    }
+
+    @Test
     void shouldFollowTheMatchingAgents() {
         start(",'constraints':[['rack','LIKE','r1']]");
         assertThat(agentsOf("v1")).containsExactlyInAnyOrder(a, b);

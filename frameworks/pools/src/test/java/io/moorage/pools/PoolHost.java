@@ -45,6 +45,7 @@ final class PoolHost {
     Function<IoCall.CallProvider, Optional<ProviderException.Kind>> fault = call -> Optional.empty();
     boolean complete = true;
     boolean gang;
+    Map<String, Resources> overhead = Map.of();
     int waiting;
     String reason = "";
     double cpus = 1;
@@ -53,7 +54,7 @@ final class PoolHost {
     PoolHost() {
         host.capacity()
                 .respondWith(
-                        templates -> new CapacitySurvey(complete, shortages(templates), List.copyOf(agents.values())));
+                        templates -> new CapacitySurvey(complete, shortages(templates), List.copyOf(agents.values()), overhead));
     }
 
     private List<Shortage> shortages(List<MachineTemplate> templates) {

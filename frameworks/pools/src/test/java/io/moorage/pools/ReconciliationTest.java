@@ -1,5 +1,6 @@
 package io.moorage.pools;
 
+import java.util.Map;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.moorage.api.AgentId;
@@ -183,24 +184,12 @@ final class ReconciliationTest {
     }
 
     @Test
-    void shouldRentALargerTypeOnceEveryAgentServicesLeaveTooLittle() {
+    void shouldRentALargerTypeFirstIfEveryAgentServicesLeaveTooLittle() {
         pools.waiting = 1;
+        pools.overhead = Map.of("p/small", Resources.of(0.1, 32, 0), "p/large", Resources.of(0.1, 32, 0));
         pools.submit("p", PoolHost.SMALL + "," + PoolHost.LARGE, "'max': 3");
-        pools.run(2);
-        var id = pools.creates.getFirst().machineId();
-        var shipper = new RentedAgent.RoleAllocation(Role.DEFAULT, Resources.of(0.1, 32, 0));
-        pools.agents.put(
-                id,
-                new RentedAgent(
-                        new AgentId(id),
-                        id,
-                        "p",
-                        RentedAgent.State.ACTIVE,
-                        Optional.of(pools.host.now()),
-                        List.of(),
-                        List.of(shipper)));
         pools.run(10);
-        assertThat(pools.creates).extracting(create -> create.type().name()).containsExactly("small", "large");
+        assertThat(pools.creates).extracting(create -> create.type().name()).containsExactly("large");
         assertThat(pools.creates.getLast().type().resources().units("cpus")).isEqualTo(4);
     }
 

@@ -1,5 +1,6 @@
 package io.moorage.testkit;
 
+import io.moorage.api.demand.Demand;
 import io.moorage.api.machine.CapacitySurvey;
 import io.moorage.api.machine.KeptAgent;
 import io.moorage.api.machine.MachineTemplate;
@@ -21,6 +22,7 @@ public final class FakeCapacity {
     private Function<List<MachineTemplate>, CapacitySurvey> surveys =
             asked -> new CapacitySurvey(true, List.of(), List.of());
     private List<SupplyNote> notes = List.of();
+    private List<Demand> everyAgent = List.of();
     private Optional<List<KeptAgent>> kept = Optional.empty();
 
     FakeCapacity() {}
@@ -46,6 +48,19 @@ public final class FakeCapacity {
         return kept;
     }
 
+    /**
+     * Returns the workloads for which new agents should keep room.
+     *
+     * @since 0.4
+     */
+    public List<Demand> everyAgent() {
+        return everyAgent;
+    }
+
+    void apply(SchedulerCall.ReportEveryAgent call) {
+        everyAgent = call.workloads();
+    }
+
     SchedulerEvent survey(SchedulerCall.SurveyCapacity call) {
         return new SchedulerEvent.CapacitySurveyed(surveys.apply(call.templates()));
     }
@@ -64,6 +79,7 @@ public final class FakeCapacity {
 
     void subscribed() {
         notes = List.of();
+        everyAgent = List.of();
         kept = Optional.empty();
     }
 }

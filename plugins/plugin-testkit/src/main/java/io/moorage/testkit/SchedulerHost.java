@@ -758,6 +758,7 @@ public final class SchedulerHost {
             case SchedulerCall.SurveyCapacity survey -> mailbox.add(capacity.survey(survey));
             case SchedulerCall.RetireAgent retire -> capacity.apply(retire);
             case SchedulerCall.ReportSupply supply -> capacity.apply(supply);
+            case SchedulerCall.ReportEveryAgent everyAgent -> capacity.apply(everyAgent);
             case SchedulerCall.KeepAgents keep -> capacity.apply(keep);
             case SchedulerCall.PublishAddresses published -> addresses.apply(roles.info(), published);
             case SchedulerCall.ReportDemand demand -> sharing.apply(demand);

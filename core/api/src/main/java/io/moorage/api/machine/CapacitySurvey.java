@@ -1,5 +1,8 @@
 package io.moorage.api.machine;
 
+import io.moorage.api.Resources;
+import java.util.Map;
+import io.moorage.api.format.Compatible;
 import io.moorage.api.Experimental;
 import java.util.List;
 
@@ -11,15 +14,23 @@ import java.util.List;
  *     wrong, so do not act on them
  * @param shortages in the order in which the master would serve them
  * @param agents all rented agents that are not marked gone
+ * @param overhead what the workloads of every agent would take of each template, by its ID; since 0.4
  * @since 0.3
  */
 @Experimental(since = "0.3")
-public record CapacitySurvey(boolean complete, List<Shortage> shortages, List<RentedAgent> agents) {
+public record CapacitySurvey(boolean complete, List<Shortage> shortages, List<RentedAgent> agents,
+ @Compatible("Without it, a pool counts on whole machines.") Map<String, Resources> overhead) {
     /** The master reports only this many shortages. */
     public static final int SHORTAGES_MAX = 10_000;
 
     public CapacitySurvey {
         shortages = List.copyOf(shortages);
         agents = List.copyOf(agents);
+        overhead = overhead == null ? Map.of() : Map.copyOf(overhead);
+    }
+
+    /** Creates a survey without overhead. */
+    public CapacitySurvey(boolean complete, List<Shortage> shortages, List<RentedAgent> agents) {
+        this(complete, shortages, agents, Map.of());
     }
 }

@@ -314,6 +314,24 @@ public sealed interface SchedulerCall {
     }
 
     /**
+     * Replaces this framework's workloads that run on every suitable agent. Each demand describes one task, and names no agent. An
+     * empty agent that joins keeps room for that task until the framework reports an ordinary demand with the same ID, and
+     * surveys count it on every new machine. The master forgets the list when the subscription ends.
+     *
+     * @since 0.4
+     */
+    @TypeName("ReportEveryAgent")
+    @Compatible("Only sent by plugins that are built for this call.")
+    record ReportEveryAgent(List<Demand> workloads) implements SchedulerCall {
+        /** The master ignores further workloads. */
+        public static final int WORKLOADS_MAX = 100;
+
+        public ReportEveryAgent {
+            workloads = List.copyOf(workloads);
+        }
+    }
+
+    /**
      * Replaces the list of agents that must not be returned to their provider for being idle. The framework needs the label {@link
      * io.moorage.api.machine.MachineLabels#KEEPS_AGENTS}. Persistent volumes need no entry.
      *

@@ -1,5 +1,7 @@
 package io.moorage.engine.machines;
 
+import io.moorage.api.Resources;
+import io.moorage.api.machine.MachineTemplate;
 import io.moorage.api.DrainConfig;
 import io.moorage.api.FrameworkId;
 import io.moorage.api.PluginId;
@@ -36,11 +38,20 @@ public final class MachineCalls {
     public Result.Draft survey(View view, FrameworkId caller, SchedulerCall.SurveyCapacity call, Instant now) {
         boolean complete =
                 !view.decided().held() && view.state().unknownAgents().isEmpty();
+        var overhead = sharing.overhead(view, call.templates());
+        var usable = call.templates().stream()
+                .map(template -> less(template, overhead.getOrDefault(template.id(), Resources.NONE)))
+                .toList();
         var survey =
-                new CapacitySurvey(complete, sharing.shortages(view, caller, call.templates(), now), rented.all(view));
+                new CapacitySurvey(complete, sharing.shortages(view, caller, usable, now), rented.all(view), overhead);
         var draft = new Result.Draft();
         Outbox.send(view, draft, caller, new SchedulerEvent.CapacitySurveyed(survey));
         return draft;
+    }
+
+    private static MachineTemplate less(MachineTemplate template, Resources taken) {
+        var agent = template.agent();
+        return new MachineTemplate(template.id(), agent.with(agent.resources().minusUpTo(taken)));
     }
 
     public Result.Draft keep(FrameworkId caller, SchedulerCall.KeepAgents call) {

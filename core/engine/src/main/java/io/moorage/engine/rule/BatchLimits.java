@@ -61,6 +61,7 @@ public final class BatchLimits {
                 case SchedulerCall.SurveyCapacity survey -> 0;
                 case SchedulerCall.RetireAgent retire -> 0;
                 case SchedulerCall.ReportSupply supply -> 0;
+                case SchedulerCall.ReportEveryAgent everyAgent -> 0;
                 case SchedulerCall.KeepAgents keep -> 0;
                 case SchedulerCall.PublishAddresses addresses -> 0;
                 case SchedulerCall.ReportElastic elastic -> 0;

@@ -26,6 +26,7 @@ final class PlannerState {
     final Releases releases = new Releases();
     final OpenOffers openOffers = new OpenOffers();
     final Withholding withholding = new Withholding();
+    final EveryAgentWork everyAgent = new EveryAgentWork();
     final ReplacementHolds replacements = new ReplacementHolds(demands, openOffers, withholding);
 
     ClaimantDelays delays = new ClaimantDelays();
@@ -109,6 +110,7 @@ final class PlannerState {
     void forget(FrameworkId frameworkId) {
         demands.forget(frameworkId);
         releases.forget(frameworkId);
+        everyAgent.forget(frameworkId);
         templates.remove(frameworkId);
         supply.remove(frameworkId);
         supplyNotes = null;

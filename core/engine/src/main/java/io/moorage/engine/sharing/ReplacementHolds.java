@@ -1,5 +1,8 @@
 package io.moorage.engine.sharing;
 
+import io.moorage.engine.state.LiveAgent;
+import io.moorage.api.FrameworkId;
+import io.moorage.engine.sharing.status.DemandKey;
 import io.moorage.api.AgentId;
 import io.moorage.api.OfferId;
 import io.moorage.api.Resources;
@@ -31,35 +34,55 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/** Keeps the resources of terminated tasks for their replacements, in frameworks that ask for it. */
+/**
+ * Keeps a place on one agent for one task: for the replacement of a terminated task, in frameworks that ask for it, or on a new
+ * agent for a workload that runs on every agent.
+ */
 final class ReplacementHolds {
     private static final Duration OFFER_AGAIN = Duration.ofSeconds(1);
+
+    private static final Duration ON_NEW_AGENT = Duration.ofSeconds(30);
 
     private final DemandTable demands;
     private final OpenOffers openOffers;
     private final Withholding withholding;
     private final Map<TaskKey, Place> byTask = new HashMap<>();
     private final Map<AgentId, List<Place>> byAgent = new LinkedHashMap<>();
+    private final Map<DemandKey, Set<Place>> byWorkload = new LinkedHashMap<>();
     private final Map<OfferId, Place> byOffer = new HashMap<>();
     private final Set<Place> changed = new LinkedHashSet<>();
     private final TreeMap<Instant, List<Place>> wakeUps = new TreeMap<>();
     private boolean anyEnded;
 
-    /** What one task, or one task group with its executor, held. */
+    /** What one task, or one task group with its executor, held or will hold. */
     private static final class Place {
         final Claimant owner;
         final AgentId agentId;
         final List<TaskKey> tasks;
+        /** Present on a new agent, where there are no tasks. */
+        final Optional<DemandKey> workload;
+
         Resources resources;
         Instant until;
         Instant offerAt = Instant.MIN;
         boolean offered;
         boolean over;
+        boolean demanded;
+
+        Place(Waiting everyAgent, AgentId agentId, Instant until) {
+            owner = everyAgent.claimant();
+            this.agentId = agentId;
+            tasks = List.of();
+            workload = Optional.of(everyAgent.key);
+            resources = EveryAgentWork.size(everyAgent);
+            this.until = until;
+        }
 
         Place(LiveTask task, Instant until) {
             var frameworkId = task.key().frameworkId();
             owner = new Claimant(frameworkId, task.role());
             agentId = task.agentId();
+            workload = Optional.empty();
             var group = task.info().group();
             tasks = group.isEmpty()
                     ? List.of(task.key())
@@ -97,7 +120,7 @@ final class ReplacementHolds {
         var length = length(before, task);
         if (length.isZero()
                 || Holdings.counted(task.info().resources()).scalars().isEmpty()
-                || exceedsLimit(before, task)) {
+                || exceedsLimit(before, task.role(), Holdings.counted(task.info().resources()))) {
             return;
         }
         var place = byTask.get(task.key());
@@ -119,10 +142,30 @@ final class ReplacementHolds {
         withholding.recount(place.agentId);
     }
 
+    void agentJoined(ClusterState state, AgentId agentId, Waiting everyAgent, Instant now) {
+        var place = new Place(everyAgent, agentId, now.plus(ON_NEW_AGENT));
+        boolean exists = byAgent.getOrDefault(agentId, List.of()).stream()
+                .anyMatch(other -> other.workload.equals(place.workload));
+        if (!exists && !exceedsLimit(state, place.owner.role(), place.resources)) {
+            byAgent.computeIfAbsent(agentId, id -> new ArrayList<>()).add(place);
+            byWorkload.computeIfAbsent(everyAgent.key, key -> new LinkedHashSet<>()).add(place);
+            wake(place, place.until);
+            changed.add(place);
+            withholding.recount(agentId);
+        }
+    }
+
+    void demandChanged(FrameworkId frameworkId) {
+        byWorkload.forEach((key, places) -> {
+            if (key.frameworkId().equals(frameworkId)) {
+                changed.addAll(places);
+            }
+        });
+    }
+
     /** Places count against no quota, so a role could otherwise withhold the whole cluster by ending task after task. */
-    private boolean exceedsLimit(ClusterState state, LiveTask task) {
-        var own = Holdings.counted(task.info().resources());
-        return RoleLineage.of(task.role())
+    private boolean exceedsLimit(ClusterState state, Role owner, Resources own) {
+        return RoleLineage.of(owner)
                 .anyMatch(role -> state.decided().role(role).quota().limits().entrySet().stream()
                         .anyMatch(limit -> own.thousandths(limit.getKey()) + held(role, limit.getKey())
                                 > limit.getValue().thousandths()));
@@ -220,6 +263,10 @@ final class ReplacementHolds {
             return;
         }
         var agent = view.agent(place.agentId).orElseThrow();
+        if (place.workload.isPresent()) {
+            settleOnNewAgent(view, offers, place, agent, now);
+            return;
+        }
         boolean acknowledged = place.tasks.stream().noneMatch(agent.tasks()::containsKey);
         if (!demands.reports(place.owner.frameworkId())) {
             if (acknowledged) {
@@ -247,6 +294,18 @@ final class ReplacementHolds {
         }
         place.offerAt = Times.later(place.offerAt, waiting.seenAt.plus(Times.SETTLE));
         offer(view, offers, place, replacement, need, now);
+    }
+
+    /** The place ends early if the demand for the agent came and went, because an ordinary offer has served it. */
+    private void settleOnNewAgent(View view, DirectOffers offers, Place place, LiveAgent agent, Instant now) {
+        var waiting = place.workload.flatMap(demands::find).filter(one -> one.accepts(0, agent));
+        if (waiting.isPresent()) {
+            place.demanded = true;
+            place.offerAt = Times.later(place.offerAt, waiting.get().seenAt.plus(Times.SETTLE));
+            offer(view, offers, place, waiting, EveryAgentWork.size(waiting.get()), now);
+        } else if (place.demanded) {
+            end(place);
+        }
     }
 
     private void offer(
@@ -295,6 +354,8 @@ final class ReplacementHolds {
         place.over = true;
         anyEnded = true;
         place.tasks.forEach(task -> byTask.remove(task, place));
+        place.workload.ifPresent(
+                key -> byWorkload.computeIfPresent(key, (same, own) -> own.remove(place) && own.isEmpty() ? null : own));
         byAgent.computeIfPresent(place.agentId, (id, own) -> own.remove(place) && own.isEmpty() ? null : own);
         wakeUps.computeIfPresent(place.until, (at, own) -> own.remove(place) && own.isEmpty() ? null : own);
         withholding.recount(place.agentId);
@@ -317,8 +378,9 @@ final class ReplacementHolds {
     /** Returns how many of the demand's tasks have a place that they fit and that has not been offered yet. */
     int placesFor(Waiting waiting) {
         var size = waiting.demand.shapes().getFirst().resources().scalars();
-        return (int) waiting.demand.replaces().stream()
-                .map(id -> byTask.get(new TaskKey(waiting.key.frameworkId(), id)))
+        return (int) Stream.concat(
+                        waiting.demand.replaces().stream().map(id -> byTask.get(new TaskKey(waiting.key.frameworkId(), id))),
+                        byWorkload.getOrDefault(waiting.key, Set.of()).stream().filter(place -> place.demanded))
                 .filter(place -> place != null && !place.offered && place.resources.contains(size))
                 .distinct()
                 .count();
@@ -329,8 +391,8 @@ final class ReplacementHolds {
                 place.agentId,
                 place.owner.frameworkId(),
                 place.owner.role(),
-                place.tasks.getFirst().taskId().value(),
-                true,
+                place.workload.map(DemandKey::id).orElseGet(() -> place.tasks.getFirst().taskId().value()),
+                place.workload.isEmpty(),
                 place.resources,
                 List.of()));
     }

@@ -1,5 +1,7 @@
 package io.moorage.engine.sharing;
 
+import java.util.Set;
+import java.util.LinkedHashSet;
 import io.moorage.api.AgentId;
 import io.moorage.api.Filters;
 import io.moorage.api.FrameworkId;
@@ -62,6 +64,7 @@ public final class Sharing implements Handler<Command.Share> {
     private final Predicate<AgentId> nominated;
     private Instant nextPass = Instant.MAX;
     private Instant earliestPass = Instant.MIN;
+    private final Set<AgentId> joined = new LinkedHashSet<>();
     private final PassCost cost = new PassCost();
     /** Whether the last pass left anything that a change could affect. */
     private boolean engaged;
@@ -87,6 +90,7 @@ public final class Sharing implements Handler<Command.Share> {
 
     public void report(FrameworkId frameworkId, SchedulerCall.ReportDemand call, Instant now) {
         state.demands.report(frameworkId, call, now, state.replacements::taskChanged);
+        state.replacements.demandChanged(frameworkId);
         status = null;
         for (var demand : call.changed()) {
             state.demands
@@ -103,6 +107,15 @@ public final class Sharing implements Handler<Command.Share> {
     public void report(FrameworkId frameworkId, ElasticTasks workload, Instant now) {
         state.releases.report(frameworkId, workload);
         changed(now);
+    }
+
+    public void report(FrameworkId frameworkId, SchedulerCall.ReportEveryAgent call, Instant now) {
+        state.everyAgent.report(frameworkId, call, now);
+    }
+
+    /** Returns what the workloads of every agent would take of each template, by its ID. */
+    public Map<String, Resources> overhead(View view, List<MachineTemplate> templates) {
+        return state.everyAgent.overhead(view, templates);
     }
 
     /** Returns the work that only new machines can serve, from a plan that is then discarded. It remembers only the templates. */
@@ -181,8 +194,9 @@ public final class Sharing implements Handler<Command.Share> {
             }
             case LiveChange.AgentConnected c -> {
                 state.withholding.recount(c.agentId());
-                changed(now);
+                agentJoined(c.agentId(), now);
             }
+            case DurableChange.AgentReactivated c -> agentJoined(c.agentId(), now);
             case LiveChange.AgentDisconnected c -> recheck(now);
             case LiveChange.OffersMade c -> {}
             case LiveChange.FilterSet c -> {}
@@ -193,6 +207,23 @@ public final class Sharing implements Handler<Command.Share> {
             case DurableChange.PluginEntriesChanged c -> {}
             default -> changed(now);
         }
+    }
+
+    private void agentJoined(AgentId agentId, Instant now) {
+        if (!state.everyAgent.isEmpty()) {
+            joined.add(agentId);
+        }
+        changed(now);
+    }
+
+    private void keepRoomOnEmptyAgents(View view, Instant now) {
+        joined.stream()
+                .flatMap(id -> view.agent(id).stream())
+                .filter(agent -> agent.tasks().isEmpty())
+                .forEach(agent -> state.everyAgent
+                        .on(view, agent.info(), workload -> true)
+                        .forEach(workload -> state.replacements.agentJoined(view.state(), agent.id(), workload, now)));
+        joined.clear();
     }
 
     private void taskUpdated(ClusterState before, LiveChange.TaskUpdated change, Instant now) {
@@ -339,6 +370,9 @@ public final class Sharing implements Handler<Command.Share> {
             state.replacements.offerEnded(id, used);
             changed(now);
         });
+        if (!joined.isEmpty()) {
+            keepRoomOnEmptyAgents(views.get(), now);
+        }
         boolean due = state.replacements.due(now);
         if (!due && !state.withholding.anyChanged()) {
             return Result.Outcome.NOTHING;

@@ -73,6 +73,14 @@ class ShortagesTest {
     }
 
     @Test
+    void shouldRuleOutATypeOnWhichAWorkloadOfEveryAgentLeavesTooLittle() {
+        waiter.call(new SchedulerCall.ReportEveryAgent(List.of(demand("logs", tasks(0.3, 1)))));
+        report(demand("fits", tasks(3.7, 1)), demand("larger", tasks(3.9, 1)));
+
+        assertThat(pools.shortages(SMALL, LARGE)).containsExactly("fits: 1 on [small, large]", "larger: 1 on [large]");
+    }
+
+    @Test
     void shouldNameTheTemplatesWithRoomInAClusterWithoutAgents() {
         report(demand("a", tasks(1, 3)), demand("b", tasks(8, 2)), demand("c", tasks(32, 1)));
 

@@ -1,5 +1,8 @@
 package io.moorage.service.engine;
 
+import io.moorage.api.scheduler.SchedulerCall;
+import java.util.Objects;
+import java.util.LinkedHashMap;
 import io.moorage.api.AgentId;
 import io.moorage.api.Resources;
 import io.moorage.api.TaskId;
@@ -34,6 +37,9 @@ final class AppDemand {
     /** The instances whose resources the master may be holding, oldest first. */
     private final Map<AppId, List<Vacancy>> vacancies = new HashMap<>();
 
+    private final Map<AppId, Demand> onNewAgents = new LinkedHashMap<>();
+    private boolean onNewAgentsChanged;
+
     private record Vacancy(Instance instance, Instant until) {}
 
     AppDemand(ServiceState state, RegionDecider region) {
@@ -52,6 +58,9 @@ final class AppDemand {
 
     void on(Turn turn, SchedulerEvent event) {
         reporter.on(turn, event);
+        if (event instanceof SchedulerEvent.Subscribed) {
+            onNewAgentsChanged = !onNewAgents.isEmpty();
+        }
     }
 
     /** Notes a place to keep. An instance with volumes has a reservation, and a disrupted one had to leave its place. */
@@ -90,11 +99,24 @@ final class AppDemand {
             places.subList(0, Math.max(0, places.size() - count)).clear();
             return places.isEmpty() ? null : places;
         });
+        planNewAgents(id);
         if (count == 0) {
             reporter.remove(id.value());
         } else {
             report(turn, id, notBefore.isPresent() ? 1 : count, notBefore);
         }
+    }
+
+    /** Notes what an app with {@code everyAgent} will need of agents that join. */
+    private void planNewAgents(AppId id) {
+        var demand = state.launchVersion(id)
+                .map(App::definition)
+                .filter(AppDefinition::everyAgent)
+                .flatMap(app -> builder(app).build(1))
+                .filter(shape -> shape.agents().only().isEmpty())
+                .map(shape -> Demand.of(id.value(), state.role(id), shape, Instant.EPOCH))
+                .orElse(null);
+        onNewAgentsChanged |= !Objects.equals(demand, demand == null ? onNewAgents.remove(id) : onNewAgents.put(id, demand));
     }
 
     /** Keeps the places of an app that is planned only after the status update has been acknowledged. */
@@ -117,6 +139,12 @@ final class AppDemand {
 
     void settle(Turn turn) {
         reporter.settle(turn);
+        if (onNewAgentsChanged) {
+            onNewAgentsChanged = false;
+            turn.call(new SchedulerCall.ReportEveryAgent(onNewAgents.values().stream()
+                    .limit(SchedulerCall.ReportEveryAgent.WORKLOADS_MAX)
+                    .toList()));
+        }
     }
 
     private void report(Turn turn, AppId id, int count, Optional<Instant> notBefore) {

@@ -63,6 +63,7 @@ public final class Controller {
             return;
         }
         fleet.charge(turn.now());
+        fleet.overhead(survey.overhead());
         for (var pool : fleet.pools()) {
             new Reconciler(fleet, calls, turn, pool).reconcile(agents.getOrDefault(pool.id(), List.of()));
         }
@@ -90,7 +91,7 @@ public final class Controller {
             pools.forEach(pool -> calls.poll(turn, pool, changing(pool) || interruptible(pool)));
             turn.call(new SchedulerCall.SurveyCapacity(pools.stream()
                     .filter(Pool::active)
-                    .map(fleet::usable)
+                    .map(Pool::spec)
                     .flatMap(spec -> spec.types().stream().map(spec::template))
                     .toList()));
         }

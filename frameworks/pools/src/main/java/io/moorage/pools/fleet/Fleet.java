@@ -1,5 +1,6 @@
 package io.moorage.pools.fleet;
 
+import io.moorage.api.Resources;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.moorage.api.Blob;
 import io.moorage.api.machine.ProviderCall;
@@ -37,6 +38,7 @@ public final class Fleet {
     private final CostLedger costs;
     private final Map<String, PoolWatch> poolWatches = new HashMap<>();
     private final Map<String, MachineWatch> machineWatches = new HashMap<>();
+    private Map<String, Resources> overhead = Map.of();
     private boolean rentalEnded;
 
     public Fleet(Map<String, Blob> state) {
@@ -87,9 +89,13 @@ public final class Fleet {
         return poolWatches.computeIfAbsent(pool.id(), id -> new PoolWatch());
     }
 
+    void overhead(Map<String, Resources> byTemplate) {
+        overhead = byTemplate;
+    }
+
     /** Returns the pool's definition with the resources that waiting work can use. */
     PoolSpec usable(Pool pool) {
-        return pool.spec().less(watch(pool).overhead.amounts());
+        return pool.spec().less(overhead);
     }
 
     /** Returns a machine whose agent is active although the provider's lists have lacked it for too long. */

@@ -13,7 +13,6 @@ public final class PoolWatch {
     private static final Duration FIRST_RESPONSE_WAIT = Duration.ofSeconds(10);
 
     final ProviderHealth health = new ProviderHealth();
-    final Overhead overhead = new Overhead();
     final Misfits misfits = new Misfits();
     Listing listing = Listing.NONE;
     boolean checked;

@@ -44,7 +44,6 @@ record Reconciler(Fleet fleet, ProviderCalls calls, Turn turn, Pool pool) {
     }
 
     void reconcile(List<RentedAgent> agents) {
-        fleet.watch(pool).overhead.observe(agents, turn.now());
         var byMachine = new HashMap<String, RentedAgent>();
         // A machine that registered twice is represented by its connected agent.
         agents.forEach(agent -> byMachine.merge(

@@ -3,7 +3,7 @@ package io.moorage.pools.growth;
 /** A reason not to rent a machine. Tenants read the messages, so these name no pool and quote no provider. */
 enum Obstacle {
     NO_TYPE(
-            "no machine type of any pool fits. Check the resources and constraints, and 'remoteRegions' and 'interruptible'"),
+            "no machine type of any pool fits. Check the resources and constraints, 'remoteRegions' and 'interruptible', and what 'everyAgent' services take"),
     PROVIDER("the provider is failing or has no capacity. The pool will try again"),
     MAXIMUM("a pool would exceed its maximum size"),
     BUDGET("a pool would exceed its budget"),

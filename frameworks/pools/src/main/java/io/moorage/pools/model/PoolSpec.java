@@ -74,9 +74,9 @@ public record PoolSpec(
         return types.stream().filter(type -> type.name().equals(name)).findFirst();
     }
 
-    /** Returns a copy whose types have only what is left after these amounts. */
-    public PoolSpec less(Resources taken) {
-        var smaller = types.stream().map(type -> type.less(taken)).toList();
+    /** Returns a copy whose types have only what is left after the amounts of their template IDs. */
+    public PoolSpec less(Map<String, Resources> taken) {
+        var smaller = types.stream().map(type -> type.less(taken.getOrDefault(templateId(type.name()), Resources.NONE))).toList();
         return new PoolSpec(
                 account, smaller, attributes, domain, runtimes, min, max, idle, joinTimeout, budgetPerHour, notice);
     }

@@ -139,6 +139,8 @@ final class EventText {
                 "RetireAgent %s %s".formatted(retire.agentId().value(), retire.retirement());
             case SchedulerCall.ReportSupply supply ->
                 "ReportSupply: " + supply.notes().size();
+            case SchedulerCall.ReportEveryAgent everyAgent ->
+                "ReportEveryAgent: " + everyAgent.workloads().size();
             case SchedulerCall.KeepAgents keep -> "KeepAgents: " + keep.agents().size();
             case SchedulerCall.PublishAddresses addresses -> "PublishAddresses";
             case SchedulerCall.ReportDemand demand -> "ReportDemand";

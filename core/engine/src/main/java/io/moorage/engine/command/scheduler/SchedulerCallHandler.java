@@ -116,6 +116,10 @@ public final class SchedulerCallHandler {
                 sharing.report(frameworkId, c, now);
                 yield Result.Outcome.NOTHING;
             }
+            case SchedulerCall.ReportEveryAgent c -> {
+                sharing.report(frameworkId, c, now);
+                yield Result.Outcome.NOTHING;
+            }
             case SchedulerCall.ReportElastic c -> {
                 sharing.report(frameworkId, c.workload(), now);
                 yield Result.Outcome.NOTHING;

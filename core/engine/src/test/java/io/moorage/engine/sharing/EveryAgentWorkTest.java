@@ -1,0 +1,84 @@
+package io.moorage.engine.sharing;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import java.util.TreeMap;
+import org.junit.jupiter.api.Test;
+import io.moorage.engine.scene.Team;
+import io.moorage.api.demand.Shape;
+import io.moorage.api.scheduler.SchedulerEvent;
+import io.moorage.api.scheduler.SchedulerCall;
+import io.moorage.api.Role;
+import io.moorage.api.Resources;
+import io.moorage.engine.scene.Pool;
+import org.junit.jupiter.params.ParameterizedTest;
+import io.moorage.api.OfferConstraints;
+import io.moorage.api.machine.MachineTemplate;
+import java.util.List;
+import java.time.Instant;
+import io.moorage.engine.EngineConfig;
+import io.moorage.api.demand.Demand;
+import org.junit.jupiter.params.provider.CsvSource;
+import io.moorage.api.AgentInfo;
+import io.moorage.api.demand.AgentChoice;
+
+class EveryAgentWorkTest {
+    private static final Role LOGS = new Role("logs");
+
+    private final Pool pool = new Pool(0, EngineConfig.DEFAULT);
+    private final Team batch = pool.batch("batch");
+    private final Team logs = pool.team("logs");
+
+    private void declare(double cpus, AgentChoice agents) {
+        var shape = new Shape(Resources.of(cpus, 32, 0), 1, agents);
+        logs.framework()
+                .call(new SchedulerCall.ReportEveryAgent(List.of(Demand.of("shipper", LOGS, shape, Instant.EPOCH))));
+    }
+
+    private void join() {
+        batch.submit("tasks", 1, 10);
+        pool.run(1);
+        pool.agents().add(pool.scene().agent("new"));
+        pool.run(2);
+    }
+
+    @Test
+    void shouldKeepRoomOnANewAgentUntilTheWorkloadAsksForIt() {
+        declare(1, AgentChoice.ANY);
+        join();
+        assertThat(batch.cpus()).isEqualTo(3);
+
+        logs.submit("shipper", 1, 1);
+        pool.run(1);
+
+        assertThat(logs.cpus()).isEqualTo(1);
+        assertThat(pool.scene().leadership().sharing().holds()).noneMatch(hold -> hold.role().equals(LOGS));
+    }
+
+    @Test
+    void shouldGiveUpRoomThatIsNeverAskedFor() {
+        declare(1, AgentChoice.ANY);
+        join();
+
+        pool.run(30);
+
+        assertThat(batch.cpus()).isEqualTo(4);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1, 4, false, 1", "5, 8, false, 0", "1, 0.5, false, 0", "1, 4, true, 0"})
+    void shouldCountOnlyAWorkloadThatCanRunThere(double cpus, double limit, boolean otherHost, double taken) {
+        pool.limit("logs", limit);
+        var host = new OfferConstraints.Constraint(
+                new OfferConstraints.Hostname(), new OfferConstraints.TextEquals(otherHost ? "other" : "new"));
+        var constraints = new OfferConstraints(List.of(new OfferConstraints.Group(List.of(host))));
+        declare(cpus, new AgentChoice(constraints, List.of(), List.of(), 1, List.of()));
+        var machine = new AgentInfo("new", "0.0.0.0", 0, Resources.of(4, 1024, 0), new TreeMap<>(), "0");
+        logs.framework().call(new SchedulerCall.SurveyCapacity(List.of(new MachineTemplate("type", machine))));
+
+        join();
+
+        var survey = logs.framework().heard(SchedulerEvent.CapacitySurveyed.class).getLast().survey();
+        assertThat(survey.overhead().getOrDefault("type", Resources.NONE).units(Resources.CPUS)).isEqualTo(taken);
+        assertThat(batch.cpus()).isEqualTo(4 - taken);
+    }
+}
