@@ -61,6 +61,12 @@ final class SavingsCommand extends BenchCommand {
             description = "the master's allocator: bin-packing or drf (default: bin-packing)")
     private String allocator = "bin-packing";
 
+    @Option(
+            names = "--machines",
+            paramLabel = "N",
+            description = "replay one pool with reclaim on this many machines, instead of searching for the fewest")
+    private Optional<Integer> machines = Optional.empty();
+
     @Option(names = "--plot", paramLabel = "FILE", description = "write a plot as SVG")
     private Optional<Path> plot = Optional.empty();
 
@@ -90,6 +96,7 @@ final class SavingsCommand extends BenchCommand {
         if (plot.isPresent() && !selected.contains(Part.MACHINES)) {
             throw invalid("--plot needs the part 'machines'.");
         }
+        machines.ifPresent(count -> checkMachines(count, selected));
         report.put("workload", traces.map(Path::toString).orElse("generated with seed " + seed));
         report.put("allocator", allocator);
         for (var part : selected) {
@@ -107,11 +114,23 @@ final class SavingsCommand extends BenchCommand {
         }
     }
 
+    private void checkMachines(int count, Set<Part> selected) {
+        if (count < 1 || count > SavingsBenchmark.MACHINES_MAX) {
+            throw invalid("--machines must be from 1 to %d; got %d.".formatted(SavingsBenchmark.MACHINES_MAX, count));
+        }
+        if (!selected.contains(Part.MACHINES)) {
+            throw invalid("--machines needs the part 'machines'.");
+        }
+        if (plot.isPresent()) {
+            throw invalid("--plot compares the results of the search, which --machines skips. Omit one of them.");
+        }
+    }
+
     /** Without any traces, the part 'machines' generates its workload or reports the missing file. */
     private Set<Part> selected() {
         var selected = EnumSet.noneOf(Part.class);
         selected.addAll(parts);
-        if (parts.isEmpty() && traces.isPresent()) {
+        if (parts.isEmpty() && traces.isPresent() && machines.isEmpty()) {
             Stream.of(Part.values())
                     .filter(part ->
                             !TraceFiles.matching(traces.get(), part.files).isEmpty())
@@ -123,7 +142,12 @@ final class SavingsCommand extends BenchCommand {
     private void measureMachines(Report report, Optional<SnapshotAllocator> plugin) throws IOException {
         var workload = traces.map(TraceFiles::read)
                 .orElseGet(() -> new WorkloadGenerator(seed, Duration.ofDays(2)).generate(150, 3000));
-        var svg = new SavingsBenchmark(report, workload, plugin).measure();
+        var benchmark = new SavingsBenchmark(report, workload, plugin);
+        if (machines.isPresent()) {
+            benchmark.measureOn(machines.get());
+            return;
+        }
+        var svg = benchmark.measure();
         if (plot.isPresent()) {
             Files.writeString(plot.get(), svg);
         }

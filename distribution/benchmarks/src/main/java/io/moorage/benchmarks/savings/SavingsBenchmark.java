@@ -10,7 +10,7 @@ import java.util.function.Supplier;
 
 /** The search for the fewest machines in separate clusters, in one pool, and in one pool with reclaim. */
 public final class SavingsBenchmark {
-    static final int MACHINES_MAX = 2_000;
+    public static final int MACHINES_MAX = 2_000;
 
     private final Report report;
     private final Workload workload;
@@ -42,6 +42,23 @@ public final class SavingsBenchmark {
         report.put("batchMachines", batch.machines());
         arrangement("separate", "Separate clusters", separate, batch);
         arrangement("pool", "One pool", pool.machines(), pool);
+        withReclaim(reclaim);
+        report.single("savedPercent", "Machines saved", 100.0 * (separate - reclaim.machines()) / separate, "%");
+        return SavingsPlot.of(separate, pool.machines(), reclaim);
+    }
+
+    /** Fills the report from one replay of the pool with reclaim. */
+    public void measureOn(int machines) {
+        report.put("services", workload.services().size());
+        report.put("batchTasks", workload.tasks().size());
+        var outcome = replay("one pool with reclaim", workload, true, machines);
+        report.put("reclaimResult", outcome.isPresent() ? "enough" : "too few");
+        outcome.ifPresentOrElse(
+                this::withReclaim,
+                () -> report.single("reclaimTooFewMachines", "With reclaim: too few", machines, "machines"));
+    }
+
+    private void withReclaim(Outcome reclaim) {
         arrangement("reclaim", "With reclaim", reclaim.machines(), reclaim);
         double cpuHours = workload.tasks().stream()
                 .mapToDouble(task -> task.cpus() * task.seconds() / 3600)
@@ -51,8 +68,6 @@ public final class SavingsBenchmark {
         report.single("lostCpuHours", "With reclaim: lost work", reclaim.lostCpuHours(), "CPU hours");
         report.put("batchCpuHours", cpuHours);
         report.single("serviceShortSeconds", "With reclaim: services lacked CPU", reclaim.serviceShortSeconds(), "s");
-        report.single("savedPercent", "Machines saved", 100.0 * (separate - reclaim.machines()) / separate, "%");
-        return SavingsPlot.of(separate, pool.machines(), reclaim);
     }
 
     private static List<Outcome> inParallel(List<Supplier<Outcome>> searches) {
@@ -96,7 +111,8 @@ public final class SavingsBenchmark {
     }
 
     private Optional<Outcome> replay(String title, Workload part, boolean reclaim, int machines) {
-        var outcome = new WorkloadReplay(part, machines, allocator, reclaim).run();
+        var outcome = new WorkloadReplay(part, machines, allocator, reclaim)
+                .run(progress -> report.say("%s on %d machines: %s".formatted(title, machines, progress)));
         var result =
                 outcome.map(met -> part.tasks().isEmpty() ? "enough" : "mean wait %.0f s".formatted(met.waitSeconds()));
         report.say("%s on %d machines: %s".formatted(title, machines, result.orElse("too few")));

@@ -16,6 +16,7 @@ import io.moorage.cli.client.Json;
 import io.moorage.plugin.reclaim.PeakEstimator;
 import io.moorage.plugin.reclaim.PressureController;
 import io.moorage.service.ServiceSchedulerFactory;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
@@ -25,6 +26,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /** One replay of a workload on a fixed number of machines, through the bundled service and batch frameworks. */
@@ -65,6 +67,18 @@ final class WorkloadReplay {
         clock = cluster.clock();
         services = cluster.install(new ServiceSchedulerFactory());
         batch = new BatchClient(cluster);
+    }
+
+    /** Runs the replay, and describes its progress after each simulated day. */
+    Optional<Outcome> run(Consumer<String> progress) {
+        clock.every(
+                Duration.ofDays(1),
+                () -> progress.accept("day %d, %d of %d tasks finished"
+                        .formatted(
+                                Duration.ofMillis(clock.millis()).toDays(),
+                                finished,
+                                workload.tasks().size())));
+        return run();
     }
 
     /** Returns empty as soon as a service does not run or the waiting target cannot be met. */
