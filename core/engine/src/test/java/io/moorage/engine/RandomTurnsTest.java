@@ -85,6 +85,7 @@ class RandomTurnsTest {
         new Play(SEEDS, reached).exempt();
         new Play(SEEDS, reached).reclaim();
         new Play(SEEDS, reached).hold();
+        new Play(SEEDS, reached).shareRevocable();
         TestTier.runSeeds(
                 CHOSEN_SEEDS,
                 SEEDS + SEEDS_WITH_IDENTITY,
@@ -138,6 +139,16 @@ class RandomTurnsTest {
             var large = batch.submit("large", 2, 1);
             pool.run(9);
             assertThat(large.starts()).hasSize(1);
+        }
+
+        void shareRevocable() {
+            var pool = new Pool(scene, 0);
+            pool.addLending(Resources.of(4, 1024, 0));
+            pool.revocableTeam("a").submit("early", 1, 4).revocable();
+            pool.run(1);
+            var late = pool.revocableTeam("b").submit("late", 1, 1).revocable();
+            pool.run(5);
+            assertThat(late.starts()).hasSize(1);
         }
 
         void act() {

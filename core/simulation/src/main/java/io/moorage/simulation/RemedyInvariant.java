@@ -92,6 +92,15 @@ final class RemedyInvariant {
 
     private Optional<String> brokenBy(
             ClusterState state, SharingStatus sharing, LiveTask task, List<LiveTask> stopped) {
+        if (task.info().resources().anyRevocable()) {
+            return sharing.demands().values().stream()
+                            .flatMap(demands -> demands.values().stream())
+                            .anyMatch(demand ->
+                                    demand.revocable() && !demand.role().equals(task.role()))
+                    ? Optional.empty()
+                    : Optional.of("I21: revocable task '%s' must stop, but no other role waits for revocable resources."
+                            .formatted(task.key().taskId().value()));
+        }
         var served = sharing.demands().values().stream()
                 .flatMap(demands -> demands.values().stream())
                 .filter(demand -> fits(state, demand, task.agentId()) && withinLimits(state, demand))

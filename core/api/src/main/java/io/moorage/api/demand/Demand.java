@@ -88,7 +88,7 @@ public record Demand(
         return shapes.stream().mapToLong(Shape::count).sum();
     }
 
-    /** Returns whether the tasks use revocable resources. The master holds and preempts nothing for them. */
+    /** Returns whether the tasks use revocable resources. The master stops only revocable tasks for them. */
     public boolean revocable() {
         return shapes.stream().anyMatch(shape -> shape.resources().anyRevocable());
     }

@@ -166,6 +166,7 @@ final class FollowedChanges {
                 nominations.pause(c.roles());
                 agents.allDue();
             }
+            case LiveChange.RevocableKept c -> revocableKept(c);
             case EpochStarted c -> {}
             case RecoverySettled c -> {}
             case TaskAccepted c -> {}
@@ -411,6 +412,21 @@ final class FollowedChanges {
         if (claimant >= 0 && claimants.want(claimant, wants)) {
             agents.allDue();
             optimists.wants(claimant);
+        }
+    }
+
+    private void revocableKept(LiveChange.RevocableKept change) {
+        for (var kept : revocable.keep(change.agents())) {
+            int slot = agents.slot(kept.agentId());
+            if (slot >= 0) {
+                agents.tasksChanged(slot);
+            }
+            // A gang needs its offers together, including those that it declined while they were not enough.
+            int claimant =
+                    claimants.find(kept.claimant().frameworkId(), kept.claimant().role());
+            if (kept.open() && claimant >= 0 && change.agents().contains(kept)) {
+                filters.forget(claimant, agents::due);
+            }
         }
     }
 

@@ -25,7 +25,7 @@ final class IdleResources {
 
     /** Returns what the claimant may be offered, before its role's limit. */
     Resources leftFor(int claimant) {
-        if (agent.estimate().paused()) {
+        if (agent.estimate().paused() || index.revocable().isKeptFrom(agent.id(), claimant)) {
             return Resources.NONE;
         }
         var idle = idleFor(index.claimants().claimant(claimant).role());

@@ -6,14 +6,19 @@ import io.moorage.api.FrameworkInfo;
 import io.moorage.api.OfferTerms.Revocable;
 import io.moorage.api.Resources;
 import io.moorage.api.Role;
+import io.moorage.engine.change.LiveChange.RevocableKept.KeptAgent;
 import io.moorage.engine.state.LiveAgent;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
  * The claimants that want free or reclaimed resources as revocable ones, and what each holds of them. These holdings
@@ -29,6 +34,7 @@ final class RevocableLedger {
     /** Agents that are configured with revocable resources, which the regular allocator offers. */
     private final Set<AgentId> configured = new HashSet<>();
 
+    private Map<AgentId, KeptAgent> kept = Map.of();
     private boolean limitsUnchecked;
 
     RevocableLedger(Dimensions dimensions, Claimants claimants) {
@@ -119,6 +125,22 @@ final class RevocableLedger {
     /** Returns whether the claimant takes free resources too, which count towards its role's limit. */
     boolean takesIdle(int claimant) {
         return wanted.get(claimant) == Revocable.IDLE;
+    }
+
+    /** Replaces the agents that are kept for a claimant, and returns the entries that were added or removed. */
+    List<KeptAgent> keep(List<KeptAgent> agents) {
+        var before = kept;
+        kept = new LinkedHashMap<>();
+        agents.forEach(agent -> kept.put(agent.agentId(), agent));
+        return Stream.concat(before.values().stream(), agents.stream())
+                .filter(agent -> !Objects.equals(before.get(agent.agentId()), kept.get(agent.agentId())))
+                .toList();
+    }
+
+    /** Returns whether the claimant gets no revocable resources of the agent, because room is being made there. */
+    boolean isKeptFrom(AgentId agentId, int claimant) {
+        var agent = kept.get(agentId);
+        return agent != null && !(agent.open() && agent.claimant().equals(claimants.claimant(claimant)));
     }
 
     /** Notes a launch or a new quota, after which a role may exceed its limit. */

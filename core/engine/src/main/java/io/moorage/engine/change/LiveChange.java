@@ -237,6 +237,17 @@ public sealed interface LiveChange extends Change {
         }
     }
 
+    /** The revocable resources of these agents, and of no others, are now kept for work that evictions make room for. */
+    @TypeName("RevocableKept")
+    record RevocableKept(List<KeptAgent> agents) implements LiveChange {
+        /** @param open whether the evicted tasks have gone; until then, not even the claimant gets an offer */
+        public record KeptAgent(AgentId agentId, Claimant claimant, boolean open) {}
+
+        public RevocableKept {
+            agents = List.copyOf(agents);
+        }
+    }
+
     /** An executor was launched, or reported by a registering agent. */
     @TypeName("ExecutorAdded")
     record ExecutorAdded(AgentId agentId, RunningExecutor executor) implements LiveChange {}

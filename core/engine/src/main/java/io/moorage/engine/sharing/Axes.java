@@ -56,6 +56,16 @@ final class Axes {
         return plain(some.special().isEmpty() ? some : some.nonRevocable().flattened());
     }
 
+    /** Returns the revocable amounts. */
+    long[] revocable(Resources some) {
+        return plain(some.revocable().scalars());
+    }
+
+    /** Returns what an agent's regular tasks leave to the revocable tasks of any role. */
+    long[] idle(LiveAgent agent) {
+        return Vectors.plus(plain(agent.unused()), plain(agent.reclaimed()));
+    }
+
     /** Returns whether some agent has each of the scalars. */
     boolean knows(Resources some) {
         return some.byName().entrySet().stream()

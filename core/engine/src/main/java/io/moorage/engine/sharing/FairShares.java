@@ -3,12 +3,16 @@ package io.moorage.engine.sharing;
 import io.moorage.api.FrameworkId;
 import io.moorage.api.Quota;
 import io.moorage.api.Role;
+import io.moorage.api.Value.Scalar;
 import io.moorage.api.demand.Demand;
 import io.moorage.engine.AllocationConfig;
 import io.moorage.engine.change.Claimant;
 import io.moorage.engine.state.ClusterState;
 import io.moorage.engine.state.Decided;
 import io.moorage.engine.state.DecidedRole;
+import io.moorage.engine.state.Holdings;
+import io.moorage.engine.state.LiveAgent;
+import io.moorage.engine.state.ResourceUse;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -68,24 +72,41 @@ public final class FairShares {
             AllocationConfig config,
             Map<FrameworkId, ? extends Map<String, Demand>> demands,
             Instant now) {
-        return new FairShares(state, config, demands, now);
+        return new FairShares(state, config, demands, now, false);
+    }
+
+    /**
+     * Computes the shares of revocable tasks in what regular tasks leave idle, as fractions of the whole cluster. Guarantees do not
+     * apply, and regular tasks reduce a limit.
+     */
+    public static FairShares ofRevocable(
+            ClusterState state,
+            AllocationConfig config,
+            Map<FrameworkId, ? extends Map<String, Demand>> demands,
+            Instant now) {
+        return new FairShares(state, config, demands, now, true);
     }
 
     private FairShares(
             ClusterState state,
             AllocationConfig config,
             Map<FrameworkId, ? extends Map<String, Demand>> demands,
-            Instant now) {
+            Instant now,
+            boolean revocable) {
         var agents = state.offerableAgents();
         axes = new Axes(agents);
         decided = state.decided();
         total = Arrays.stream(axes.total()).asDoubleStream().toArray();
         root = new Node(total.length);
-        var budget = total.clone();
+        var budget = revocable ? new double[total.length] : total.clone();
         var largest = axes.zero();
         for (var agent : agents) {
             var size = axes.regular(agent.info().resources());
             largest = Vectors.plus(largest, Vectors.minus(size, largest));
+            if (revocable) {
+                addRevocable(agent, budget);
+                continue;
+            }
             add(
                     budget,
                     axes.regular(
@@ -97,7 +118,7 @@ public final class FairShares {
         }
         for (var framework : demands.entrySet()) {
             for (var demand : framework.getValue().values()) {
-                if (!demand.revocable() && !demand.since().isAfter(now)) {
+                if (demand.revocable() == revocable && !demand.since().isAfter(now)) {
                     addDemand(new Claimant(framework.getKey(), demand.role()), demand, largest);
                 }
             }
@@ -105,16 +126,45 @@ public final class FairShares {
         for (int i = 0; i < total.length; i++) {
             total[i] = config.fairShareExcluded().contains(axes.names().get(i)) ? Double.POSITIVE_INFINITY : total[i];
         }
-        decided.roles().values().stream()
-                .filter(role -> !role.quota().guarantees().isEmpty())
-                .forEach(role -> node(role.role()));
+        if (revocable) {
+            leaveLimitsToRevocable(state);
+        } else {
+            decided.roles().values().stream()
+                    .filter(role -> !role.quota().guarantees().isEmpty())
+                    .forEach(role -> node(role.role()));
+        }
         claim(root);
         divide(root, budget);
     }
 
+    private void addRevocable(LiveAgent agent, double[] budget) {
+        if (!agent.lendsIdleResources()) {
+            return;
+        }
+        add(budget, axes.idle(agent), 1);
+        for (var use : agent.used().anyRevocable() ? agent.uses() : List.<ResourceUse>of()) {
+            if (use.resources().anyRevocable()) {
+                move(new Claimant(use.frameworkId(), use.role()), axes.revocable(use.resources()), 1);
+            }
+        }
+    }
+
+    private void leaveLimitsToRevocable(ClusterState state) {
+        if (roles.values().stream().allMatch(node -> node.quota.equals(Quota.NONE))) {
+            return;
+        }
+        var regular = Holdings.of(state);
+        roles.forEach((role, node) -> {
+            var held = regular.usedWithin(role).plus(regular.reservedWithin(role));
+            var left = new TreeMap<>(node.quota.limits());
+            left.replaceAll((name, limit) -> new Scalar(Math.max(0, limit.thousandths() - held.thousandths(name))));
+            node.quota = new Quota(new TreeMap<>(), left);
+        });
+    }
+
     private void addDemand(Claimant claimant, Demand demand, long[] largest) {
         for (var shape : demand.shapes()) {
-            var size = axes.regular(shape.resources());
+            var size = axes.plain(shape.resources().flattened());
             if (Vectors.covers(largest, size) && axes.knows(shape.resources())) {
                 leaf(claimant).path.forEach(node -> add(node.demanded, size, shape.count()));
             }
@@ -249,7 +299,7 @@ public final class FairShares {
         return List.copyOf(roles.keySet());
     }
 
-    /** Returns the dominant share that the regular tasks of the role and its descendants hold, from 0 to 1. */
+    /** Returns the dominant share that the tasks of the role and its descendants hold, from 0 to 1. */
     public double used(Role role) {
         return Optional.ofNullable(roles.get(role))
                 .map(node -> dominant(node.used))
@@ -327,12 +377,35 @@ public final class FairShares {
         if (!below(to.getLast()) || !above(from.getLast())) {
             return false;
         }
-        int split = 0;
-        while (to.get(split).equals(from.get(split))) {
-            split++;
-        }
+        int split = split(to, from);
         return below(to.get(split))
                 && above(from.get(split))
                 && ratio(to.get(split), gain) < ratio(from.get(split), axes.zero()) * (1 - TOLERANCE);
+    }
+
+    /** Returns whether the victim, without the amounts, still has more of its share than the receiver has now. */
+    boolean staysAhead(Claimant victim, long[] loss, Claimant receiver) {
+        var to = leaf(receiver).path;
+        var from = leaf(victim).path;
+        int split = split(to, from);
+        return ratio(from.get(split), Vectors.times(loss, -1)) > ratio(to.get(split), axes.zero()) + TOLERANCE;
+    }
+
+    /** Returns whether the claimant's role and its ancestors stay within their limits with these amounts. */
+    boolean withinLimits(Claimant claimant, long[] more) {
+        return leaf(claimant).path.stream()
+                .allMatch(node -> IntStream.range(0, more.length)
+                        .allMatch(i -> more[i] == 0
+                                || node.used[i] + more[i]
+                                        <= node.quota.limit(axes.names().get(i))));
+    }
+
+    /** Returns the level of the tree at which the paths of two claimants part. */
+    private static int split(List<Node> one, List<Node> other) {
+        int split = 0;
+        while (one.get(split).equals(other.get(split))) {
+            split++;
+        }
+        return split;
     }
 }

@@ -36,6 +36,7 @@ final class Plan {
     final List<Work> works = new ArrayList<>();
 
     final ClaimantDelays delays;
+    RevocableState revocable;
     final List<MadeOffers> offers = new ArrayList<>();
 
     /** The elastic tasks to ask for on behalf of each unit, with the time at which each can be preempted instead. */
@@ -63,6 +64,7 @@ final class Plan {
 
     Plan(PlannerState state, Instant now) {
         delays = state.delays.next(now);
+        revocable = state.revocable;
         this.now = now;
     }
 

@@ -29,6 +29,7 @@ final class PlannerState {
     final ReplacementHolds replacements = new ReplacementHolds(demands, openOffers, withholding);
 
     ClaimantDelays delays = new ClaimantDelays();
+    RevocableState revocable = RevocableState.NONE;
 
     /**
      * When the turns end of finite tasks that a hold took above their share. Preempting them for that share at once would keep
@@ -61,6 +62,7 @@ final class PlannerState {
     void apply(View view, Plan plan, Instant now) {
         plan.works.forEach(work -> work.waiting.history = work.history);
         delays = plan.delays;
+        revocable = plan.revocable;
         for (var offer : plan.offers) {
             var waiting = offer.work().waiting;
             openOffers.add(offer.ids(), waiting.claimant(), Optional.of(waiting), offer.rows(), offer.stoppedTasks());
@@ -121,5 +123,6 @@ final class PlannerState {
         replacements.shift(step);
         onTurn.replaceAll((task, until) -> until.plus(step));
         delays = delays.restarted(now);
+        revocable = revocable.restarted(now);
     }
 }

@@ -103,6 +103,7 @@ public final class LiveAppliers {
             case NominationEnded ended -> {}
             case LiveChange.ResourcesWithheld c -> {}
             case LiveChange.RolesPaused c -> {}
+            case LiveChange.RevocableKept c -> {}
             case InverseOfferMade made -> draft.inverseOffers = draft.inverseOffers.plus(made);
             case InverseOfferAnswered answered -> draft.inverseOffers = draft.inverseOffers.with(answered);
             case InverseOfferEnded ended ->

@@ -232,6 +232,7 @@ final class Deadlines {
             case NominationEnded c -> {}
             case LiveChange.ResourcesWithheld c -> {}
             case LiveChange.RolesPaused c -> {}
+            case LiveChange.RevocableKept c -> {}
             case InverseOfferMade c -> {}
             case InverseOfferEnded c -> {}
             case InverseOfferAnswered answered ->

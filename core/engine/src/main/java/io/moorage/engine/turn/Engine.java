@@ -70,7 +70,10 @@ final class Engine {
         var recent = new RecentDecisions(config.decisionsKept());
         notes = new DecisionNotes(recent);
         starved = new StarvedRoles(config.preemptAfter());
-        sharing = new Sharing(current -> new QuotaGate(allocation, current), starved::isNominated);
+        sharing = new Sharing(
+                current -> new QuotaGate(allocation, current),
+                starved::isNominated,
+                config.fairShareAfter().isPresent());
         addresses = new AddressFeed(decided);
         handlers = new Handlers(
                 new OfferCycle(allocators, outside, allocation, sharing::waiting),

@@ -83,6 +83,7 @@ record SeenChanges(Supplier<ClusterState> state, Sight sight) implements Predica
             case LiveChange.ReclaimEstimated c -> false;
             case LiveChange.ResourcesWithheld c -> false;
             case LiveChange.RolesPaused c -> false;
+            case LiveChange.RevocableKept c -> false;
             case LiveChange.AgentNominated c -> sight.role(c.role());
             case LiveChange.FrameworkConnected c -> sight.framework(c.info());
             case LiveChange.FrameworkUpdated c -> sight.framework(c.info());

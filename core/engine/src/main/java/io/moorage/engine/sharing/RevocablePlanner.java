@@ -1,0 +1,236 @@
+package io.moorage.engine.sharing;
+
+import io.moorage.api.AgentId;
+import io.moorage.api.Resources;
+import io.moorage.api.TaskKey;
+import io.moorage.engine.change.Claimant;
+import io.moorage.engine.change.DurableChange;
+import io.moorage.engine.change.LiveChange;
+import io.moorage.engine.change.Preemption;
+import io.moorage.engine.command.View;
+import io.moorage.engine.effect.Effect;
+import io.moorage.engine.sharing.RevocableState.Claim;
+import io.moorage.engine.sharing.status.DemandKey;
+import io.moorage.engine.sharing.status.Remedy;
+import io.moorage.engine.state.LiveTask;
+import io.moorage.link.ToAgent;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+
+/**
+ * The part of a pass that evicts revocable tasks for a role that has waited below its fair share of revocable resources. The agents
+ * are then kept for that role until it launches; otherwise the victims would restart in their own room. It writes only to the plan.
+ */
+final class RevocablePlanner {
+    /** Estimates change all the time and cause no pass, so the shares are polled while revocable work waits. */
+    private static final Duration CHECK_EVERY = Duration.ofSeconds(1);
+
+    /** A check goes through all agents and tasks, so large clusters are checked less often. */
+    private static final Duration CHECK_PER_ITEM = Duration.ofNanos(100_000);
+
+    /** As for an eviction by the agent. */
+    private static final Duration GRACE_PERIOD_MAX = Duration.ofSeconds(3);
+
+    private static final Duration STOPPING_MAX = Duration.ofMinutes(1);
+    private static final int FAILED_SEARCHES_MAX = 16;
+
+    private final View view;
+    private final PlannerState state;
+    private final Plan plan;
+    private final Predicate<AgentId> nominated;
+    private final Instant now;
+    private final Map<Claimant, Instant> distrustedUntil;
+    private final List<Claim> claims = new ArrayList<>();
+    private int evicted;
+
+    RevocablePlanner(View view, PlannerState state, Plan plan, Predicate<AgentId> nominated, Instant now) {
+        this.view = view;
+        this.state = state;
+        this.plan = plan;
+        this.nominated = nominated;
+        this.now = now;
+        distrustedUntil = new HashMap<>(state.revocable.distrustedUntil());
+        distrustedUntil.values().removeIf(until -> !until.isAfter(now));
+    }
+
+    void run() {
+        var before = state.revocable;
+        before.claims().forEach(claim -> advance(claim).ifPresent(claims::add));
+        var belowSince = before.belowSince();
+        var nextCheck = before.nextCheck();
+        if (plan.reached(nextCheck)) {
+            var waiting = state.demands.lines(one -> one.demand.revocable()).values().stream()
+                    .flatMap(ArrayDeque::stream)
+                    .toList();
+            belowSince = waiting.isEmpty() ? Map.of() : check(waiting);
+            if (!waiting.isEmpty()) {
+                long items = view.agents().stream()
+                        .mapToLong(agent -> 1L + agent.tasks().size())
+                        .sum();
+                nextCheck = Times.later(now.plus(CHECK_EVERY), now.plus(CHECK_PER_ITEM.multipliedBy(items)));
+                plan.wakeAt(nextCheck);
+            }
+        }
+        plan.revocable = new RevocableState(nextCheck, belowSince, distrustedUntil, claims);
+        if (!plan.revocable.keptAgents().equals(before.keptAgents())) {
+            plan.draft.change(new LiveChange.RevocableKept(plan.revocable.keptAgents()));
+        }
+        for (var claim : claims) {
+            plan.wakeAt(claim.deadline());
+            var remedy = new Remedy(Remedy.Kind.PREEMPTING, Optional.empty(), claim.agents());
+            claim.demands().forEach(key -> plan.remedies.putIfAbsent(key, remedy));
+        }
+    }
+
+    /** Returns the claim as it is now, or empty if it has ended. */
+    private Optional<Claim> advance(Claim claim) {
+        if (claim.demands().stream().noneMatch(key -> state.demands.find(key).isPresent())
+                || !claim.earlierTasks().containsAll(tasksOn(claim.agents(), claim.claimant()))) {
+            return Optional.empty();
+        }
+        if (!claim.deadline().isAfter(now)) {
+            distrustedUntil.put(claim.claimant(), now.plus(Times.DISTRUSTED));
+            return Optional.empty();
+        }
+        boolean opens = !claim.open()
+                && claim.victims().stream()
+                        .flatMap(key -> view.task(key).stream())
+                        .allMatch(task -> task.latest().terminal());
+        return Optional.of(opens ? claim.with(true, now.plus(Times.READY_MAX)) : claim);
+    }
+
+    private Set<TaskKey> tasksOn(Collection<AgentId> agents, Claimant claimant) {
+        return agents.stream()
+                .flatMap(id -> view.agent(id).stream())
+                .flatMap(agent -> agent.tasks().values().stream())
+                .filter(task -> RevocableSearch.owner(task).equals(claimant))
+                .map(LiveTask::key)
+                .collect(Collectors.toUnmodifiableSet());
+    }
+
+    /** Makes room for the claimants whose delay has passed, and returns since when each has waited below its share. */
+    private Map<Claimant, Instant> check(List<Waiting> waiting) {
+        var shares = FairShares.ofRevocable(view.state(), view.config().allocation(), state.demands.published(), now);
+        var lines = waiting.stream()
+                .filter(this::isReady)
+                .collect(Collectors.groupingBy(Waiting::claimant, LinkedHashMap::new, Collectors.toList()));
+        var belowSince = new LinkedHashMap<Claimant, Instant>();
+        lines.keySet().stream()
+                .filter(claimant -> shares.below(claimant) && takesIdle(claimant))
+                .forEach(claimant -> belowSince.put(
+                        claimant, state.revocable.belowSince().getOrDefault(claimant, now)));
+        var delay = view.config().fairShareAfter().orElseThrow();
+        var due = belowSince.entrySet().stream()
+                .filter(entry -> !entry.getValue().plus(delay).isAfter(now) && mayEvictFor(entry.getKey()))
+                .map(Map.Entry::getKey)
+                .sorted(Comparator.comparingDouble(claimant -> shares.ratio(claimant.role())))
+                .toList();
+        if (!due.isEmpty()) {
+            var cluster = new ClusterSnapshot(view, state, state.asked, agent -> Resources.NONE, now);
+            var search = new RevocableSearch(cluster, shares, nominated);
+            claims.forEach(claim -> search.close(claim.agents()));
+            due.forEach(claimant -> makeRoom(cluster, search, claimant, lines.getOrDefault(claimant, List.of())));
+        }
+        return belowSince;
+    }
+
+    /** A gang with a regular member is left out, because evictions may not be enough for it. */
+    private boolean isReady(Waiting waiting) {
+        return !waiting.seenAt.isAfter(now)
+                && waiting.demand.shapes().stream()
+                        .allMatch(shape -> shape.resources().anyRevocable());
+    }
+
+    private boolean takesIdle(Claimant claimant) {
+        return DirectOffers.wantsOffers(view, claimant)
+                && view.live()
+                        .framework(claimant.frameworkId())
+                        .filter(framework ->
+                                framework.info().offerTerms(claimant.role()).takesIdle())
+                        .isPresent();
+    }
+
+    private boolean mayEvictFor(Claimant claimant) {
+        return !distrustedUntil.containsKey(claimant)
+                && !plan.getsNoOrdinaryOffers(claimant.role())
+                && !state.demands.staleUntil(claimant.frameworkId()).isAfter(now)
+                && claims.stream().noneMatch(claim -> claim.claimant().equals(claimant));
+    }
+
+    private void makeRoom(ClusterSnapshot cluster, RevocableSearch search, Claimant claimant, List<Waiting> line) {
+        var demands = new LinkedHashSet<DemandKey>();
+        var agents = new LinkedHashSet<AgentId>();
+        var victims = new ArrayList<LiveTask>();
+        var failed = new HashSet<List<?>>();
+        for (var waiting : line) {
+            var work = new Work(cluster, waiting, 0);
+            while (work.units > 0
+                    && evicted < RoomPlanner.VICTIMS_MAX
+                    && failed.size() < FAILED_SEARCHES_MAX
+                    && !failed.contains(waiting.demand.shapes())) {
+                // Work that fits and still waits is about to start, or needs something that it has not reported.
+                var found = victims.isEmpty() && search.fits(work)
+                        ? Optional.<RevocableSearch.Found>empty()
+                        : search.next(work);
+                if (found.isEmpty()) {
+                    failed.add(waiting.demand.shapes());
+                    break;
+                }
+                demands.add(waiting.key);
+                agents.addAll(Plan.agents(found.get().placement().parts().keySet()));
+                victims.addAll(found.get().victims());
+                evicted += found.get().victims().size();
+            }
+        }
+        if (!victims.isEmpty()) {
+            victims.forEach(victim -> evict(victim, claimant));
+            search.close(agents);
+            claims.add(new Claim(
+                    claimant,
+                    List.copyOf(demands),
+                    List.copyOf(agents),
+                    victims.stream().map(LiveTask::key).toList(),
+                    tasksOn(agents, claimant),
+                    false,
+                    now.plus(STOPPING_MAX)));
+        }
+    }
+
+    private void evict(LiveTask victim, Claimant receiver) {
+        var key = victim.key();
+        var agent = view.agent(victim.agentId()).orElseThrow();
+        var message =
+                "Evicted for a role that is below its fair share of revocable resources; role '%s' is above its own."
+                        .formatted(victim.role().value());
+        var grace = victim.info()
+                .killGracePeriod()
+                .filter(own -> own.compareTo(GRACE_PERIOD_MAX) < 0)
+                .or(() -> Optional.of(GRACE_PERIOD_MAX));
+        plan.draft
+                .change(new DurableChange.KillIntended(
+                        key, Optional.of(agent.id()), grace, Optional.of(new Preemption(receiver.role(), message))))
+                .effect(new Effect.SendToAgent(
+                        agent.session(), new ToAgent.Kill(key.frameworkId(), key.taskId(), grace)))
+                .effect(new Effect.Note("Task '%s' on agent '%s' makes room for role '%s': %s"
+                        .formatted(
+                                key.taskId().value(),
+                                agent.info().hostname(),
+                                receiver.role().value(),
+                                message)));
+        plan.preempted++;
+    }
+}

@@ -1,0 +1,71 @@
+package io.moorage.engine.sharing;
+
+import io.moorage.api.AgentId;
+import io.moorage.api.TaskKey;
+import io.moorage.engine.change.Claimant;
+import io.moorage.engine.change.LiveChange.RevocableKept.KeptAgent;
+import io.moorage.engine.sharing.status.DemandKey;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/**
+ * What the {@link RevocablePlanner} keeps between passes.
+ *
+ * @param nextCheck the earliest time at which the shares are compared again
+ * @param belowSince since when each claimant has waited below its fair share
+ * @param distrustedUntil until when nothing is evicted for a claimant that left its room unused
+ */
+record RevocableState(
+        Instant nextCheck,
+        Map<Claimant, Instant> belowSince,
+        Map<Claimant, Instant> distrustedUntil,
+        List<Claim> claims) {
+    static final RevocableState NONE = new RevocableState(Instant.MIN, Map.of(), Map.of(), List.of());
+
+    /**
+     * The room that evictions make for one claimant. An agent is in at most one claim.
+     *
+     * @param earlierTasks the claimant's tasks that were on the agents already
+     * @param open whether the victims have gone
+     * @param deadline when the wait for the victims ends, or once it is open, the wait for a launch
+     */
+    record Claim(
+            Claimant claimant,
+            List<DemandKey> demands,
+            List<AgentId> agents,
+            List<TaskKey> victims,
+            Set<TaskKey> earlierTasks,
+            boolean open,
+            Instant deadline) {
+        Claim with(boolean nowOpen, Instant otherDeadline) {
+            return new Claim(claimant, demands, agents, victims, earlierTasks, nowOpen, otherDeadline);
+        }
+    }
+
+    RevocableState {
+        belowSince = Map.copyOf(belowSince);
+        distrustedUntil = Map.copyOf(distrustedUntil);
+        claims = List.copyOf(claims);
+    }
+
+    List<KeptAgent> keptAgents() {
+        return claims.stream()
+                .flatMap(claim -> claim.agents().stream().map(id -> new KeptAgent(id, claim.claimant(), claim.open())))
+                .toList();
+    }
+
+    /** Returns the state after a step of the clock, with all delays restarted. */
+    RevocableState restarted(Instant now) {
+        return new RevocableState(
+                now,
+                Map.of(),
+                distrustedUntil.keySet().stream()
+                        .collect(Collectors.toMap(claimant -> claimant, claimant -> now.plus(Times.DISTRUSTED))),
+                claims.stream()
+                        .map(claim -> claim.with(claim.open(), now.plus(Times.READY_MAX)))
+                        .toList());
+    }
+}
