@@ -1,5 +1,6 @@
 package io.moorage.simulation;
 
+import io.moorage.api.scheduler.ReleaseDefaults;
 import io.moorage.api.Blob;
 import io.moorage.api.PluginId;
 import io.moorage.api.StatusReason;
@@ -70,7 +71,7 @@ public final class SimPlugin {
                         new TreeMap<>(state.entries()),
                         world.wallClock(),
                         world.bits(),
-                        Map.of(IoCall.AwaitWithdrawal.CONFIG_KEY, "true"))
+                        Map.of(IoCall.AwaitWithdrawal.CONFIG_KEY, "true", ReleaseDefaults.CONFIG_KEY, ReleaseDefaults.LATEST.release()))
                 .withClockStep(master.takeClockStep(id)));
         master.submit(
                 new Command.SubscribePlugin(id, incarnation, factory.describe().framework()));

@@ -58,8 +58,8 @@ final class SavingsCommand extends BenchCommand {
     @Option(
             names = "--allocator",
             paramLabel = "NAME",
-            description = "the master's allocator: bin-packing or drf (default: bin-packing)")
-    private String allocator = "bin-packing";
+            description = "the master's allocator: drf or bin-packing (default: drf, as in a new cluster)")
+    private String allocator = "drf";
 
     @Option(
             names = "--machines",

@@ -1,5 +1,6 @@
 package io.moorage.batch;
 
+import io.moorage.workload.offer.Packing;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.moorage.api.FrameworkInfo;
 import io.moorage.api.scheduler.Batch;
@@ -40,6 +41,7 @@ final class BatchScheduler extends BundledScheduler {
                 HomeRegion.of(start),
                 start.archives());
         api = new BatchKind(engine, new Api(engine));
+        engine.state().use(Packing.of(start));
         addParticipant(engine.state()
                 .notifier()
                 .start(start, (turn, id) -> api.listEntry(turn, id).map(ListEntry::placementObservation)));

@@ -1,5 +1,6 @@
 package io.moorage.cron;
 
+import io.moorage.workload.offer.Packing;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.moorage.api.ClusterLineage;
 import io.moorage.api.FrameworkInfo;
@@ -50,6 +51,7 @@ final class CronScheduler extends BundledScheduler {
                 rerunPreempted);
         routes = new Api(engine, start.config());
         api = new CronKind(engine, routes);
+        engine.state().use(Packing.of(start));
         addParticipant(engine.state()
                 .notifier()
                 .start(start, (turn, id) -> api.listEntry(turn, id).map(ListEntry::placementObservation)));

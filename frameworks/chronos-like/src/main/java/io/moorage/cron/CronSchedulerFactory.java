@@ -68,6 +68,6 @@ public final class CronSchedulerFactory implements SchedulerFactory, Configurabl
                 start,
                 describe().framework(),
                 Duration.ofMillis(retryMillis),
-                rerunPreempted.orElse(ReleaseDefaults.of(start) == ReleaseDefaults.V0_3));
+                rerunPreempted.orElse(ReleaseDefaults.of(start) != ReleaseDefaults.V0_2));
     }
 }

@@ -1,5 +1,6 @@
 package io.moorage.service;
 
+import io.moorage.workload.offer.Packing;
 import io.moorage.api.Blob;
 import io.moorage.api.Devices;
 import io.moorage.api.FrameworkCapability;
@@ -80,7 +81,7 @@ public final class ServiceSchedulerFactory implements SchedulerFactory, Configur
     @Override
     public Scheduler create(Start start) {
         boolean old = ReleaseDefaults.of(start) == ReleaseDefaults.V0_2;
-        var defaults = new ServiceDefaults(volumeRetention, !deleteKeepsVolumes.orElse(!old), old);
+        var defaults = new ServiceDefaults(volumeRetention, !deleteKeepsVolumes.orElse(!old), old, Packing.of(start));
         return new ServiceScheduler(start, describe().framework(), defaultNetwork, defaults);
     }
 

@@ -1,5 +1,6 @@
 package io.moorage.binpacking;
 
+import io.moorage.api.allocation.Stranding;
 import io.moorage.api.Resources;
 import io.moorage.api.Value.Scalar;
 import io.moorage.api.allocation.AllocationSnapshot;

@@ -1,5 +1,6 @@
 package io.moorage.testkit;
 
+import io.moorage.api.scheduler.ReleaseDefaults;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -122,7 +123,7 @@ public final class SchedulerHost {
     private long number;
     private boolean applying;
     private Filters lastFilters = Filters.NONE;
-    private final Map<String, String> config = new TreeMap<>(Map.of("hostname", "localhost"));
+    private final Map<String, String> config = new TreeMap<>(Map.of("hostname", "localhost", ReleaseDefaults.CONFIG_KEY, ReleaseDefaults.LATEST.release()));
 
     public SchedulerHost(SchedulerFactory factory, long seed) {
         this.factory = factory;

@@ -13,7 +13,11 @@ import java.util.stream.Stream;
 public enum ReleaseDefaults {
     /** Releases 0.1 and 0.2. */
     V0_2("0.2"),
-    V0_3("0.3");
+    V0_3("0.3"),
+    V0_4("0.4");
+
+    /** What a new cluster has. */
+    public static final ReleaseDefaults LATEST = V0_4;
 
     /** The key in {@link Start#config}. */
     public static final String CONFIG_KEY = "release_defaults";

@@ -19,17 +19,18 @@ public final class LastRelease {
 
     private LastRelease() {}
 
-    /** Only since release 0.3 does the service framework publish addresses. */
+    /** Only since release 0.3 does the service framework publish addresses, and that release wrote no label. */
     public static ReleaseDefaults of(Decided decided) {
         return decided.plugin(SERVICE)
                 .frameworkId()
                 .flatMap(decided::framework)
                 .map(DecidedFramework::info)
                 .filter(info -> info.name().equals(SERVICE_NAME))
-                .flatMap(info -> ServiceAddresses.publishedBy(info)
+                .map(info -> ServiceAddresses.publishedBy(info)
                         ? ReleaseDefaults.parse(info.profile().labels().getOrDefault(LABEL, ""))
-                        : Optional.of(ReleaseDefaults.V0_2))
-                .orElse(ReleaseDefaults.V0_3);
+                                .orElse(ReleaseDefaults.V0_3)
+                        : ReleaseDefaults.V0_2)
+                .orElse(ReleaseDefaults.LATEST);
     }
 
     /** Returns the description with which a plugin's framework is stored. */

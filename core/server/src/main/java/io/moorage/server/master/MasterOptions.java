@@ -66,7 +66,7 @@ public final class MasterOptions {
 
     @Option(
             names = "--defaults",
-            paramLabel = "0.2|0.3",
+            paramLabel = "0.2|0.3|0.4",
             description =
                     "release whose behavior applies where releases differ (default: the one that the cluster last ran)")
     private Optional<String> defaults = Optional.empty();
@@ -265,7 +265,7 @@ public final class MasterOptions {
         return ReleaseDefaults.parse(release)
                 .orElseThrow(() -> FailedException.usage(
                         "Invalid value for --defaults: '%s'.".formatted(release),
-                        "Expected 0.2 or 0.3.",
-                        "Example: --defaults 0.3"));
+                        "Expected 0.2, 0.3 or 0.4.",
+                        "Example: --defaults 0.4"));
     }
 }

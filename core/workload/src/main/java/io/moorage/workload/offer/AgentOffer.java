@@ -283,9 +283,14 @@ public final class AgentOffer {
         return MachineAttributes.interruptible(first.attributes());
     }
 
+    /** Returns the agent's size, or what remains of the offer if that is unknown. */
+    Resources total() {
+        return first.agentResources().orElse(left).nonRevocable().flattened();
+    }
+
     /** Returns the share of the agent's CPUs or memory that remains, whichever is smaller. It is 1 if the agent's size is unknown. */
     double freeShare() {
-        var total = first.agentResources().orElse(left).nonRevocable().flattened();
+        var total = total();
         var remaining = left.nonRevocable().flattened();
         return Stream.of(Resources.CPUS, Resources.MEM)
                 .filter(name -> total.thousandths(name) > 0)

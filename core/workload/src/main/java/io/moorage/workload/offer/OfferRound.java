@@ -29,6 +29,8 @@ import java.util.stream.Stream;
  * <p>Revocable workloads are placed after regular ones, on the agent with the most revocable resources left, where an
  * eviction is least likely. An offer that the master held for a workload is used only for that workload.
  *
+ * <p>With {@link Packing}, regular workloads go to the agents in use first, while the tasks of one workload are still spread.
+ *
  * <p>Rented agents are used only if no owned one fits, and are filled one by one; see {@link RentedAgents}.
  */
 @Experimental(since = "0.1")
@@ -42,6 +44,9 @@ public final class OfferRound<K, G, W> {
 
     /** What such a record has at most, roughly, besides the attributes of its agent. */
     private static final int RECORD_CHARS = 1024;
+
+    /** Packing compares every offer for every task. After this many comparisons, the rest of a round takes the agents in turn. */
+    static final int COMPARISONS_MAX = 200_000;
 
     public static final Filters NOBODY_WAITS = new Filters(Duration.ofMinutes(2));
     public static final Filters SOMEBODY_WAITS = new Filters(Duration.ofSeconds(5));
@@ -58,6 +63,9 @@ public final class OfferRound<K, G, W> {
     private final Set<Role> waiting = new HashSet<>();
     private final List<AgentOffer> owned;
     private final List<AgentOffer> fallback;
+    private final Map<G, PackedOrder> packed = new HashMap<>();
+    private final Packing packing;
+    private int comparisons;
     private int nextOffer;
     private int launched;
     private long chars;
@@ -71,6 +79,22 @@ public final class OfferRound<K, G, W> {
             Placement<K, G, W> placement,
             Turn turn,
             List<Offer> given) {
+        this(matcher, ledgers, placement, turn, given, Packing.OFF);
+    }
+
+    /**
+     * Creates a round that may pack.
+     *
+     * @since 0.4
+     */
+    public OfferRound(
+            OfferMatcher<W> matcher,
+            OfferLedgers<G> ledgers,
+            Placement<K, G, W> placement,
+            Turn turn,
+            List<Offer> given,
+            Packing packing) {
+        this.packing = packing;
         this.matcher = matcher;
         this.ledgers = ledgers;
         this.placement = placement;
@@ -110,12 +134,24 @@ public final class OfferRound<K, G, W> {
                 revocable.add(next);
                 return false;
             }
-            return placeOne(next.key(), work, this::nextInTurn);
+            return placeOne(next.key(), work, order(next.key(), work));
         });
         if (!revocable.isEmpty()) {
             var ranking = new RevocableRanking(owned);
             placeInTurn(revocable, (next, work) -> placeOne(next.key(), work, ranking::launchOnFirst));
         }
+    }
+
+    private AgentOrder order(K key, W work) {
+        if (!packing.enabled() || owned.size() < 2 || comparisons >= COMPARISONS_MAX) {
+            return this::nextInTurn;
+        }
+        comparisons += owned.size();
+        return packed.computeIfAbsent(
+                placement.kind(key),
+                kind -> new PackedOrder(
+                        owned, packing, placement.size(work), placement.claim(work), placement.replicas(key)))
+                ::launchOnFirst;
     }
 
     /** Launches workloads on the offers that are held for them, and returns what is left to place. */
@@ -141,6 +177,9 @@ public final class OfferRound<K, G, W> {
         boolean fits = offer.role().equals(claim.role()) && fits(work, kind, offer);
         if (fits) {
             launch(key, kind, claim, offer);
+            if (packing.enabled()) {
+                packing.launched(placement.size(work));
+            }
         }
         return fits;
     }

@@ -1,5 +1,7 @@
 package io.moorage.workload.offer;
 
+import io.moorage.api.Resources;
+import java.util.List;
 import io.moorage.api.Experimental;
 import io.moorage.api.TaskInfo;
 import io.moorage.api.scheduler.SchedulerCall;
@@ -39,6 +41,25 @@ public interface Placement<K, G, W> {
      */
     default String demandId(K key) {
         return String.valueOf(key);
+    }
+
+    /**
+     * Returns the scalar resources of one task. Only rounds with {@link Packing} need it.
+     *
+     * @since 0.4
+     */
+    default Resources size(W work) {
+        return Resources.NONE;
+    }
+
+    /**
+     * Returns the active tasks of a workload whose tasks should not fail together, and otherwise empty. Rounds with {@link Packing}
+     * spread such tasks over zones and agents.
+     *
+     * @since 0.4
+     */
+    default Optional<List<Packing.Replica>> replicas(K key) {
+        return Optional.empty();
     }
 
     /** Returns whether the framework can launch another task. */

@@ -1,5 +1,6 @@
 package io.moorage.benchmarks.replay;
 
+import io.moorage.api.scheduler.ReleaseDefaults;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.moorage.api.Blob;
 import io.moorage.api.PluginId;
@@ -43,7 +44,8 @@ public final class ReplayScheduler {
         entropy = new Random(incarnation.startNumber());
         var framework = factory.describe().framework();
         id = new PluginId(framework.name() + "-" + incarnation.startNumber());
-        scheduler = factory.create(new Start(incarnation, new TreeMap<>(), clock.now(), entropy.nextLong(), Map.of()));
+        var config = Map.of(ReleaseDefaults.CONFIG_KEY, ReleaseDefaults.LATEST.release());
+        scheduler = factory.create(new Start(incarnation, new TreeMap<>(), clock.now(), entropy.nextLong(), config));
         cluster.send(new Command.SubscribePlugin(id, incarnation, framework));
     }
 

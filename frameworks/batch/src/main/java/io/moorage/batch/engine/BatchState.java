@@ -1,5 +1,6 @@
 package io.moorage.batch.engine;
 
+import io.moorage.workload.offer.Packing;
 import io.moorage.api.ClusterId;
 import io.moorage.api.ClusterLineage;
 import io.moorage.api.FrameworkId;
@@ -50,6 +51,7 @@ public final class BatchState {
     private final Set<String> touched = new TreeSet<>();
     private final RoleUse roles = new RoleUse();
     private final Evictions evictions = new Evictions();
+    private Packing packing = Packing.OFF;
     private long tasks;
     private long jobsAdded;
     private Optional<ClusterId> restoredCluster = Optional.empty();
@@ -446,5 +448,13 @@ public final class BatchState {
     void restored() {
         workflows.values().forEach(Workflow::evaluate);
         jobs.values().forEach(this::touch);
+    }
+
+    public void use(Packing chosen) {
+        packing = chosen;
+    }
+
+    Packing packing() {
+        return packing;
     }
 }

@@ -1,5 +1,6 @@
 package io.moorage.batch.engine;
 
+import io.moorage.api.Resources;
 import io.moorage.api.Offer;
 import io.moorage.api.TaskInfo;
 import io.moorage.workload.Turn;
@@ -43,7 +44,7 @@ final class TaskPlacement implements Placement<TaskClass, TaskClass, TaskCandida
         this.demands = demands;
         this.turn = turn;
         launches = new Launches(state, turn);
-        round = new OfferRound<>(matcher(home), ledgers, this, turn, offers);
+        round = new OfferRound<>(matcher(home), ledgers, this, turn, offers, state.packing());
     }
 
     static OfferMatcher<TaskCandidate> matcher(HomeRegion home) {
@@ -118,6 +119,11 @@ final class TaskPlacement implements Placement<TaskClass, TaskClass, TaskCandida
     @Override
     public TaskCandidate work(TaskClass tasks) {
         return candidates.computeIfAbsent(tasks, same -> candidate(tasks, home, round.offers()));
+    }
+
+    @Override
+    public Resources size(TaskCandidate candidate) {
+        return candidate.spec().sizes().toResources();
     }
 
     @Override

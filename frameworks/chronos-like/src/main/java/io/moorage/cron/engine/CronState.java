@@ -1,5 +1,6 @@
 package io.moorage.cron.engine;
 
+import io.moorage.workload.offer.Packing;
 import io.moorage.api.Role;
 import io.moorage.api.TaskId;
 import io.moorage.api.TaskStatus;
@@ -67,6 +68,7 @@ public final class CronState {
     private Optional<List<UrlPattern>> allowedHttp = Optional.empty();
     private final BackfillActivity backfills = new BackfillActivity();
     private final Alarms<JobName> lateness = new Alarms<>();
+    private Packing packing = Packing.OFF;
     private Set<JobName> touchedJobs = new LinkedHashSet<>();
     private Set<JobName> requeuedJobs = new LinkedHashSet<>();
     private Set<TaskId> touchedInstances = new LinkedHashSet<>();
@@ -553,5 +555,13 @@ public final class CronState {
         if (siblings.isEmpty()) {
             children.remove(parent);
         }
+    }
+
+    public void use(Packing chosen) {
+        packing = chosen;
+    }
+
+    Packing packing() {
+        return packing;
     }
 }

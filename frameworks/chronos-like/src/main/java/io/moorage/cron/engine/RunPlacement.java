@@ -1,5 +1,6 @@
 package io.moorage.cron.engine;
 
+import io.moorage.api.Resources;
 import io.moorage.api.Offer;
 import io.moorage.api.TaskInfo;
 import io.moorage.cron.model.JobDefinition;
@@ -45,7 +46,7 @@ final class RunPlacement implements Placement<Run, Demand, TaskCandidate> {
         this.reports = reports;
         this.state = state;
         this.turn = turn;
-        round = new OfferRound<>(reports.home().matcher("attributes"), state.ledgers(), this, turn, offers);
+        round = new OfferRound<>(reports.home().matcher("attributes"), state.ledgers(), this, turn, offers, state.packing());
     }
 
     /** Launches the runs that fit, and returns whether the round reached its limit. */
@@ -93,6 +94,11 @@ final class RunPlacement implements Placement<Run, Demand, TaskCandidate> {
     @Override
     public String demandId(Run run) {
         return kind(run).claim().revocable() ? "" : run.job().value();
+    }
+
+    @Override
+    public Resources size(TaskCandidate candidate) {
+        return candidate.spec().sizes().toResources();
     }
 
     @Override

@@ -49,7 +49,7 @@ public final class Controller implements EventDispatcher.Planner, GangLauncher {
 
     public Controller(Clusters clusters, FrameworkInfo framework, HomeRegion home, ReleaseDefaults defaults) {
         this.clusters = clusters;
-        handOvers = new HandOvers(clusters, defaults == ReleaseDefaults.V0_3);
+        handOvers = new HandOvers(clusters, defaults != ReleaseDefaults.V0_2);
         regions = new ClusterRegions(clusters, home);
         var updates = new TaskUpdates(clusters);
         reconciliation = new Reconciliation<>(clusters.tracker(), updates);

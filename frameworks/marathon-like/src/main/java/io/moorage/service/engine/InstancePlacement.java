@@ -1,5 +1,7 @@
 package io.moorage.service.engine;
 
+import io.moorage.api.Resources;
+import io.moorage.workload.offer.Packing;
 import io.moorage.api.Offer;
 import io.moorage.api.TaskInfo;
 import io.moorage.api.TaskSubmission;
@@ -68,7 +70,8 @@ final class InstancePlacement implements Placement<AppId, AppId, Candidate> {
                 ledgers,
                 this,
                 turn,
-                given);
+                given,
+ state.defaults().packing());
     }
 
     void run(List<Launchable<AppId>> wanted) {
@@ -126,6 +129,18 @@ final class InstancePlacement implements Placement<AppId, AppId, Candidate> {
                 // Such an instance is kept only until its replacement runs, so it must not be in the way.
                 .filter(instance -> !instance.unreachable() || !app.definition().replacesUnreachableAtOnce())
                 .map(Instance::place);
+    }
+
+    @Override
+    public Optional<List<Packing.Replica>> replicas(AppId id) {
+        return Optional.of(places(app(id), true)
+                .map(place -> new Packing.Replica(place.agentId(), place.attributes()))
+                .toList());
+    }
+
+    @Override
+    public Resources size(Candidate candidate) {
+        return candidate.app().spec().sizes().toResources();
     }
 
     @Override

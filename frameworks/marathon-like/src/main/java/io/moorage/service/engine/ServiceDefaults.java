@@ -1,5 +1,6 @@
 package io.moorage.service.engine;
 
+import io.moorage.workload.offer.Packing;
 import io.moorage.workload.volume.DetachedVolumes;
 import java.time.Duration;
 
@@ -9,6 +10,6 @@ import java.time.Duration;
  * @param deleteWipes whether a DELETE without {@code wipe} deletes persistent volumes at once
  * @param pathsNeedOptIn whether new apps route by path only if they opt in
  */
-public record ServiceDefaults(Duration volumeRetention, boolean deleteWipes, boolean pathsNeedOptIn) {
-    static final ServiceDefaults LATEST = new ServiceDefaults(DetachedVolumes.RETENTION_DEFAULT, false, false);
+public record ServiceDefaults(Duration volumeRetention, boolean deleteWipes, boolean pathsNeedOptIn, Packing packing) {
+    static final ServiceDefaults LATEST = new ServiceDefaults(DetachedVolumes.RETENTION_DEFAULT, false, false, Packing.OFF);
 }

@@ -75,7 +75,7 @@ public final class FetchCache {
 
     /** Release 0.2 had no cache and 0.3 never checked a source, so the cluster's defaults decide where no check is possible. */
     private boolean isCurrent(CacheEntries.Entry entry, FetchSource source) throws InterruptedException {
-        boolean unchecked = defaults.get() == ReleaseDefaults.V0_3;
+        boolean unchecked = defaults.get() != ReleaseDefaults.V0_2;
         try {
             return entry.version.isEmpty() ? unchecked : source.isCurrent(entry.version);
         } catch (IOException unavailable) {

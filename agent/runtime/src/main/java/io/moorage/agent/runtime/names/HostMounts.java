@@ -27,7 +27,7 @@ final class HostMounts {
         boolean jobMounts = !container.environment().containsKey(NameService.APP_ID)
                 && MOUNT.matcher(command).find();
         if ("true".equals(container.environment().get(NameService.VARIABLE))
-                || (defaults == ReleaseDefaults.V0_3 && !jobMounts)) {
+                || (defaults != ReleaseDefaults.V0_2 && !jobMounts)) {
             return false;
         }
         var files = task.configFiles().values().stream().map(ConfigFile::text);

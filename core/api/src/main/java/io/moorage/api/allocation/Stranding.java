@@ -1,5 +1,6 @@
-package io.moorage.binpacking;
+package io.moorage.api.allocation;
 
+import io.moorage.api.Experimental;
 import io.moorage.api.DevicePool;
 import io.moorage.api.Devices;
 import io.moorage.api.Resources;
@@ -15,14 +16,18 @@ import java.util.Map;
  * (Weng et al., "Beware of Fragmentation", USENIX ATC 2023), in which a task size can use the devices that have room for it if one such
  * task fits the agent. Half of the estimate is that measure. The other half counts only as much as the agent's CPUs and memory could
  * serve, which notices a shortage of those several tasks earlier.
+ *
+ * @since 0.4
  */
-final class Stranding {
+@Experimental(since = "0.4")
+public final class Stranding {
     private final Map<String, List<Size>> sizes = new HashMap<>();
 
     /** One typical task. Amounts are in thousandths, and {@code weight} is its fraction of the tasks that use the resource. */
     private record Size(long amount, double cpus, double mem, double weight) {}
 
-    Stranding(List<Shape> typical) {
+    /** Takes the usual sizes of tasks, each with its frequency as the count. */
+    public Stranding(List<Shape> typical) {
         var counts = new HashMap<String, Double>();
         for (var shape : typical) {
             shape.resources()
@@ -44,7 +49,7 @@ final class Stranding {
     }
 
     /** Returns how many more thousandths of a unit are stranded once the task runs on the agent. Both bundles are plain. */
-    long increase(Resources free, Devices devices, Resources task) {
+    public long increase(Resources free, Devices devices, Resources task) {
         long cpus = free.thousandths(Resources.CPUS);
         long mem = free.thousandths(Resources.MEM);
         double increase = 0;
