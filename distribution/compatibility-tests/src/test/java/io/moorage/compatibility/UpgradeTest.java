@@ -119,10 +119,12 @@ class UpgradeTest {
             assertThat(cluster.get("/moorage/v1/lists/volumes?status=kept&workload=/a")
                             .path("items"))
                     .hasSize(1);
+            assertThat(cluster.get("/frameworks").toString()).doesNotContain("\"value\":\"0.4\"");
 
-            cluster.restartMaster(CURRENT, "--defaults", "0.3");
+            cluster.restartMaster(CURRENT, "--defaults", "0.4");
             cluster.restartMaster(CURRENT);
             assertThat(keepsVolumeOnDelete(cluster, "c", "")).isTrue();
+            assertThat(cluster.get("/frameworks").toString()).contains("\"value\":\"0.4\"");
         }
     }
 
