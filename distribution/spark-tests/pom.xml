@@ -24,6 +24,12 @@
       <version>${kerby.version}</version>
       <scope>test</scope>
     </dependency>
+    <dependency>
+      <groupId>io.moorage</groupId>
+      <artifactId>moorage-workload</artifactId>
+      <version>${project.version}</version>
+      <scope>test</scope>
+    </dependency>
     <!-- Not on the class path: these only build the jars that the tests start. -->
     <dependency>
       <groupId>io.moorage</groupId>

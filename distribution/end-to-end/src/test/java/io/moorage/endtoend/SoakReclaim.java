@@ -1,5 +1,6 @@
 package io.moorage.endtoend;
 
+import io.moorage.workload.launch.Evictions;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -52,8 +53,8 @@ final class SoakReclaim implements SoakActivity {
                 .findFirst()
                 .orElseThrow();
 
-        var counted = Instant.now().plusSeconds(5);
-        Outages.AWAIT_LONG.until("an eviction would count", () -> Instant.now().isAfter(counted));
+        var seen = Instant.now();
+        Outages.AWAIT_LONG.until("an eviction would count", () -> Evictions.counts(seen, Instant.now()));
         api.submit(id + "-owner", """
                 "array": 1, "cpus": 0.1, "mem": 32, "disk": 5000, "retry": {"attempts": 3}, "command": "sleep 3",
                 "constraints": [["hostname", "IS", "%s"]]

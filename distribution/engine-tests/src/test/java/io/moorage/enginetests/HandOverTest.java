@@ -2,6 +2,7 @@ package io.moorage.enginetests;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.moorage.workload.launch.Evictions;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -110,8 +111,8 @@ class HandOverTest {
             job.await("a busy worker", () -> markedWorkers(ray) == 1);
             assertThat(ray.report().path("tasks").findValuesAsText("revocable")).containsExactly("true");
 
-            var counted = Instant.now().plusSeconds(5);
-            job.await("a run whose eviction counts", () -> Instant.now().isAfter(counted));
+            var seen = Instant.now();
+            job.await("a run whose eviction counts", () -> Evictions.counts(seen, Instant.now()));
 
             // when the role's limit leaves room only for the head
             host.shell.run("moor quota set engine --limit cpus=0.25");

@@ -4,8 +4,10 @@ import static io.moorage.sparktests.Application.SUMS;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.moorage.workload.launch.Evictions;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -179,6 +181,8 @@ class SparkTest {
             hold(app, "evicted", 2);
             for (int eviction = 0; eviction < 3; eviction++) {
                 assertThat(isRevocable(onlyExecutor(app))).isTrue();
+                var seen = Instant.now();
+                app.process.await("a run whose eviction counts", () -> Evictions.counts(seen, Instant.now()));
                 cluster.limitCpus("analytics", 0.5);
                 app.process.await("an eviction", () -> cluster.running().isEmpty());
                 Files.delete(reached);

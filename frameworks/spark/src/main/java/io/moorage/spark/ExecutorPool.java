@@ -14,8 +14,6 @@ import org.apache.mesos.Protos.SlaveID;
 /** The wanted and the launched executors of an application, with their recent failures. Not thread-safe. */
 final class ExecutorPool {
     private static final int BACKOFF_DOUBLINGS_MAX = 6;
-    /** The number of evictions after which an executor's replacement waits for regular resources. */
-    private static final int EVICTIONS_MAX = 3;
 
     enum Phase {
         STARTING,
@@ -25,8 +23,12 @@ final class ExecutorPool {
         KILLING
     }
 
-    /** An executor, with the evictions of the executors that it replaces. */
-    record Member(String id, SlaveID agent, Phase phase, int evictions) {}
+    /**
+     * An executor, with the evictions of the executors that it replaces.
+     *
+     * @param revocableSince its launch time, if it has revocable resources
+     */
+    record Member(String id, SlaveID agent, Phase phase, int evictions, Optional<Instant> revocableSince) {}
 
     private record Backoff(int doublings, Instant until) {}
 
@@ -34,8 +36,8 @@ final class ExecutorPool {
     private final InstantSource clock;
     private final Map<String, Member> members = new LinkedHashMap<>();
     private final Map<SlaveID, Backoff> backoffs = new HashMap<>();
-    /** The evictions of each lost executor that has no replacement yet, highest first. */
-    private final List<Integer> replacements = new ArrayList<>();
+    /** The lost executors that have no replacement yet, those with the most evictions first. */
+    private final List<Replacement> replacements = new ArrayList<>();
 
     private final boolean revocable;
     private int target;
@@ -79,22 +81,29 @@ final class ExecutorPool {
         return members.containsKey(id);
     }
 
-    /** Returns whether an executor is missing that needs revocable, or else regular, resources. */
+    /** Returns whether an executor is missing that takes revocable, or else regular, resources. */
     boolean wants(boolean revocableResources) {
-        long regular = revocable
-                ? replacements.stream().filter(count -> count >= EVICTIONS_MAX).count()
-                : missing();
-        return revocableResources ? missing() > regular : regular > 0;
+        if (!revocable) {
+            return !revocableResources && missing() > 0;
+        }
+        var now = clock.instant();
+        long taking = replacements.stream()
+                .filter(replacement -> replacement.takes(revocableResources, now))
+                .count();
+        return revocableResources ? missing() > replacements.size() - taking : taking > 0;
     }
 
     /** Adds an executor of a class that the pool {@link #wants}. */
     String add(SlaveID agent, boolean revocableResources) {
+        var now = clock.instant();
         var replaced = replacements.stream()
-                .filter(count -> (count < EVICTIONS_MAX) == revocableResources)
+                .filter(replacement -> replacement.takes(revocableResources, now))
                 .findFirst();
         replaced.ifPresent(replacements::remove);
         var id = Integer.toString(nextId++);
-        members.put(id, new Member(id, agent, Phase.STARTING, replaced.orElse(0)));
+        int evictions = replaced.map(Replacement::evictions).orElse(0);
+        var revocableSince = revocableResources ? Optional.of(now) : Optional.<Instant>empty();
+        members.put(id, new Member(id, agent, Phase.STARTING, evictions, revocableSince));
         return id;
     }
 
@@ -104,7 +113,7 @@ final class ExecutorPool {
         if (member == null || member.phase() == Phase.KILLING) {
             return false;
         }
-        members.put(id, new Member(id, member.agent(), phase, member.evictions()));
+        members.put(id, new Member(id, member.agent(), phase, member.evictions(), member.revocableSince()));
         return true;
     }
 
@@ -112,8 +121,9 @@ final class ExecutorPool {
     boolean remove(String id, boolean failed, boolean preempted) {
         var member = members.remove(id);
         if (member != null && revocable && (preempted || member.phase() != Phase.KILLING)) {
-            replacements.add(Math.min(member.evictions() + (preempted ? 1 : 0), EVICTIONS_MAX));
-            replacements.sort(Comparator.reverseOrder());
+            replacements.add(Replacement.of(
+                    member.evictions(), member.revocableSince().filter(since -> preempted), clock.instant()));
+            replacements.sort(Comparator.comparingInt(Replacement::evictions).reversed());
             dropSurplusReplacements();
         }
         if (member != null && failed) {

@@ -139,13 +139,7 @@ class ExecutorSchedulerTest extends SchedulerFixture {
         register(true, 0);
         for (var state : List.of(TaskState.TASK_KILLED, TaskState.TASK_LOST, TaskState.TASK_FAILED)) {
             scheduler.resourceOffers(driver, List.of(offer("a", cpus(1), revocableCpus(1))));
-            scheduler.statusUpdate(
-                    driver,
-                    TaskStatus.newBuilder()
-                            .setTaskId(launched.get(launched.size() - 1).getTaskId())
-                            .setState(state)
-                            .setReason(TaskStatus.Reason.REASON_CONTAINER_PREEMPTED)
-                            .build());
+            evictAfter(5, state);
         }
         scheduler.resourceOffers(driver, List.of(offer("a", revocableCpus(1))));
         assertThat(launched).hasSize(3).allMatch(task -> task.getResourcesList().equals(List.of(revocableCpus(1))));
@@ -158,5 +152,57 @@ class ExecutorSchedulerTest extends SchedulerFixture {
                 .extracting(TaskInfo::getResourcesList)
                 .isEqualTo(List.of(List.of(cpus(1)), List.of(revocableCpus(1))));
         assertThat(effects).doesNotContain("fail");
+    }
+
+    @Test
+    void shouldTakeIdleResourcesAgainAfterAWaitThatDoubles() {
+        register(true, 0);
+        offerIdle();
+        for (int wait : List.of(0, 0, 10, 20, 40, 80, 160, 320, 320)) {
+            evictAfter(5, TaskState.TASK_KILLED);
+            int before = launched.size();
+
+            now = now.plusSeconds(wait);
+            if (wait > 0) {
+                now = now.minusMillis(1);
+                offerIdle();
+                assertThat(launched).hasSize(before);
+                now = now.plusMillis(1);
+            }
+            offerIdle();
+            assertThat(launched).hasSize(before + 1);
+        }
+
+        evictAfter(5, TaskState.TASK_KILLED);
+        now = now.plusSeconds(320);
+        scheduler.resourceOffers(driver, List.of(offer("a", cpus(1), revocableCpus(1))));
+        assertThat(launched.get(launched.size() - 1).getResourcesList()).containsExactly(cpus(1));
+    }
+
+    @Test
+    void shouldNotCountAnEvictionSoonAfterTheLaunch() {
+        register(true, 0);
+
+        for (int eviction = 0; eviction < 5; eviction++) {
+            offerIdle();
+            evictAfter(4, TaskState.TASK_KILLED);
+        }
+
+        assertThat(launched).hasSize(5);
+    }
+
+    private void offerIdle() {
+        scheduler.resourceOffers(driver, List.of(offer("a", revocableCpus(1))));
+    }
+
+    private void evictAfter(int seconds, TaskState state) {
+        now = now.plusSeconds(seconds);
+        scheduler.statusUpdate(
+                driver,
+                TaskStatus.newBuilder()
+                        .setTaskId(launched.get(launched.size() - 1).getTaskId())
+                        .setState(state)
+                        .setReason(TaskStatus.Reason.REASON_CONTAINER_PREEMPTED)
+                        .build());
     }
 }

@@ -8,7 +8,10 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 
-/** The policy for a revocable task that is evicted repeatedly, and the counter of a framework's evictions. */
+/**
+ * The policy for a revocable task that is evicted repeatedly, and the counter of a framework's evictions. Spark's cluster manager
+ * runs on Java 17, and repeats the policy in its class {@code Replacement}.
+ */
 @Experimental(since = "0.3")
 public final class Evictions {
     /** The number of evictions after which a task prefers regular resources, so that it can finish. */
