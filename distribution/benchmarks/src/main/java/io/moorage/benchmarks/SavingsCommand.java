@@ -5,8 +5,10 @@ import io.moorage.benchmarks.jobs.JobsBenchmark;
 import io.moorage.benchmarks.report.Report;
 import io.moorage.benchmarks.savings.GpuBenchmark;
 import io.moorage.benchmarks.savings.GpuTrace;
+import io.moorage.benchmarks.savings.MemoryBenchmark;
 import io.moorage.benchmarks.savings.SavingsBenchmark;
 import io.moorage.benchmarks.savings.TraceFiles;
+import io.moorage.benchmarks.savings.Workload;
 import io.moorage.benchmarks.savings.WorkloadGenerator;
 import io.moorage.binpacking.BinPackingAllocator;
 import java.io.IOException;
@@ -34,6 +36,9 @@ import picocli.CommandLine.Option;
             "  services.csv.gz  cpus, mem (MiB), used_cpus_every_300s (separated by spaces)",
             "  batch.csv        submit (seconds from the start), seconds, cpus, used_cpus",
             "",
+            "The part 'memory' replays the same files with generated memory use, so that tasks",
+            "are evicted. It runs only if --part names it.",
+            "",
             "The part 'jobs' compares batch with EASY backfill on each *.swf or *.swf.gz file",
             "(Standard Workload Format: 18 values per line, of which it reads 2, 4, 5 and 8).",
             "",
@@ -49,7 +54,7 @@ final class SavingsCommand extends BenchCommand {
             names = "--seed",
             paramLabel = "N",
             defaultValue = "1",
-            description = "seed of the generated workload, and first seed of the part 'gpus' (default: 1)")
+            description = "seed of generated workloads and memory use, and first seed of the part 'gpus' (default: 1)")
     private long seed;
 
     @Option(names = "--seeds", paramLabel = "N", description = "number of seeds of the part 'gpus' (default: 10)")
@@ -102,6 +107,10 @@ final class SavingsCommand extends BenchCommand {
         for (var part : selected) {
             switch (part) {
                 case MACHINES -> measureMachines(report, plugin);
+                case MEMORY -> {
+                    var benchmark = new MemoryBenchmark(report, workload(), seed, plugin);
+                    machines.ifPresentOrElse(benchmark::measureOn, benchmark::measure);
+                }
                 case JOBS -> JobsBenchmark.measure(report, jobLists(), plugin);
                 case GPUS ->
                     GpuBenchmark.measure(
@@ -118,8 +127,8 @@ final class SavingsCommand extends BenchCommand {
         if (count < 1 || count > SavingsBenchmark.MACHINES_MAX) {
             throw invalid("--machines must be from 1 to %d; got %d.".formatted(SavingsBenchmark.MACHINES_MAX, count));
         }
-        if (!selected.contains(Part.MACHINES)) {
-            throw invalid("--machines needs the part 'machines'.");
+        if (!selected.contains(Part.MACHINES) && !selected.contains(Part.MEMORY)) {
+            throw invalid("--machines needs the part 'machines' or 'memory'.");
         }
         if (plot.isPresent()) {
             throw invalid("--plot compares the results of the search, which --machines skips. Omit one of them.");
@@ -132,17 +141,15 @@ final class SavingsCommand extends BenchCommand {
         selected.addAll(parts);
         if (parts.isEmpty() && traces.isPresent() && machines.isEmpty()) {
             Stream.of(Part.values())
-                    .filter(part ->
-                            !TraceFiles.matching(traces.get(), part.files).isEmpty())
+                    .filter(part -> part != Part.MEMORY
+                            && !TraceFiles.matching(traces.get(), part.files).isEmpty())
                     .forEach(selected::add);
         }
         return selected.isEmpty() ? EnumSet.of(Part.MACHINES) : selected;
     }
 
     private void measureMachines(Report report, Optional<SnapshotAllocator> plugin) throws IOException {
-        var workload = traces.map(TraceFiles::read)
-                .orElseGet(() -> new WorkloadGenerator(seed, Duration.ofDays(2)).generate(150, 3000));
-        var benchmark = new SavingsBenchmark(report, workload, plugin);
+        var benchmark = new SavingsBenchmark(report, workload(), plugin);
         if (machines.isPresent()) {
             benchmark.measureOn(machines.get());
             return;
@@ -151,6 +158,11 @@ final class SavingsCommand extends BenchCommand {
         if (plot.isPresent()) {
             Files.writeString(plot.get(), svg);
         }
+    }
+
+    private Workload workload() {
+        return traces.map(TraceFiles::read)
+                .orElseGet(() -> new WorkloadGenerator(seed, Duration.ofDays(2)).generate(150, 3000));
     }
 
     private List<Path> jobLists() {
@@ -162,6 +174,7 @@ final class SavingsCommand extends BenchCommand {
     /** An independent measurement, with the glob of its trace files. */
     private enum Part {
         MACHINES("{services,batch}.csv{,.gz}"),
+        MEMORY(MACHINES.files),
         JOBS("*.swf{,.gz}"),
         GPUS(GpuTrace.TASK_FILES);
 

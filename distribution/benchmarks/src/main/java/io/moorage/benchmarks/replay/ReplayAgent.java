@@ -1,6 +1,7 @@
 package io.moorage.benchmarks.replay;
 
 import io.moorage.agent.engine.EstimateReports;
+import io.moorage.agent.engine.LendingPause;
 import io.moorage.api.AgentId;
 import io.moorage.api.AgentInfo;
 import io.moorage.api.ContainerId;
@@ -82,19 +83,23 @@ public final class ReplayAgent {
     /** Turns reclaim on. */
     public void reclaim(ResourceEstimator estimator, QosController controller) {
         var reports = new EstimateReports();
+        var pause = new LendingPause();
         host.sample(sampleInterval); // Discards the earlier use.
         onSample = () -> {
             var sample = host.sample(sampleInterval);
             var reclaimed = estimator.estimate(sample);
-            for (var eviction : controller.evictions(sample, reclaimed)) {
+            var evictions = controller.evictions(sample, reclaimed);
+            // As on a real agent, the estimate goes first, so that the master does not offer what the victims free.
+            var estimate = new ReclaimEstimate(sample.requested(), reclaimed, Optional.empty())
+                    .withPaused(pause.observe(sample, evictions));
+            reports.next(estimate, clock.now())
+                    .ifPresent(report -> cluster.send(new Command.AgentEstimated(id.orElseThrow(), session, report)));
+            for (var eviction : evictions) {
                 exit(
                         container -> container.id.equals(eviction.containerId()),
                         TaskState.TASK_KILLED,
                         Optional.of(StatusReason.CONTAINER_PREEMPTED));
             }
-            reports.next(new ReclaimEstimate(sample.requested(), reclaimed, Optional.empty()), clock.now())
-                    .ifPresent(
-                            estimate -> cluster.send(new Command.AgentEstimated(id.orElseThrow(), session, estimate)));
         };
     }
 

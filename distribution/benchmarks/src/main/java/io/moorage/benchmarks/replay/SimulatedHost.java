@@ -78,13 +78,14 @@ final class SimulatedHost {
         double seconds = interval.toMillis() / 1000.0;
         var samples = new ArrayList<ContainerSample>(containers.size());
         for (var container : containers) {
+            double memMib = container.program.memMib().orElse(container.requested.units(Resources.MEM));
             samples.add(new ContainerSample(
                     container.id,
                     container.revocable,
                     container.requested,
                     Duration.ofMillis(millis - container.startMillis),
                     container.cpuSeconds / seconds,
-                    (long) (container.requested.units(Resources.MEM) * (1 << 20)),
+                    (long) (memMib * (1 << 20)),
                     Math.min(1, container.waitSeconds / seconds),
                     0,
                     false));

@@ -30,12 +30,21 @@ public final class GpuBenchmark {
         for (int list = 0; list < traces.size(); list++) {
             var trace = traces.get(list);
             var name = taskFiles.get(list).getFileName().toString();
+            var field = list == 0 ? "gpus" : "gpus" + (list + 1);
+            if (trace.tasksWithModel() > 0) {
+                report.say("Warning: %s: the replay ignores the column 'gpu_spec', which %d of %d tasks set. They run on any GPU model, so the result may be too high."
+                        .formatted(name, trace.tasksWithModel(), trace.tasks().size()));
+                report.put(field + "IgnoredGpuSpecs", (double) trace.tasksWithModel());
+            }
             double onePercent = GpuTrace.gpus(trace.machines()) / 100.0;
             double moorage = 0;
             double bestFit = 0;
             for (int i = 0; i < seeds; i++) {
                 var arrivals = trace.arrivals(firstSeed + i);
-                double allocated = new GpuReplay(trace.machines(), allocator).run(arrivals) / onePercent;
+                var step = "%s, seed %d, arrivals".formatted(name, firstSeed + i);
+                double allocated = new GpuReplay(trace.machines(), allocator)
+                                .run(arrivals, done -> report.progress(step, done, arrivals.size()))
+                        / onePercent;
                 double reference = bestFit(trace.machines(), arrivals) / onePercent;
                 report.say(String.format(
                         Locale.ROOT,
@@ -47,7 +56,6 @@ public final class GpuBenchmark {
                 moorage += allocated / seeds;
                 bestFit += reference / seeds;
             }
-            var field = list == 0 ? "gpus" : "gpus" + (list + 1);
             report.put(field + "Trace", name);
             report.single(field + "AllocatedPercent", name + ": GPUs allocated", moorage, "%");
             report.single(field + "BestFitPercent", name + ": GPUs allocated by best fit", bestFit, "%");

@@ -14,6 +14,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.IntConsumer;
 
 /**
  * Submits tasks that never end, one at a time, to the production master and batch scheduler. The next task is submitted only when the
@@ -41,8 +42,17 @@ final class GpuReplay {
         }
     }
 
-    /** Returns the allocated GPUs, in thousandths. */
     long run(List<GpuTrace.Size> arrivals) {
+        return run(arrivals, done -> {});
+    }
+
+    /**
+     * Returns the allocated GPUs, in thousandths.
+     *
+     * @param progress receives the number of handled arrivals after each one
+     */
+    long run(List<GpuTrace.Size> arrivals, IntConsumer progress) {
+        int done = 0;
         var schedulers = new ArrayList<ReplayScheduler>();
         var placed = new ArrayList<GpuTrace.Size>();
         for (var task : arrivals) {
@@ -54,6 +64,7 @@ final class GpuReplay {
                 place(schedulers.getLast(), "t" + placed.size(), task);
                 placed.add(task);
             }
+            progress.accept(++done);
         }
         return GpuTrace.gpus(placed);
     }

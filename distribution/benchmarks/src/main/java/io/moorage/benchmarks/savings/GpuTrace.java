@@ -8,8 +8,12 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Random;
 
-/** A list of tasks and a list of machines, in the columns of Alibaba's openb trace. */
-public record GpuTrace(List<Size> tasks, List<Size> machines) {
+/**
+ * A list of tasks and a list of machines, in the columns of Alibaba's openb trace.
+ *
+ * @param tasksWithModel how many tasks name GPU models in the column {@code gpu_spec}, which a replay does not apply
+ */
+public record GpuTrace(List<Size> tasks, List<Size> machines, long tasksWithModel) {
     public static final String TASK_FILES = "*pod_list*.csv{,.gz}";
     public static final String MACHINE_FILES = "*node_list*.csv{,.gz}";
 
@@ -32,10 +36,13 @@ public record GpuTrace(List<Size> tasks, List<Size> machines) {
         machines = List.copyOf(machines);
     }
 
+    GpuTrace(List<Size> tasks, List<Size> machines) {
+        this(tasks, machines, 0);
+    }
+
     static GpuTrace read(Path taskFile, Path machineFile) {
-        var tasks = TraceTable.read(taskFile, "cpu_milli", "memory_mib", "num_gpu", "gpu_milli").stream()
-                .map(GpuTrace::task)
-                .toList();
+        var rows = TraceTable.read(taskFile, "cpu_milli", "memory_mib", "num_gpu", "gpu_milli");
+        var tasks = rows.stream().map(GpuTrace::task).toList();
         var machines = TraceTable.read(machineFile, "cpu_milli", "memory_mib", "gpu").stream()
                 .map(row -> size(row, 1000 * Math.round(row.number("gpu", 0, GPUS_MAX))))
                 .toList();
@@ -47,7 +54,8 @@ public record GpuTrace(List<Size> tasks, List<Size> machines) {
                     taskFile,
                     "Its tasks request so few GPUs that more than %d would have to arrive.".formatted(ARRIVALS_MAX));
         }
-        return new GpuTrace(tasks, machines);
+        return new GpuTrace(
+                tasks, machines, rows.stream().filter(row -> row.has("gpu_spec")).count());
     }
 
     private static Size task(TraceTable.Row row) {

@@ -3,7 +3,7 @@ package io.moorage.benchmarks.savings;
 import java.util.List;
 
 /**
- * The result of a replay in which all services ran and batch tasks met the waiting target.
+ * The result of a replay in which all services ran and batch tasks stayed within the limit on waiting.
  *
  * @param waitSeconds the mean time from submission to completion, less the run time in the trace
  * @param slowedSeconds the part of the mean wait that is due to a lack of CPU
@@ -16,6 +16,7 @@ record Outcome(
         double waitSeconds,
         double slowedSeconds,
         int evictions,
+        int evictionsOfOneTaskMax,
         double lostCpuHours,
         double serviceShortSeconds,
         List<Cpus> timeline) {

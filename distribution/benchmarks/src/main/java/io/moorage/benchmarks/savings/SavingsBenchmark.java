@@ -60,13 +60,10 @@ public final class SavingsBenchmark {
 
     private void withReclaim(Outcome reclaim) {
         arrangement("reclaim", "With reclaim", reclaim.machines(), reclaim);
-        double cpuHours = workload.tasks().stream()
-                .mapToDouble(task -> task.cpus() * task.seconds() / 3600)
-                .sum();
         report.single("reclaimSlowedSeconds", "With reclaim: wait due to lack of CPU", reclaim.slowedSeconds(), "s");
         report.single("evictions", "With reclaim: evictions", reclaim.evictions(), "tasks");
         report.single("lostCpuHours", "With reclaim: lost work", reclaim.lostCpuHours(), "CPU hours");
-        report.put("batchCpuHours", cpuHours);
+        report.put("batchCpuHours", workload.batchCpuHours());
         report.single("serviceShortSeconds", "With reclaim: services lacked CPU", reclaim.serviceShortSeconds(), "s");
     }
 
@@ -79,7 +76,7 @@ public final class SavingsBenchmark {
         report.single(field + "WaitSeconds", title + ": mean batch wait", outcome.waitSeconds(), "s");
     }
 
-    private Outcome fewest(String title, Workload part, boolean reclaim, int guess) {
+    Outcome fewest(String title, Workload part, boolean reclaim, int guess) {
         return fewest(guess, machines -> replay(title, part, reclaim, machines))
                 .orElseThrow(() -> FailedException.refused(
                         "Cannot find the fewest machines for %s.".formatted(title),
@@ -112,7 +109,7 @@ public final class SavingsBenchmark {
 
     private Optional<Outcome> replay(String title, Workload part, boolean reclaim, int machines) {
         var outcome = new WorkloadReplay(part, machines, allocator, reclaim)
-                .run(progress -> report.say("%s on %d machines: %s".formatted(title, machines, progress)));
+                .run(WorkloadReplay.WAIT_SECONDS_MAX, progress -> report.say("%s on %d machines: %s".formatted(title, machines, progress)));
         var result =
                 outcome.map(met -> part.tasks().isEmpty() ? "enough" : "mean wait %.0f s".formatted(met.waitSeconds()));
         report.say("%s on %d machines: %s".formatted(title, machines, result.orElse("too few")));

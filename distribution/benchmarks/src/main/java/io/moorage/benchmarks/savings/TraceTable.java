@@ -132,6 +132,11 @@ public final class TraceTable {
                     .toList();
         }
 
+        /** Returns whether the file has the column, and this row a value in it. */
+        boolean has(String column) {
+            return header.contains(column) && !cell(column).isEmpty();
+        }
+
         private String cell(String column) {
             int index = header.indexOf(column);
             return index < cells.size() ? cells.get(index) : "";

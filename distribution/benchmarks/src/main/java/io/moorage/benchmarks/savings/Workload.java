@@ -22,19 +22,37 @@ public record Workload(List<Service> services, List<BatchTask> tasks) {
                 .toList();
     }
 
-    /** @param usedCpus the use in each {@link #STEP}; it repeats if batch tasks run for longer */
-    record Service(double cpus, double memMib, List<Double> usedCpus) {
+    /** The lists have the use in each {@link #STEP}. They repeat if batch tasks run for longer. */
+    record Service(double cpus, double memMib, List<Double> usedCpus, List<Double> usedMemMib) {
         Service {
             usedCpus = List.copyOf(usedCpus);
+            usedMemMib = List.copyOf(usedMemMib);
+        }
+
+        /** Creates a service that uses all of its memory. */
+        Service(double cpus, double memMib, List<Double> usedCpus) {
+            this(cpus, memMib, usedCpus, List.of(memMib));
         }
 
         double usedCpusAt(long millis) {
-            return usedCpus.get((int) (millis / STEP.toMillis() % usedCpus.size()));
+            return at(usedCpus, millis);
+        }
+
+        double usedMemMibAt(long millis) {
+            return at(usedMemMib, millis);
+        }
+
+        private static double at(List<Double> steps, long millis) {
+            return steps.get((int) (millis / STEP.toMillis() % steps.size()));
         }
     }
 
     /** @param submit the seconds from the start of the trace */
-    record BatchTask(double submit, double seconds, double cpus, double usedCpus) {}
+    record BatchTask(double submit, double seconds, double cpus, double usedCpus, double memMib, double usedMemMib) {
+        BatchTask(double submit, double seconds, double cpus, double usedCpus) {
+            this(submit, seconds, cpus, usedCpus, TASK_MEM_MIB, TASK_MEM_MIB);
+        }
+    }
 
     Workload onlyServices() {
         return new Workload(services, List.of());
@@ -42,6 +60,12 @@ public record Workload(List<Service> services, List<BatchTask> tasks) {
 
     Workload onlyBatch() {
         return new Workload(List.of(), tasks);
+    }
+
+    double batchCpuHours() {
+        return tasks.stream()
+                .mapToDouble(task -> task.cpus() * task.seconds() / 3600)
+                .sum();
     }
 
     /** Returns the machines that the services' requests would fill without gaps. */

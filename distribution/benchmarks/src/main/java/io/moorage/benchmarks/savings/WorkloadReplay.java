@@ -25,6 +25,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalDouble;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -49,6 +50,7 @@ final class WorkloadReplay {
     private int servicesRunning;
     private int finished;
     private int evictions;
+    private int evictionsOfOneTaskMax;
     private double waitSeconds;
     private double slowedSeconds;
     private double lostCpuSeconds;
@@ -69,8 +71,16 @@ final class WorkloadReplay {
         batch = new BatchClient(cluster);
     }
 
-    /** Runs the replay, and describes its progress after each simulated day. */
-    Optional<Outcome> run(Consumer<String> progress) {
+    Optional<Outcome> run() {
+        return run(WAIT_SECONDS_MAX, progress -> {});
+    }
+
+    /**
+     * Returns empty as soon as a service does not run or the mean wait is certain to exceed the limit.
+     *
+     * @param progress receives a description after each simulated day
+     */
+    Optional<Outcome> run(int waitSecondsMax, Consumer<String> progress) {
         clock.every(
                 Duration.ofDays(1),
                 () -> progress.accept("day %d, %d of %d tasks finished"
@@ -78,11 +88,6 @@ final class WorkloadReplay {
                                 Duration.ofMillis(clock.millis()).toDays(),
                                 finished,
                                 workload.tasks().size())));
-        return run();
-    }
-
-    /** Returns empty as soon as a service does not run or the waiting target cannot be met. */
-    Optional<Outcome> run() {
         var machine = Resources.of(Workload.MACHINE_CPUS, Workload.MACHINE_MEM_MIB, 1 << 20)
                 .with(Resources.PORTS, Value.Ranges.of(31_000, 32_000));
         for (int i = 0; i < machines; i++) {
@@ -98,18 +103,19 @@ final class WorkloadReplay {
         clock.at(1000, () -> workload.services().forEach(this::deploy));
         workload.tasks().forEach(task -> clock.at(START_MILLIS + Math.round(task.submit() * 1000), () -> arrive(task)));
         // A millisecond later, the agents have accounted for the whole step.
-        clock.every(Workload.STEP, () -> clock.at(clock.millis() + 1, this::endStep));
+        clock.every(Workload.STEP, () -> clock.at(clock.millis() + 1, () -> endStep(waitSecondsMax)));
         cluster.runUntil(() -> missed
                 || (clock.millis() > START_MILLIS + 1
                         && finished == workload.tasks().size()));
         int tasks = Math.max(1, finished);
-        return missed || waitSeconds / tasks > WAIT_SECONDS_MAX
+        return missed || waitSeconds / tasks > waitSecondsMax
                 ? Optional.empty()
                 : Optional.of(new Outcome(
                         machines,
                         waitSeconds / tasks,
                         slowedSeconds / tasks,
                         evictions,
+                        evictionsOfOneTaskMax,
                         lostCpuSeconds / 3600,
                         serviceShortSeconds,
                         List.copyOf(timeline)));
@@ -125,7 +131,7 @@ final class WorkloadReplay {
     private void arrive(BatchTask task) {
         var run = new BatchRun(task);
         unfinished.add(run);
-        var job = definition(task.cpus(), Workload.TASK_MEM_MIB, () -> run)
+        var job = definition(task.cpus(), task.memMib(), () -> run)
                 .put("command", "replay")
                 .put("array", 1)
                 .put("forgetAfterSeconds", 1);
@@ -148,7 +154,7 @@ final class WorkloadReplay {
         }
     }
 
-    private void endStep() {
+    private void endStep(int waitSecondsMax) {
         double step = Workload.STEP.toSeconds();
         if (clock.millis() > START_MILLIS + 1) {
             timeline.add(
@@ -160,7 +166,7 @@ final class WorkloadReplay {
         double waited =
                 waitSeconds + unfinished.stream().mapToDouble(BatchRun::waited).sum();
         missed = servicesRunning < workload.services().size()
-                || waited > (double) WAIT_SECONDS_MAX * workload.tasks().size();
+                || waited > (double) waitSecondsMax * workload.tasks().size();
     }
 
     private final class ServiceRun implements TaskProgram {
@@ -184,6 +190,11 @@ final class WorkloadReplay {
         }
 
         @Override
+        public OptionalDouble memMib() {
+            return OptionalDouble.of(service.usedMemMibAt(Math.max(0, clock.millis() - START_MILLIS)));
+        }
+
+        @Override
         public void ran(double elapsed, double progress) {
             serviceShortSeconds += progress < elapsed ? elapsed : 0;
             serviceCpuSeconds += progress * cpus;
@@ -200,6 +211,7 @@ final class WorkloadReplay {
         private final BatchTask task;
         private final long submitMillis = clock.millis();
         private double done;
+        private int ownEvictions;
 
         BatchRun(BatchTask task) {
             this.task = task;
@@ -221,6 +233,11 @@ final class WorkloadReplay {
         }
 
         @Override
+        public OptionalDouble memMib() {
+            return OptionalDouble.of(task.usedMemMib());
+        }
+
+        @Override
         public void ran(double elapsed, double progress) {
             done += progress;
             slowedSeconds += elapsed - progress;
@@ -237,6 +254,8 @@ final class WorkloadReplay {
                 batch.finished();
             } else {
                 evictions++;
+                ownEvictions++;
+                evictionsOfOneTaskMax = Math.max(evictionsOfOneTaskMax, ownEvictions);
                 lostCpuSeconds += done * task.cpus();
                 done = 0;
             }

@@ -8,14 +8,18 @@ import io.moorage.binpacking.BinPackingAllocator;
 import io.moorage.cli.client.Json;
 import io.moorage.cli.client.Surroundings;
 import java.io.ByteArrayOutputStream;
+import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.InstantSource;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -68,6 +72,41 @@ class SavingsBenchmarkTest {
                         "one pool with reclaim on 1 machines: too few",
                         "one pool with reclaim on 3 machines: day 1, 0 of 2 tasks finished",
                         "one pool with reclaim on 3 machines: mean wait 0 s");
+    }
+
+    @Test
+    void shouldEvictTasksOnlyInTheReplayWithMemoryUse() {
+        var service = new Workload.Service(6, 240 * 1024, Collections.nCopies(288, 1.0));
+        var tasks = IntStream.range(0, 36)
+                .mapToObj(i -> new Workload.BatchTask(300 + 7200 * (i / 6), 7000, 14, 14))
+                .toList();
+        var workload = new Workload(Collections.nCopies(6, service), tasks);
+
+        new SavingsBenchmark(report, workload, Optional.empty()).measureOn(6);
+        new MemoryBenchmark(report, workload, 1, Optional.empty()).measureOn(6);
+
+        var json = printed();
+        assertThat(json.path("evictions").asInt(-1)).isZero();
+        assertThat(json.path("memoryEvictions").asInt()).isPositive();
+        assertThat(json.path("memoryLostCpuHours").asDouble()).isPositive();
+        assertThat(new MemoryGenerator(1).addTo(workload))
+                .isEqualTo(new MemoryGenerator(1).addTo(workload))
+                .isNotEqualTo(new MemoryGenerator(2).addTo(workload));
+    }
+
+    @Test
+    void shouldShowTheProgressOfTheGpuReplayAndWarnOfIgnoredModels(@TempDir Path traces) throws IOException {
+        Files.writeString(traces.resolve("node_list.csv"), "cpu_milli,memory_mib,gpu\n8000,1024,2\n");
+        var header = "cpu_milli,memory_mib,num_gpu,gpu_milli,gpu_spec\n";
+        Files.writeString(traces.resolve("pod_list_a.csv"), header + "1000,64,1,1000,\n");
+        Files.writeString(traces.resolve("pod_list_b.csv"), header + "1000,64,1,1000,T4|P100\n1000,64,1,1000,\n");
+
+        GpuBenchmark.measure(report, traces, 1, 1, Optional.empty());
+
+        assertThat(err.toString(StandardCharsets.UTF_8))
+                .contains("pod_list_a.csv, seed 1, arrivals: 1 of 3")
+                .contains("Warning: pod_list_b.csv: the replay ignores the column 'gpu_spec', which 1 of 2 tasks set.")
+                .containsOnlyOnce("Warning");
     }
 
     private JsonNode printed() {

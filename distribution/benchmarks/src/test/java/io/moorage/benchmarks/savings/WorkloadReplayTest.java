@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.within;
 import io.moorage.benchmarks.savings.Workload.BatchTask;
 import io.moorage.benchmarks.savings.Workload.Service;
 import io.moorage.binpacking.BinPackingAllocator;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
@@ -13,6 +14,8 @@ import org.junit.jupiter.api.Test;
 
 /** Replays that are small enough to calculate by hand. */
 class WorkloadReplayTest {
+    private static final int GIB = 1024;
+
     @Test
     void shouldCountTimeInTheQueue() {
         var task = new BatchTask(0, 400, 64, 64);
@@ -56,6 +59,31 @@ class WorkloadReplayTest {
     }
 
     @Test
+    void shouldEvictEachVictimOfASpikeOnce() {
+        var task = new BatchTask(200, 1000, 4, 4, 50 * GIB, 50 * GIB);
+
+        var outcome = replayWithSpike(Collections.nCopies(4, task));
+
+        // The spike leaves 56 GiB, so one task stays.
+        assertThat(outcome.evictions()).isEqualTo(3);
+        assertThat(outcome.evictionsOfOneTaskMax()).isOne();
+        assertThat(outcome.lostCpuHours()).isCloseTo(3 * 4 * 400 / 3600.0, within(0.01));
+    }
+
+    @Test
+    void shouldStartNothingOnAnAgentThatHasJustEvicted() {
+        var victim = new BatchTask(200, 1000, 4, 4, 100 * GIB, 100 * GIB);
+        var during = new BatchTask(610, 10, 1, 1);
+        var after = new BatchTask(670, 10, 1, 1);
+
+        double meanDelay = replayWithSpike(List.of(victim, during)).waitSeconds()
+                - replayWithSpike(List.of(victim, after)).waitSeconds();
+
+        // The pause ends with the next sample, at 660 s.
+        assertThat(2 * meanDelay).isCloseTo(50, within(1.0));
+    }
+
+    @Test
     void shouldRequireAllServicesToRun() {
         var services = Collections.nCopies(3, new Service(40, 1024, List.of(1.0)));
 
@@ -83,6 +111,16 @@ class WorkloadReplayTest {
                         .isEqualTo(Optional.of(needed).filter(count -> count <= SavingsBenchmark.MACHINES_MAX));
             }
         }
+    }
+
+    /** Replays on one machine whose service grows from 20 to 200 GiB after 600 s, for one step. */
+    private static Outcome replayWithSpike(List<BatchTask> tasks) {
+        var used = new ArrayList<>(Collections.nCopies(100, 20.0 * GIB));
+        used.set(2, 200.0 * GIB);
+        var workload = new Workload(List.of(new Service(8, 200 * GIB, List.of(1.0), used)), tasks);
+        return new WorkloadReplay(workload, 1, Optional.empty(), true)
+                .run(10_000, progress -> {})
+                .orElseThrow();
     }
 
     private static Optional<Outcome> replay(
