@@ -27,6 +27,13 @@ const ROLE_COLUMNS: Column<RoleShare>[] = [
   { id: 'held', title: 'Held', value: (row) => describeAmounts(row.held) || '–' },
 ];
 
+const REVOCABLE_COLUMNS: Column<RoleShare>[] = [
+  roleColumn,
+  { id: 'share', title: 'Revocable share', numeric: true, value: (row) => formatPercent(row.revocableShare ?? 0) },
+  { id: 'fair', title: 'Fair revocable share', numeric: true, value: (row) => formatPercent(row.fairRevocableShare ?? 0) },
+  { id: 'bar', title: 'Of its fair share', cell: (row) => <Meter total={row.fairRevocableShare ?? 0} segments={[{ value: row.revocableShare ?? 0, tone: 'info' }]} /> },
+];
+
 /** What the master does for a demand, and what the user can do. */
 export function Remedy({ demand: { remedy, message, fix } }: { demand: WaitingDemand }) {
   return (
@@ -73,12 +80,18 @@ function Plot({ history: { times, roles, rolesInAll, stepSeconds } }: { history:
 }
 
 function Current({ shares }: { shares: Shares }) {
+  const revocable = shares.roles.filter((row) => row.revocableShare !== undefined);
   return (
     <>
       <Section title="Now">
         <Table title="Shares" rows={shares.roles} columns={ROLE_COLUMNS} rowKey={(row) => row.role} empty="No role uses or waits for resources." />
         <Omitted shown={shares.roles.length} total={shares.rolesInAll} />
       </Section>
+      {revocable.length > 0 && (
+        <Section title="Revocable resources">
+          <Table title="Revocable resources" rows={revocable} columns={REVOCABLE_COLUMNS} rowKey={(row) => row.role} empty="No role uses or waits for revocable resources." />
+        </Section>
+      )}
       <Section title="Waiting work">
         <Table title="Waiting work" rows={shares.waiting} columns={WAITING_COLUMNS} rowKey={(row) => `${row.frameworkId} ${row.id}`} empty="No framework reports waiting tasks." />
         <Omitted shown={shares.waiting.length} total={shares.waitingInAll} />

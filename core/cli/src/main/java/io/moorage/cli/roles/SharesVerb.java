@@ -41,6 +41,7 @@ public final class SharesVerb extends AskingVerb {
             return ExitCode.OK;
         }
         roles(shares);
+        revocable(shares);
         waiting(shares);
         holds(shares);
         return ExitCode.OK;
@@ -58,6 +59,22 @@ public final class SharesVerb extends AskingVerb {
                         amounts(one.demanded()),
                         amounts(one.held())));
         print(table, shares.rolesInAll() - shares.roles().size());
+    }
+
+    private void revocable(Shares shares) {
+        var roles = shares.roles().stream()
+                .filter(one -> one.revocableShare().isPresent())
+                .toList();
+        if (roles.isEmpty()) {
+            return;
+        }
+        var table = new Table("ROLE", "REVOCABLE SHARE", "FAIR REVOCABLE SHARE");
+        roles.forEach(one -> table.row(
+                one.role(),
+                percent(one.revocableShare().orElseThrow()),
+                percent(one.fairRevocableShare().orElse(0.0))));
+        say("");
+        print(table, 0);
     }
 
     private void waiting(Shares shares) {

@@ -52,7 +52,20 @@ class SharesVerbTest {
         assertThat(terminal.run("shares", "eng").output())
                 .containsPattern("eng +2 +12.5% +66.7% +4 +cpus=8 +cpus=2\nand 2 more")
                 .containsPattern("ring +batch +eng +4 together +30.* ago +holding +in 45")
-                .containsPattern("replacement of web.1 +eng +node1 +cpus=2 +0");
+                .containsPattern("replacement of web.1 +eng +node1 +cpus=2 +0")
+                .doesNotContain("REVOCABLE");
+    }
+
+    @Test
+    void shouldListTheRevocableSharesOfTheRolesThatHaveAny() {
+        master.answer("GET /moorage/v1/shares", 200, """
+                {"at":"2026-01-01T00:01:00Z","rolesInAll":2,"waiting":[],"waitingInAll":0,"holds":[],"holdsInAll":0,
+                 "roles":[{"role":"lab","weight":1,"share":0,"fairShare":0,"waitingTasks":0,"demanded":{},"held":{},
+                           "revocableShare":0.9,"fairRevocableShare":0.475},
+                          {"role":"web","weight":1,"share":1,"fairShare":1,"waitingTasks":0,"demanded":{},"held":{}}]}""");
+
+        assertThat(terminal.run("shares").output().strip())
+                .containsPattern("ROLE +REVOCABLE SHARE +FAIR REVOCABLE SHARE\nlab +90% +47.5%$");
     }
 
     @Test

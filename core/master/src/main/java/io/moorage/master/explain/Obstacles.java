@@ -36,6 +36,7 @@ final class Obstacles {
     private final Sight sight;
     private final Map<AgentId, List<Hold>> holds;
     private final Map<Need, Optional<LiveAgent>> closest = new HashMap<>();
+    private final Map<Need, List<LiveTask>> revocable = new HashMap<>();
     private final List<LiveAgent> agents;
 
     private record Need(Role role, Resources task, AgentChoice agents, boolean gang) {}
@@ -51,13 +52,45 @@ final class Obstacles {
 
     /** Returns the agent that comes closest to taking the demand's first task, if any is large enough. */
     Optional<LiveAgent> closest(Demand demand) {
-        var shape = demand.shapes().getFirst();
         return closest.computeIfAbsent(
-                new Need(demand.role(), shape.resources().flattened().scalars(), shape.agents(), demand.together()),
+                need(demand),
                 need -> agents.stream()
                         .filter(suits(need))
                         .limit(AGENTS_COMPARED_MAX)
                         .min(Comparator.comparingDouble(agent -> shortage(need, agent))));
+    }
+
+    private static Need need(Demand demand) {
+        var shape = demand.shapes().getFirst();
+        return new Need(demand.role(), shape.resources().flattened().scalars(), shape.agents(), demand.together());
+    }
+
+    /** Returns the revocable tasks of other roles on the first agent where they keep a revocable task of the demand out. */
+    List<LiveTask> revocableTasks(Demand demand) {
+        return revocable.computeIfAbsent(
+                need(demand),
+                need -> agents.stream()
+                        .filter(agent -> agent.lendsIdleResources()
+                                && agent.used().anyRevocable()
+                                && !agent.estimate().paused())
+                        .filter(suits(need))
+                        .limit(AGENTS_COMPARED_MAX)
+                        .map(agent -> revocableTasks(need, agent))
+                        .filter(tasks -> !tasks.isEmpty())
+                        .findFirst()
+                        .orElse(List.of()));
+    }
+
+    private static List<LiveTask> revocableTasks(Need need, LiveAgent agent) {
+        var others = agent.tasks().values().stream()
+                .filter(task -> !task.latest().terminal()
+                        && task.info().resources().anyRevocable()
+                        && !task.role().equals(need.role()))
+                .toList();
+        var idle = agent.unused().allocatableTo(need.role()).scalars().plus(agent.reclaimed());
+        var held = agent.used().revocable().scalars();
+        boolean fits = !need.gang() && idle.minusUpTo(held).contains(need.task());
+        return !fits && idle.plus(total(others)).minusUpTo(held).contains(need.task()) ? others : List.of();
     }
 
     private static Predicate<LiveAgent> suits(Need need) {

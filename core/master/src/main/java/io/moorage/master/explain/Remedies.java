@@ -48,6 +48,7 @@ public final class Remedies {
     private final Obstacles obstacles;
     private @Nullable AgentNames names;
     private @Nullable FairShares shares;
+    private @Nullable FairShares revocableShares;
 
     /** A demand with the framework that reported it. */
     public record Reported(FrameworkId frameworkId, Demand demand) {
@@ -113,6 +114,14 @@ public final class Remedies {
         return shares;
     }
 
+    /** Returns the shares of revocable resources of all roles, including hidden ones. */
+    public FairShares revocableShares() {
+        if (revocableShares == null) {
+            revocableShares = FairShares.ofRevocable(state, config.allocation(), status.demands(), now);
+        }
+        return revocableShares;
+    }
+
     /** Returns the name of the remedy in the API and in metrics. */
     public String label(Reported work) {
         return remedy(work)
@@ -144,7 +153,7 @@ public final class Remedies {
         if (status.preemptionsDue().containsKey(work.key())) {
             return Optional.of(explain(work));
         }
-        if (!ListEntry.overdue(demand.since(), now) || demand.revocable()) {
+        if (!ListEntry.overdue(demand.since(), now)) {
             return Optional.empty();
         }
         boolean otherWork = remedy(work)
@@ -152,7 +161,7 @@ public final class Remedies {
                     case HOLDING, RELEASING, PREEMPTING, BLOCKED, AT_FAIR_SHARE, AWAITING_TURN -> true;
                     case FITS, TOO_LARGE, OVER_QUOTA -> false;
                 })
-                .orElseGet(() -> !inTheWay(work).isEmpty());
+                .orElseGet(() -> !demand.revocable() && !inTheWay(work).isEmpty());
         return otherWork ? Optional.of(explain(work)) : Optional.empty();
     }
 
@@ -181,7 +190,48 @@ public final class Remedies {
     }
 
     private Optional<Remedy> remedy(Reported work) {
-        return Optional.ofNullable(status.remedies().get(work.key()));
+        return Optional.ofNullable(status.remedies().get(work.key())).or(() -> revocableRemedy(work.demand()));
+    }
+
+    /** The planner records a remedy for revocable work only while it evicts for it. */
+    private Optional<Remedy> revocableRemedy(Demand demand) {
+        if (!demand.revocable()
+                || demand.since().isAfter(now)
+                || obstacles.revocableTasks(demand).isEmpty()) {
+            return Optional.empty();
+        }
+        boolean below = revocableShares().used(demand.role()) < revocableShares().fair(demand.role()) - 1e-6;
+        boolean anyAbove = obstacles.revocableTasks(demand).stream()
+                .anyMatch(task -> revocableShares().used(task.role()) > revocableShares().fair(task.role()) + 1e-6);
+        return Optional.of(Remedy.of(below && anyAbove ? Remedy.Kind.BLOCKED : Remedy.Kind.AT_FAIR_SHARE));
+    }
+
+    private Cause explainRevocable(Demand demand, Remedy.Kind kind) {
+        if (kind == Remedy.Kind.PREEMPTING) {
+            return cause("Revocable tasks of a role above its fair share are being evicted to make room.", "");
+        }
+        var tasks = obstacles.revocableTasks(demand);
+        var message =
+                "The idle resources of %s are in use by %s. Role '%s' has %s of the cluster as revocable resources, and its fair share of them is %s."
+                        .formatted(
+                                agent(tasks.getFirst().agentId()),
+                                obstacles.name(tasks),
+                                demand.role().value(),
+                                percent(revocableShares().used(demand.role())),
+                                percent(revocableShares().fair(demand.role())));
+        if (kind == Remedy.Kind.AT_FAIR_SHARE) {
+            return cause(message, "Raise its weight with 'moor weight set', or add capacity.");
+        }
+        if (!sight.flags()) {
+            return cause(message, "Ask an operator for more capacity or for fair-share preemption.");
+        }
+        return cause(
+                message,
+                config.fairShareAfter()
+                        .map(delay ->
+                                "The master evicts revocable tasks after a wait of %d s, if that makes room and leaves the shares fairer."
+                                        .formatted(delay.toSeconds()))
+                        .orElse("To take back resources above a fair share, start the master with --fair-share-after."));
     }
 
     private Cause explain(Reported work) {
@@ -205,6 +255,9 @@ public final class Remedies {
         var remedy = remedy(work);
         if (remedy.isEmpty() || (remedy.get().kind() == Remedy.Kind.BLOCKED && fitsForeignHold(work))) {
             return undecided(work);
+        }
+        if (demand.revocable()) {
+            return explainRevocable(demand, remedy.get().kind());
         }
         return switch (remedy.get().kind()) {
             case FITS -> cause("Free resources suffice, so the master is offering them.", "");
@@ -247,7 +300,7 @@ public final class Remedies {
             return cause("The tasks are delayed until %s.".formatted(seconds(demand.since())), "");
         }
         if (demand.revocable()) {
-            return cause("The tasks wait for idle resources. Nothing is held or stopped for revocable work.", "");
+            return cause("The tasks wait for idle resources. No regular task is stopped for revocable work.", "");
         }
         var inTheWay = inTheWay(work);
         var gapEnd = foreignHold(work)

@@ -20,6 +20,7 @@ import io.moorage.protocol.api.SharingApi.RoleShare;
 import io.moorage.protocol.api.SharingApi.Shares;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -58,7 +59,9 @@ public final class SharesRoute implements Feature {
         var holds = remedies.holds().filter(hold -> selected.test(hold.role())).toList();
         var waiting = byRole(demands, holds);
         var shares = remedies.shares();
-        var roles = Stream.concat(shares.roles().stream(), waiting.keySet().stream())
+        var revocable = remedies.revocableShares();
+        var roles = Stream.of(shares.roles(), revocable.roles(), waiting.keySet())
+                .flatMap(Collection::stream)
                 .distinct()
                 .filter(selected.and(sight::role))
                 .sorted(Role.BY_TREE)
@@ -67,7 +70,7 @@ public final class SharesRoute implements Feature {
                 now,
                 roles.stream()
                         .limit(limit)
-                        .map(role -> row(state, shares, role, waiting.getOrDefault(role, new Waiting())))
+                        .map(role -> row(state, shares, revocable, role, waiting.getOrDefault(role, new Waiting())))
                         .toList(),
                 roles.size(),
                 demands.stream().limit(limit).map(remedies::describe).toList(),
@@ -109,15 +112,22 @@ public final class SharesRoute implements Feature {
         return byRole;
     }
 
-    private static RoleShare row(ClusterState state, FairShares shares, Role role, Waiting waiting) {
+    private static RoleShare row(ClusterState state, FairShares shares, FairShares revocable, Role role, Waiting waiting) {
+        var lent = Optional.of(revocable).filter(known -> known.used(role) + known.demanded(role) > 0);
         return new RoleShare(
                 role.value(),
                 state.decided().role(role).weight(),
-                Math.rint(shares.used(role) * 1e4) / 1e4,
-                Math.rint(shares.fair(role) * 1e4) / 1e4,
+                rounded(shares.used(role)),
+                rounded(shares.fair(role)),
                 waiting.tasks,
                 waiting.demanded,
-                RoleRoutes.amounts(waiting.held));
+                RoleRoutes.amounts(waiting.held),
+                lent.map(known -> rounded(known.used(role))),
+                lent.map(known -> rounded(known.fair(role))));
+    }
+
+    private static double rounded(double share) {
+        return Math.rint(share * 1e4) / 1e4;
     }
 
     private static HeldResources row(ClusterState state, Hold hold) {

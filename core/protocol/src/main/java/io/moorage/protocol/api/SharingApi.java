@@ -70,7 +70,13 @@ public final class SharingApi {
             @Field("What the waiting tasks need.") Map<String, Double> demanded,
 
             @Field("What is held for them, including what running tasks have yet to free.")
-            Map<String, Double> held) {}
+            Map<String, Double> held,
+
+            @Field("As 'share', for revocable tasks. Absent if the role neither uses nor waits for revocable resources.")
+            Optional<Double> revocableShare,
+
+            @Field("Its fair part of the idle resources, as a fraction of the cluster. Absent with 'revocableShare'.")
+            Optional<Double> fairRevocableShare) {}
 
     public record WaitingDemand(
             String frameworkId,
