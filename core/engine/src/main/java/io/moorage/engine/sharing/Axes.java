@@ -68,7 +68,7 @@ final class Axes {
 
     /** Returns whether some agent has each of the scalars. */
     boolean knows(Resources some) {
-        return some.byName().entrySet().stream()
+        return some.flattened().byName().entrySet().stream()
                 .allMatch(entry -> !(entry.getValue() instanceof Scalar) || names.contains(entry.getKey()));
     }
 

@@ -125,6 +125,17 @@ class RevocableSharingTest {
     }
 
     @Test
+    void shouldEvictNothingForATaskThatNeedsAResourceThatNoAgentHas() {
+        start(first, "early", 1, 8);
+
+        second.submit("gpu", 1, 1).withGpus(1).revocable();
+        start(second, "huge", 8, 1);
+        pool.run(30);
+
+        assertThat(evicted()).isEmpty();
+    }
+
+    @Test
     void shouldEvictOnlyOnAnAgentThatSuitsTheWaitingTask() {
         start(first, "old", 1, 8);
         var other = pool.addLending(AGENT);

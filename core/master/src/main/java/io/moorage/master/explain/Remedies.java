@@ -46,9 +46,9 @@ public final class Remedies {
     private final Sight sight;
     private final Instant now;
     private final Obstacles obstacles;
+    private final RevocableRemedies revocable;
     private @Nullable AgentNames names;
     private @Nullable FairShares shares;
-    private @Nullable FairShares revocableShares;
 
     /** A demand with the framework that reported it. */
     public record Reported(FrameworkId frameworkId, Demand demand) {
@@ -83,6 +83,11 @@ public final class Remedies {
         this.sight = sight;
         this.now = now;
         obstacles = new Obstacles(state, status.holds(), sight);
+        revocable = new RevocableRemedies(
+                obstacles,
+                () -> FairShares.ofRevocable(state, config.allocation(), status.demands(), now),
+                config,
+                sight);
     }
 
     /** Returns the demands that the viewer may see. */
@@ -116,10 +121,7 @@ public final class Remedies {
 
     /** Returns the shares of revocable resources of all roles, including hidden ones. */
     public FairShares revocableShares() {
-        if (revocableShares == null) {
-            revocableShares = FairShares.ofRevocable(state, config.allocation(), status.demands(), now);
-        }
-        return revocableShares;
+        return revocable.shares();
     }
 
     /** Returns the name of the remedy in the API and in metrics. */
@@ -190,48 +192,8 @@ public final class Remedies {
     }
 
     private Optional<Remedy> remedy(Reported work) {
-        return Optional.ofNullable(status.remedies().get(work.key())).or(() -> revocableRemedy(work.demand()));
-    }
-
-    /** The planner records a remedy for revocable work only while it evicts for it. */
-    private Optional<Remedy> revocableRemedy(Demand demand) {
-        if (!demand.revocable()
-                || demand.since().isAfter(now)
-                || obstacles.revocableTasks(demand).isEmpty()) {
-            return Optional.empty();
-        }
-        boolean below = revocableShares().used(demand.role()) < revocableShares().fair(demand.role()) - 1e-6;
-        boolean anyAbove = obstacles.revocableTasks(demand).stream()
-                .anyMatch(task -> revocableShares().used(task.role()) > revocableShares().fair(task.role()) + 1e-6);
-        return Optional.of(Remedy.of(below && anyAbove ? Remedy.Kind.BLOCKED : Remedy.Kind.AT_FAIR_SHARE));
-    }
-
-    private Cause explainRevocable(Demand demand, Remedy.Kind kind) {
-        if (kind == Remedy.Kind.PREEMPTING) {
-            return cause("Revocable tasks of a role above its fair share are being evicted to make room.", "");
-        }
-        var tasks = obstacles.revocableTasks(demand);
-        var message =
-                "The idle resources of %s are in use by %s. Role '%s' has %s of the cluster as revocable resources, and its fair share of them is %s."
-                        .formatted(
-                                agent(tasks.getFirst().agentId()),
-                                obstacles.name(tasks),
-                                demand.role().value(),
-                                percent(revocableShares().used(demand.role())),
-                                percent(revocableShares().fair(demand.role())));
-        if (kind == Remedy.Kind.AT_FAIR_SHARE) {
-            return cause(message, "Raise its weight with 'moor weight set', or add capacity.");
-        }
-        if (!sight.flags()) {
-            return cause(message, "Ask an operator for more capacity or for fair-share preemption.");
-        }
-        return cause(
-                message,
-                config.fairShareAfter()
-                        .map(delay ->
-                                "The master evicts revocable tasks after a wait of %d s, if that makes room and leaves the shares fairer."
-                                        .formatted(delay.toSeconds()))
-                        .orElse("To take back resources above a fair share, start the master with --fair-share-after."));
+        var planned = Optional.ofNullable(status.remedies().get(work.key()));
+        return work.demand().revocable() ? revocable.remedy(work.demand(), planned, now) : planned;
     }
 
     private Cause explain(Reported work) {
@@ -253,11 +215,11 @@ public final class Remedies {
     private Cause explainRemedy(Reported work) {
         var demand = work.demand();
         var remedy = remedy(work);
+        if (remedy.isPresent() && demand.revocable()) {
+            return revocable.explain(demand, remedy.get().kind(), this::agent);
+        }
         if (remedy.isEmpty() || (remedy.get().kind() == Remedy.Kind.BLOCKED && fitsForeignHold(work))) {
             return undecided(work);
-        }
-        if (demand.revocable()) {
-            return explainRevocable(demand, remedy.get().kind());
         }
         return switch (remedy.get().kind()) {
             case FITS -> cause("Free resources suffice, so the master is offering them.", "");
