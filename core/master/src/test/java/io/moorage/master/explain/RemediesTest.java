@@ -192,6 +192,22 @@ class RemediesTest {
         assertThat(causes("spare")).containsExactly("Node pools rent no machine for revocable work.");
     }
 
+    @Test
+    void shouldNameTheRoleWhoseRevocableTasksAreInTheWay() {
+        pool = new Pool(0, config);
+        pool.addLending(Resources.of(4, 1024, 0));
+        pool.revocableTeam("lab").submit("old", 1, 8).revocable();
+        pool.run(1);
+        pool.revocableTeam("web").submit("new", 1, 4).revocable();
+        pool.run(3);
+
+        assertThat(describe("new", Sight.ALL).remedy()).isEqualTo("blocked");
+        assertThat(describe("old", Sight.ALL).remedy()).isEqualTo("none");
+        assertThat(text("new", Sight.ALL))
+                .contains("in role 'lab' (4 cpus", "has 0% of the cluster", "fair share is 50%", "--fair-share-after");
+        assertThat(text("new", TENANT)).contains("in use by other tasks").doesNotContain("lab");
+    }
+
     private void supply(boolean starting, String message) {
         var note = new SupplyNote(work("new").frameworkId(), "new", starting, message);
         pool.team("pools").framework().call(new SchedulerCall.ReportSupply(List.of(note)));
