@@ -14,6 +14,7 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -70,7 +71,7 @@ final class RevocableSearch {
         victims().stream()
                 .sorted(Comparator.comparing(List::of, CHEAPEST))
                 .forEach(victim -> victim.tasks().stream()
-                        .map(task -> lending.get(task.agentId()))
+                        .map(task -> Objects.requireNonNull(lending.get(task.agentId())))
                         .distinct()
                         .forEach(space -> candidates
                                 .computeIfAbsent(space, key -> new ArrayList<>())
