@@ -46,6 +46,7 @@ public final class Remedies {
     private final Sight sight;
     private final Instant now;
     private final Obstacles obstacles;
+    private final RevocableRemedies revocable;
     private @Nullable AgentNames names;
     private @Nullable FairShares shares;
 
@@ -82,6 +83,11 @@ public final class Remedies {
         this.sight = sight;
         this.now = now;
         obstacles = new Obstacles(state, status.holds(), sight);
+        revocable = new RevocableRemedies(
+                obstacles,
+                () -> FairShares.ofRevocable(state, config.allocation(), status.demands(), now),
+                config,
+                sight);
     }
 
     /** Returns the demands that the viewer may see. */
@@ -111,6 +117,11 @@ public final class Remedies {
             shares = FairShares.of(state, config.allocation(), status.demands(), now);
         }
         return shares;
+    }
+
+    /** Returns the shares of revocable resources of all roles, including hidden ones. */
+    public FairShares revocableShares() {
+        return revocable.shares();
     }
 
     /** Returns the name of the remedy in the API and in metrics. */
@@ -144,7 +155,7 @@ public final class Remedies {
         if (status.preemptionsDue().containsKey(work.key())) {
             return Optional.of(explain(work));
         }
-        if (!ListEntry.overdue(demand.since(), now) || demand.revocable()) {
+        if (!ListEntry.overdue(demand.since(), now)) {
             return Optional.empty();
         }
         boolean otherWork = remedy(work)
@@ -152,7 +163,7 @@ public final class Remedies {
                     case HOLDING, RELEASING, PREEMPTING, BLOCKED, AT_FAIR_SHARE, AWAITING_TURN -> true;
                     case FITS, TOO_LARGE, OVER_QUOTA -> false;
                 })
-                .orElseGet(() -> !inTheWay(work).isEmpty());
+                .orElseGet(() -> !demand.revocable() && !inTheWay(work).isEmpty());
         return otherWork ? Optional.of(explain(work)) : Optional.empty();
     }
 
@@ -181,7 +192,8 @@ public final class Remedies {
     }
 
     private Optional<Remedy> remedy(Reported work) {
-        return Optional.ofNullable(status.remedies().get(work.key()));
+        var planned = Optional.ofNullable(status.remedies().get(work.key()));
+        return work.demand().revocable() ? revocable.remedy(work.demand(), planned, now) : planned;
     }
 
     private Cause explain(Reported work) {
@@ -203,6 +215,9 @@ public final class Remedies {
     private Cause explainRemedy(Reported work) {
         var demand = work.demand();
         var remedy = remedy(work);
+        if (remedy.isPresent() && demand.revocable()) {
+            return revocable.explain(demand, remedy.get().kind(), this::agent);
+        }
         if (remedy.isEmpty() || (remedy.get().kind() == Remedy.Kind.BLOCKED && fitsForeignHold(work))) {
             return undecided(work);
         }
@@ -247,7 +262,7 @@ public final class Remedies {
             return cause("The tasks are delayed until %s.".formatted(seconds(demand.since())), "");
         }
         if (demand.revocable()) {
-            return cause("The tasks wait for idle resources. Nothing is held or stopped for revocable work.", "");
+            return cause("The tasks wait for idle resources. No regular task is stopped for revocable work.", "");
         }
         var inTheWay = inTheWay(work);
         var gapEnd = foreignHold(work)
