@@ -64,6 +64,7 @@ final class OfferBench {
     private static final Instant BEGIN = Instant.parse("2026-01-01T00:00:00Z");
     private static final OfferConstraints.Selector RACK = new OfferConstraints.Attribute("rack");
     private static final int RACKS = 40;
+    static final EngineConfig CONFIG = new EngineConfig(Duration.ofSeconds(75), Duration.ofDays(10_000));
     static final Role OWNER = new Role("owner");
     private static final Epoch EPOCH = new Epoch(new ClusterId("00000000-1111-2222-3333-444444444444"), 1);
 
@@ -81,10 +82,14 @@ final class OfferBench {
     }
 
     OfferBench(Allocators allocators) {
+        this(allocators, CONFIG);
+    }
+
+    OfferBench(Allocators allocators, EngineConfig config) {
         leadership = new Leadership(
                 EPOCH,
                 Decided.EMPTY,
-                new EngineConfig(Duration.ofSeconds(75), Duration.ofDays(10_000)),
+                config,
                 allocators,
                 new DiscardingCodec(),
                 command -> inFlight = true,
@@ -309,6 +314,15 @@ final class OfferBench {
                         Batch.of(new SchedulerCall.Decline(own, new Filters(refuse)))));
             }
         });
+    }
+
+    /** Returns how many demands the last pass of the planner has judged. */
+    int remedies() {
+        return leadership.sharing().remedies().size();
+    }
+
+    Instant now() {
+        return now;
     }
 
     void pass(Duration duration) {

@@ -59,6 +59,7 @@ public final class OfferBenchmark {
     public void measure(Load load) {
         switch (load.workload()) {
             case MultiFrameworkAllocations -> new FillBenchmark(report).measure();
+            case Planning -> new PlanningBenchmark(report, load).measure();
             case NonQuotaVsQuota -> new QuotaComparison(report, load).measure();
             case AddAndUpdateSlave, DeclineOffers, ReservedAgents, LargeAndSmallQuota -> measureRounds(load);
         }

@@ -1,6 +1,6 @@
 package io.moorage.benchmarks.offers;
 
-/** Mesos' own allocator workloads, by their names there, and one of ours. */
+/** Mesos' own allocator workloads, by their names there, and two of ours. */
 public enum OfferWorkload {
     /** Agents join, and all of each is offered, round after round. */
     AddAndUpdateSlave,
@@ -12,6 +12,8 @@ public enum OfferWorkload {
     LargeAndSmallQuota,
     /** A role for each two frameworks with a quota of whole agents; beside it the same without quotas, cycle by cycle. */
     NonQuotaVsQuota,
+    /** Busy agents, and a role for each framework whose demand fits nowhere. It measures passes of the planner. */
+    Planning,
     /** 554 frameworks launch 19,500 tasks on 80 agents as Marathon, Jenkins and Spark did; the numbers are Mesos' own. */
     MultiFrameworkAllocations
 }
