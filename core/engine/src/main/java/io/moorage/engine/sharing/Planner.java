@@ -5,7 +5,6 @@ import io.moorage.api.Role;
 import io.moorage.api.machine.MachineTemplate;
 import io.moorage.api.machine.Shortage;
 import io.moorage.engine.sharing.status.Remedy;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -267,19 +266,13 @@ final class Planner {
         cluster.assign(work, placement);
     }
 
-    /** Starts work behind a hold, largest first: on held resources if it ends in time, and otherwise on those that no hold needs. */
+    /** Starts work behind a hold, in line order: on held resources if it ends in time, and otherwise on those that no hold needs. */
     private void backfill(List<Work> line) {
         var unused = cluster.spaces.stream()
                 .map(space -> Vectors.plus(space.free, space.gap))
                 .reduce(cluster.axes.zero(), Vectors::plus);
         var candidates = line.stream()
                 .filter(work -> work.units > 0 && Vectors.covers(unused, work.unit) && !plan.isPaused(work))
-                .sorted(Comparator.comparingDouble(work -> -cluster.axes.dominant(work.unit)
-                        * work.waiting
-                                .demand
-                                .timeLimit()
-                                .map(Duration::toSeconds)
-                                .orElse(0L)))
                 .toList();
         for (var work : candidates) {
             var end = work.end();
