@@ -21,6 +21,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -48,6 +49,10 @@ public final class BatchState {
     private final Set<ChunkName> changedChunks = new LinkedHashSet<>();
     private final Set<String> changedCourses = new LinkedHashSet<>();
     private final Set<String> touched = new TreeSet<>();
+    /** The IDs of the jobs that name a job in {@code after}, by that job's ID. */
+    private final Map<String, Set<String>> dependents = new HashMap<>();
+
+    private final Map<String, Integer> liveByTenant = new HashMap<>();
     private final RoleUse roles = new RoleUse();
     private final Evictions evictions = new Evictions();
     private long tasks;
@@ -105,8 +110,9 @@ public final class BatchState {
 
     /** The jobs that are to run after it and are not over. */
     List<Job> waitingFor(String id) {
-        return jobs.values().stream()
-                .filter(job -> !job.over() && job.definition().after().contains(id))
+        return dependents.getOrDefault(id, Set.of()).stream()
+                .flatMap(dependent -> job(dependent).stream())
+                .filter(job -> !job.over())
                 .toList();
     }
 
@@ -116,6 +122,11 @@ public final class BatchState {
 
     int liveCount() {
         return live.size();
+    }
+
+    /** Returns the number of live tasks of each {@link LiveTaskReserve#tenant} that has any. */
+    Map<String, Integer> liveByTenant() {
+        return Collections.unmodifiableMap(liveByTenant);
     }
 
     Job jobOf(LiveTask task) {
@@ -275,8 +286,7 @@ public final class BatchState {
         if (job.agents().size() > agents) {
             changedCourses.add(job.id());
         }
-        live.remove(task);
-        deadlines.set(task.taskId(), Optional.empty());
+        drop(job, task);
         writer.delete(StateKey.TASK.of(task.taskId()));
         changedChunks.add(new ChunkName(job.id(), Job.chunkNumber(task.ordinal())));
         touch(job);
@@ -365,10 +375,10 @@ public final class BatchState {
         return taken;
     }
 
-    /** The tasks whose try has taken as long as it may, each once. */
-    List<LiveTask> takeExpired(Instant now) {
+    /** Returns up to {@code max} tasks whose attempt has taken as long as it may, each once. */
+    List<LiveTask> takeExpired(Instant now, int max) {
         var expired = new ArrayList<LiveTask>();
-        for (var id = deadlines.due(now); id.isPresent(); id = deadlines.due(now)) {
+        for (var id = deadlines.due(now); id.isPresent() && expired.size() < max; id = deadlines.due(now)) {
             deadlines.set(id.get(), Optional.empty());
             live.find(id.get()).ifPresent(expired::add);
         }
@@ -410,6 +420,9 @@ public final class BatchState {
                 .ifPresent(step -> workflows
                         .computeIfAbsent(step.workflow(), Workflow::new)
                         .add(job));
+        job.definition()
+                .after()
+                .forEach(id -> dependents.computeIfAbsent(id, same -> new TreeSet<>()).add(job.id()));
         tasks += job.tasks();
         roles.add(job.definition().claim());
     }
@@ -423,6 +436,20 @@ public final class BatchState {
     private void keep(Job job, LiveTask task) {
         live.put(task);
         deadlines.set(task.taskId(), deadline(job, task));
+        countLive(job, 1);
+    }
+
+    private void drop(Job job, LiveTask task) {
+        live.remove(task);
+        deadlines.set(task.taskId(), Optional.empty());
+        countLive(job, -1);
+    }
+
+    private void countLive(Job job, int change) {
+        liveByTenant.merge(
+                LiveTaskReserve.tenant(job.definition().role()),
+                change,
+                (count, more) -> count + more == 0 ? null : count + more);
     }
 
     void forget(String jobId) {
@@ -436,10 +463,10 @@ public final class BatchState {
             });
             tasks -= job.tasks();
             roles.remove(job.definition().claim());
-            List.copyOf(job.live()).forEach(task -> {
-                live.remove(task);
-                deadlines.set(task.taskId(), Optional.empty());
-            });
+            List.copyOf(job.live()).forEach(task -> drop(job, task));
+            for (var id : job.definition().after()) {
+                dependents.computeIfPresent(id, (same, ids) -> ids.remove(jobId) && ids.isEmpty() ? null : ids);
+            }
         }
     }
 

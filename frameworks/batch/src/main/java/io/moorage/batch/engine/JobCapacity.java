@@ -21,6 +21,9 @@ public record JobCapacity(BatchState state) {
     /** Agents have deleted such a job's logs and outputs by default. */
     private static final Duration EXPIRES_AFTER = Duration.ofDays(7);
 
+    /** The jobs that make room for one submission are marked as removed in one batch. */
+    private static final int EXPIRED_MAX = 1_000;
+
     private static final SharedLimit JOBS = new SharedLimit(JobLimits.JOBS_MAX, "jobs");
     private static final SharedLimit TASKS = new SharedLimit(JobLimits.TASKS_TOTAL_MAX, "tasks");
 
@@ -64,7 +67,7 @@ public record JobCapacity(BatchState state) {
                 : Result.refused(Kind.INVALID, "%s", RoleUse.noRoom(role));
     }
 
-    /** Returns the oldest expired jobs and whole workflows whose removal lets the new jobs fit, or all if that is too few. */
+    /** Returns the oldest expired jobs and whole workflows whose removal lets the new jobs fit, or as many as it may if those are too few. */
     List<Job> expiredFor(Turn turn, List<JobDefinition> jobs) {
         long surplusJobs = state.jobs().size() + jobs.size() - JOBS.max();
         long surplusTasks =
@@ -92,7 +95,7 @@ public record JobCapacity(BatchState state) {
                 .filter(members -> members.stream().allMatch(isExpired))
                 .iterator();
         var expired = new ArrayList<Job>();
-        while ((surplusJobs > 0 || surplusTasks > 0) && candidates.hasNext()) {
+        while ((surplusJobs > 0 || surplusTasks > 0) && expired.size() < EXPIRED_MAX && candidates.hasNext()) {
             var members = candidates.next();
             expired.addAll(members);
             surplusJobs -= members.size();

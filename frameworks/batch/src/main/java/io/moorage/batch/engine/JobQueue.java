@@ -130,12 +130,15 @@ final class JobQueue {
         var combined = AgentOffer.combine(
                 offers.stream().filter(offer -> offer.heldFor().isEmpty()).toList(), turn.now());
         var first = new HashMap<Role, TaskClass>();
+        var filter = new JobFilter(combined);
         for (var entry : ready) {
             var definition = entry.key().job().definition();
-            if (!definition.gang() && !first.containsKey(definition.role())) {
+            if (!definition.gang() && !first.containsKey(definition.role()) && filter.mayFit(entry.key())) {
                 var candidate = TaskPlacement.candidate(entry.key(), home, combined);
                 if (combined.stream().anyMatch(offer -> TaskPlacement.fits(matcher, candidate, offer))) {
                     first.put(definition.role(), entry.key());
+                } else {
+                    filter.failed(entry.key());
                 }
             }
         }

@@ -30,8 +30,10 @@ public final class Leases {
         deadlines.set(job.id(), job.definition().options().leaseSeconds().map(turn.now()::plusSeconds));
     }
 
-    void expire(Turn turn) {
-        for (var id = deadlines.due(turn.now()); id.isPresent(); id = deadlines.due(turn.now())) {
+    /** Ends up to {@code max} leases. The others remain due. */
+    void expire(Turn turn, int max) {
+        int left = max;
+        for (var id = deadlines.due(turn.now()); id.isPresent() && left-- > 0; id = deadlines.due(turn.now())) {
             deadlines.set(id.get(), Optional.empty());
             // A later job may have the same ID. A finished job holds no resources, and its client may want its outputs.
             var expired = leased.remove(id.get());

@@ -18,9 +18,7 @@ final class LiveTaskReserve {
         this.state = state;
         inUse = state.liveCount() >= JobLimits.LIVE_MAX;
         if (inUse) {
-            state.jobs()
-                    .forEach(job -> liveByTenant.merge(
-                            tenant(job.definition().role()), job.live().size(), Integer::sum));
+            liveByTenant.putAll(state.liveByTenant());
         }
     }
 
@@ -45,7 +43,7 @@ final class LiveTaskReserve {
         return taken;
     }
 
-    private static String tenant(Role role) {
+    static String tenant(Role role) {
         return role.value().split("/", 2)[0];
     }
 }

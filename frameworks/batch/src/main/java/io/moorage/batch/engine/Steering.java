@@ -7,12 +7,19 @@ import io.moorage.workload.launch.Alarms;
 import io.moorage.workload.task.EventDispatcher;
 import io.moorage.workload.task.Reconciliation;
 import java.time.Instant;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.SequencedSet;
 import java.util.stream.IntStream;
 
 /** The end of every turn: late tasks are killed, jobs that are over end, offers are wanted or not, one timer is set. */
 final class Steering implements EventDispatcher.Planner {
+    /** The master accepts 10,000 calls in one batch, so what is due for very many jobs at once is spread over turns. */
+    private static final int EXPIRIES_PER_TURN_MAX = 250;
+
+    private static final int RECORDS_PER_TURN_MAX = 1_500;
+
     private final BatchState state;
     private final Reconciliation<LiveTask> reconciliation;
     private final JobQueue queue;
@@ -21,6 +28,10 @@ final class Steering implements EventDispatcher.Planner {
     private final WakeTimer timer = new WakeTimer();
     /** When jobs that are over are forgotten by themselves. */
     private final Alarms<String> forgetting = new Alarms<>();
+    /** The jobs whose end or deletion did not fit into an earlier turn. */
+    private final SequencedSet<String> postponed = new LinkedHashSet<>();
+
+    private int recordsLeft;
 
     Steering(BatchState state, Reconciliation<LiveTask> reconciliation, JobQueue queue, KeptOutputs outputs) {
         this.state = state;
@@ -52,10 +63,15 @@ final class Steering implements EventDispatcher.Planner {
 
     void settle(Turn turn) {
         reconciliation.settle(turn);
+        recordsLeft = RECORDS_PER_TURN_MAX;
+        while (recordsLeft > 0 && !postponed.isEmpty()) {
+            state.job(postponed.removeFirst()).ifPresent(job -> conclude(turn, job));
+        }
         forget(turn);
         if (reconciliation.subscribed()) {
-            state.takeExpired(turn.now()).forEach(task -> new TaskFacts(state).expired(turn, task));
-            leases.expire(turn);
+            state.takeExpired(turn.now(), EXPIRIES_PER_TURN_MAX)
+                    .forEach(task -> new TaskFacts(state).expired(turn, task));
+            leases.expire(turn, EXPIRIES_PER_TURN_MAX);
         }
         // The end of one job may let others begin.
         for (var touched = state.takeTouched(); !touched.isEmpty(); touched = state.takeTouched()) {
@@ -64,7 +80,8 @@ final class Steering implements EventDispatcher.Planner {
         if (reconciliation.subscribed()) {
 
             outputs.settle(turn);
-            var wakeAt = earlier(reconciliation.wakeAt(turn.now()), Optional.of(queue.settle(turn)));
+            var wakeAt = earlier(
+                    postponed.isEmpty() ? reconciliation.wakeAt(turn.now()) : turn.now(), Optional.of(queue.settle(turn)));
             timer.wakeAt(
                     turn,
                     earlier(earlier(earlier(wakeAt, state.nextDeadline()), forgetting.first()), leases.nextDeadline()));
@@ -73,24 +90,26 @@ final class Steering implements EventDispatcher.Planner {
     }
 
     private void forget(Turn turn) {
-        for (var id = forgetting.due(turn.now()); id.isPresent(); id = forgetting.due(turn.now())) {
+        for (var id = forgetting.due(turn.now()); id.isPresent() && recordsLeft > 0; id = forgetting.due(turn.now())) {
             var job = state.job(id.get()).filter(Job::over);
             forgetting.set(id.get(), Optional.empty());
             state.workflow(id.get())
                     .filter(Workflow::over)
-                    .ifPresent(workflow -> workflow.steps().forEach(step -> {
-                        outputs.update(step);
-                        state.erase(step);
-                    }));
+                    .ifPresent(workflow -> workflow.steps().forEach(this::erase));
             if (job.isPresent()
                     && (job.get().succeeded() || state.waitingFor(id.get()).isEmpty())) {
-                outputs.update(job.get());
-                state.erase(job.get());
+                erase(job.get());
             } else {
                 // Somebody waits for its success, so it stays to be retried.
                 job.ifPresent(kept -> forgetting.set(kept.id(), forgetAt(kept, turn.now())));
             }
         }
+    }
+
+    private void erase(Job job) {
+        outputs.update(job);
+        state.erase(job);
+        recordsLeft -= 2 + job.chunkCount();
     }
 
     private static Optional<Instant> forgetAt(Job job, Instant ended) {
@@ -105,9 +124,14 @@ final class Steering implements EventDispatcher.Planner {
         leases.track(turn, job);
         outputs.update(job);
         var workflow = state.workflowOf(job);
-        if (job.removing() && job.live().isEmpty()) {
-            state.erase(job);
-        } else if (job.over() != job.endedAt().isPresent()) {
+        boolean erases = job.removing() && job.live().isEmpty();
+        boolean ends = job.over() != job.endedAt().isPresent();
+        if ((erases || ends) && recordsLeft <= 0) {
+            postponed.add(job.id());
+        } else if (erases) {
+            erase(job);
+        } else if (ends) {
+            recordsLeft -= 2; // Its course, and perhaps a notification.
             state.end(job, job.over() ? Optional.of(turn.now()) : Optional.empty());
             workflow.ifPresent(state::evaluate);
             new JobResult(state.members(job.submissionId())).report(turn, state.notifier());

@@ -20,9 +20,16 @@ import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /** Launches the tasks of arrays on the offers of one event. */
 final class TaskPlacement implements Placement<TaskClass, TaskClass, TaskCandidate> {
+    /** So many arrays are compared with every offer, which explains why they wait. Later ones must pass a {@link JobFilter}. */
+    static final int EXPLAINED_MAX = 1_000;
+
+    private static final int FILTERED_AT_ONCE = 50;
+
     private final HomeRegion home;
 
     private final Turn turn;
@@ -31,6 +38,9 @@ final class TaskPlacement implements Placement<TaskClass, TaskClass, TaskCandida
     private final OfferRound<TaskClass, TaskClass, TaskCandidate> round;
     private final Map<TaskClass, TaskCandidate> candidates = new HashMap<>();
     private final Map<Job, Iterator<Integer>> overdue = new HashMap<>();
+    private final JobFilter filter;
+    private final Set<String> held;
+    private int compared;
 
     TaskPlacement(
             BatchState state,
@@ -44,6 +54,8 @@ final class TaskPlacement implements Placement<TaskClass, TaskClass, TaskCandida
         this.turn = turn;
         launches = new Launches(state, turn);
         round = new OfferRound<>(matcher(home), ledgers, this, turn, offers);
+        filter = new JobFilter(round.offers());
+        held = offers.stream().flatMap(offer -> offer.heldFor().stream()).collect(Collectors.toSet());
     }
 
     static OfferMatcher<TaskCandidate> matcher(HomeRegion home) {
@@ -68,14 +80,27 @@ final class TaskPlacement implements Placement<TaskClass, TaskClass, TaskCandida
     void run(List<Launchable<TaskClass>> wanted) {
         var level = new ArrayList<TaskClass>();
         for (var next : wanted) {
-            if (!level.isEmpty() && TaskClass.RANK.compare(level.getFirst(), next.key()) != 0) {
-                round.place(arrays(level));
+            var tasks = next.key();
+            if (!level.isEmpty()
+                    && (TaskClass.RANK.compare(level.getFirst(), tasks) != 0
+                            || (compared >= EXPLAINED_MAX && level.size() >= FILTERED_AT_ONCE))) {
+                place(level);
                 level.clear();
             }
-            level.add(next.key());
+            if (!tasks.gang() && (compared < EXPLAINED_MAX || held.contains(tasks.job().id()) || filter.mayFit(tasks))) {
+                level.add(tasks);
+                compared++;
+            }
         }
-        round.place(arrays(level));
+        place(level);
         round.run(evicted(wanted));
+    }
+
+    private void place(List<TaskClass> level) {
+        round.place(arrays(level));
+        if (compared >= EXPLAINED_MAX) {
+            level.stream().filter(tasks -> tasks.launchable() > 0).forEach(filter::failed);
+        }
     }
 
     /** Returns the evicted tasks that have waited long enough for regular resources to use revocable ones again. */
@@ -100,7 +125,6 @@ final class TaskPlacement implements Placement<TaskClass, TaskClass, TaskCandida
     /** Counts again, because a job's regular tasks may just have taken the slots of its revocable ones. */
     private List<Launchable<TaskClass>> arrays(List<TaskClass> level) {
         return level.stream()
-                .filter(tasks -> !tasks.gang())
                 .<Launchable<TaskClass>>mapMulti((tasks, next) -> {
                     int count = launches.allowed(tasks);
                     if (count > 0) {
@@ -129,6 +153,7 @@ final class TaskPlacement implements Placement<TaskClass, TaskClass, TaskCandida
     public TaskInfo launch(TaskClass tasks, AgentOffer offer) {
         var job = tasks.job();
         demands.started(turn, job.id());
+        filter.launched();
         var evicted = overdue.get(job);
         return launches.launch(
                 job,

@@ -6,7 +6,8 @@ public final class JobLimits {
     public static final int TASKS_MAX = 200_000;
 
     public static final int TASKS_TOTAL_MAX = 2_000_000;
-    public static final int JOBS_MAX = 1_000;
+    /** Each waiting job is one demand, so this matches {@code Demand.PER_FRAMEWORK_MAX}. */
+    public static final int JOBS_MAX = 10_000;
     /** Of all jobs together: each is an object, and all of them may change in one turn. */
     public static final int LIVE_MAX = 5_000;
 
