@@ -58,8 +58,12 @@ final class Axes {
 
     /** Returns whether some agent has each of the scalars. */
     boolean knows(Resources some) {
-        return some.byName().entrySet().stream()
-                .allMatch(entry -> !(entry.getValue() instanceof Scalar) || names.contains(entry.getKey()));
+        for (var entry : some.byName().entrySet()) {
+            if (entry.getValue() instanceof Scalar && !names.contains(entry.getKey())) {
+                return false;
+            }
+        }
+        return true;
     }
 
     Resources resources(long[] vector) {

@@ -316,6 +316,9 @@ final class ReplacementHolds {
 
     /** Returns how many of the demand's tasks have a place that they fit and that has not been offered yet. */
     int placesFor(Waiting waiting) {
+        if (waiting.demand.replaces().isEmpty()) {
+            return 0;
+        }
         var size = waiting.demand.shapes().getFirst().resources().scalars();
         return (int) waiting.demand.replaces().stream()
                 .map(id -> byTask.get(new TaskKey(waiting.key.frameworkId(), id)))

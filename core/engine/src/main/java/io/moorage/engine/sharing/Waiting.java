@@ -3,6 +3,7 @@ package io.moorage.engine.sharing;
 import io.moorage.api.AgentId;
 import io.moorage.api.AgentInfo;
 import io.moorage.api.FrameworkId;
+import io.moorage.api.Resources;
 import io.moorage.api.TaskKey;
 import io.moorage.api.demand.AgentChoice;
 import io.moorage.api.demand.Demand;
@@ -20,6 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -35,6 +37,10 @@ final class Waiting {
     final long number;
 
     Demand demand;
+
+    /** One for each shape. Every pass reads them for every demand, so they are computed once. */
+    List<Need> needs;
+
     private List<Choice> choices;
     private final Map<AgentId, Instant> avoided = new HashMap<>();
     private int declines;
@@ -67,10 +73,30 @@ final class Waiting {
             List<TaskKey> untimed,
             Optional<Instant> readySince) {}
 
+    /**
+     * The resources of one task, without reservations.
+     *
+     * @param ports the specific ports, and any other resources that are not amounts
+     * @param units the GPUs and custom amounts
+     */
+    record Need(Resources all, Resources ports, Resources units) {
+        static Need of(Shape shape) {
+            var all = shape.resources().flattened();
+            return new Need(all, all.minusUpTo(all.scalars()), unitsOf(all));
+        }
+
+        static Resources unitsOf(Resources plain) {
+            var amounts = new TreeMap<>(plain.scalars().byName());
+            amounts.keySet().removeAll(Resources.BUILT_IN);
+            return amounts.isEmpty() ? Resources.NONE : new Resources(amounts);
+        }
+    }
+
     Waiting(FrameworkId frameworkId, Demand demand, long number, Instant now) {
         this.number = number;
         key = new DemandKey(frameworkId, demand.id());
         this.demand = demand;
+        needs = each(demand, Need::of);
         choices = compile(demand);
         seenAt = Times.later(now, demand.since());
     }
@@ -94,6 +120,7 @@ final class Waiting {
             seenAt = Times.later(now, next.since());
         }
         if (!each(next, Shape::resources).equals(each(demand, Shape::resources))) {
+            needs = each(next, Need::of);
             avoided.clear();
             history.retryAt = Instant.MIN;
             history.stopsNothingUntil = Instant.MIN;
@@ -126,7 +153,9 @@ final class Waiting {
 
     /** Returns when the next avoided agent can be tried again. */
     Optional<Instant> nextAgentRetry(Instant now) {
-        return avoided.values().stream().filter(now::isBefore).min(Comparator.naturalOrder());
+        return avoided.isEmpty()
+                ? Optional.empty()
+                : avoided.values().stream().filter(now::isBefore).min(Comparator.naturalOrder());
     }
 
     boolean avoids(AgentId agentId, Instant now) {

@@ -17,7 +17,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.function.Predicate;
 
 /** One demand during a pass of the planner. It is served in units: one task, or the whole gang. */
@@ -68,15 +67,14 @@ final class Work {
         var demand = waiting.demand;
         var sum = cluster.axes.zero();
         for (var shape : demand.shapes()) {
-            var plain = shape.resources().flattened();
-            var ports = plain.minusUpTo(plain.scalars());
+            var need = waiting.needs.get(pieces.size());
             var piece = new Piece(
                     pieces.size(),
-                    cluster.axes.plain(plain),
+                    cluster.axes.plain(need.all()),
                     demand.together() ? shape.count() : 1,
-                    ports.isEmpty() ? shape.agents().tasksPerAgentMax() : 1,
-                    ports,
-                    units(plain));
+                    need.ports().isEmpty() ? shape.agents().tasksPerAgentMax() : 1,
+                    need.ports(),
+                    need.units());
             pieces.add(piece);
             sum = Vectors.plus(sum, Vectors.times(piece.size(), piece.count()));
         }
@@ -91,12 +89,6 @@ final class Work {
     /** Returns the tasks that have neither a direct offer nor the place of a terminated task. */
     static Work unplaced(ClusterSnapshot cluster, PlannerState state, Waiting waiting) {
         return new Work(cluster, waiting, waiting.offeredTasks + state.replacements.placesFor(waiting));
-    }
-
-    private static Resources units(Resources plain) {
-        var amounts = new TreeMap<>(plain.scalars().byName());
-        amounts.keySet().removeAll(Resources.BUILT_IN);
-        return amounts.isEmpty() ? Resources.NONE : new Resources(amounts);
     }
 
     Role role() {
@@ -173,7 +165,7 @@ final class Work {
 
     static boolean fitsEmpty(AgentInfo agent, Role role, Resources need) {
         return agent.resources().allocatableTo(role).nonRevocable().flattened().contains(need)
-                && Devices.of(agent).fits(units(need));
+                && Devices.of(agent).fits(Waiting.Need.unitsOf(need));
     }
 
     /** Applies the allocator's own rules. */
