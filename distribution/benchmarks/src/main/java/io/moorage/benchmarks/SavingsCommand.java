@@ -35,7 +35,7 @@ import picocli.CommandLine.Option;
             "  batch.csv        submit (seconds from the start), seconds, cpus, used_cpus",
             "",
             "The part 'jobs' compares batch with EASY backfill on each *.swf or *.swf.gz file",
-            "(Standard Workload Format: 18 values per line, of which it reads 2, 4, 5 and 8).",
+            "(Standard Workload Format: 18 values per line, of which it reads 2, 4, 5, 8 and 9).",
             "",
             "The part 'gpus' measures how many GPUs an overloaded cluster allocates:",
             "  *pod_list*.csv   cpu_milli, memory_mib, num_gpu, gpu_milli (share of one GPU)",

@@ -2,19 +2,26 @@ package io.moorage.benchmarks.jobs;
 
 import io.moorage.benchmarks.jobs.JobList.Job;
 import java.util.ArrayDeque;
+import java.util.Comparator;
+import java.util.PriorityQueue;
 import java.util.TreeMap;
 
 /**
- * The reference policy, with exact run times and no overhead. Jobs start in the order of submission, and a later job may start
- * early unless that delays the first waiting job. See Mu'alem and Feitelson, IEEE TPDS 12(6), 2001, section 2.2.
+ * The reference policy, with no overhead. Jobs start in the order of submission, and a later job may start early unless, by the
+ * time limits, that delays the first waiting job. See Mu'alem and Feitelson, IEEE TPDS 12(6), 2001, section 2.2.
  */
 final class EasyBackfill {
     private final JobList list;
     private final double[] starts;
     private final ArrayDeque<Integer> queue = new ArrayDeque<>();
+    private final PriorityQueue<Exit> exits = new PriorityQueue<>(Comparator.comparingLong(Exit::at));
+    /** The processors of running jobs, by the end of their time limits. */
     private final TreeMap<Long, Integer> freedAt = new TreeMap<>();
+
     private int free;
     private long now;
+
+    private record Exit(long at, long deadline, int processors) {}
 
     private EasyBackfill(JobList list) {
         this.list = list;
@@ -31,9 +38,12 @@ final class EasyBackfill {
         for (int next = 0; next < starts.length || !queue.isEmpty(); ) {
             now = Math.min(
                     next < starts.length ? job(next).submit() : Long.MAX_VALUE,
-                    freedAt.isEmpty() ? Long.MAX_VALUE : freedAt.firstKey());
-            free += freedAt.getOrDefault(now, 0);
-            freedAt.remove(now);
+                    exits.isEmpty() ? Long.MAX_VALUE : exits.element().at());
+            while (!exits.isEmpty() && exits.element().at() == now) {
+                var exit = exits.remove();
+                free += exit.processors();
+                freedAt.merge(exit.deadline(), exit.processors(), (all, gone) -> all.equals(gone) ? null : all - gone);
+            }
             while (next < starts.length && job(next).submit() == now) {
                 queue.add(next++);
             }
@@ -58,7 +68,7 @@ final class EasyBackfill {
         for (var each = queue.iterator(); each.hasNext() && free > 0; ) {
             int index = each.next();
             var job = job(index);
-            int stillUsed = now + job.seconds() <= firstStart ? 0 : job.processors();
+            int stillUsed = now + job.limit() <= firstStart ? 0 : job.processors();
             if (job.processors() <= free && stillUsed <= spare) {
                 spare -= stillUsed;
                 each.remove();
@@ -71,7 +81,8 @@ final class EasyBackfill {
         var job = job(index);
         starts[index] = (double) now;
         free -= job.processors();
-        freedAt.merge(now + job.seconds(), job.processors(), Integer::sum);
+        exits.add(new Exit(now + job.seconds(), now + job.limit(), job.processors()));
+        freedAt.merge(now + job.limit(), job.processors(), Integer::sum);
     }
 
     private Job job(int index) {

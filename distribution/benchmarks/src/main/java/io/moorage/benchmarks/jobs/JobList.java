@@ -10,8 +10,20 @@ import java.util.List;
  * @param skipped the records that describe no job that could run
  */
 record JobList(int processors, List<Job> jobs, int skipped) {
-    /** Times are in seconds. */
-    record Job(long submit, long seconds, int processors) {}
+    /**
+     * Times are in seconds.
+     *
+     * @param limit the time limit, which is all that a scheduler knows of the run time. It is raised to the run time.
+     */
+    record Job(long submit, long seconds, int processors, long limit) {
+        Job {
+            limit = Math.max(limit, seconds);
+        }
+
+        Job(long submit, long seconds, int processors) {
+            this(submit, seconds, processors, seconds);
+        }
+    }
 
     JobList {
         jobs = jobs.stream().sorted(Comparator.comparingLong(Job::submit)).toList();

@@ -35,6 +35,7 @@ final class JobReplay {
     private static final long STALLED_AFTER_MILLIS = 3_600_000;
 
     private final JobList list;
+    private final int storedMax;
     private final boolean gangs;
     private final IntConsumer progress;
     private final ReplayCluster cluster;
@@ -45,12 +46,19 @@ final class JobReplay {
     private int arrived;
     private int submitted;
     private int deleted;
+    private int waitedAtClient;
     private int runningTasks;
     private long idleSinceMillis;
 
     /** @param progress receives the number of finished jobs */
     JobReplay(JobList list, Optional<SnapshotAllocator> allocator, IntConsumer progress) {
+        this(list, allocator, progress, JobLimits.JOBS_MAX);
+    }
+
+    /** @param storedMax how many jobs the client lets batch store */
+    JobReplay(JobList list, Optional<SnapshotAllocator> allocator, IntConsumer progress, int storedMax) {
         this.list = list;
+        this.storedMax = storedMax;
         this.progress = progress;
         gangs = list.processors() <= JobLimits.LIVE_MAX
                 && list.jobs().stream().allMatch(job -> job.processors() <= Gang.MEMBERS_MAX);
@@ -78,6 +86,11 @@ final class JobReplay {
         return starts;
     }
 
+    /** Returns how many jobs could not be submitted on time, because batch was full. */
+    int waitedAtClient() {
+        return waitedAtClient;
+    }
+
     private long firstSubmit() {
         return list.jobs().getFirst().submit();
     }
@@ -92,11 +105,12 @@ final class JobReplay {
     private void arrive() {
         idleSinceMillis = arrived++ == deleted ? clock.millis() : idleSinceMillis;
         submit();
+        waitedAtClient += submitted < arrived ? 1 : 0;
     }
 
     /** Batch stores a limited number of jobs, so the rest of a long queue waits at the client. */
     private void submit() {
-        for (; submitted < arrived && submitted - deleted < JobLimits.JOBS_MAX; submitted++) {
+        for (; submitted < arrived && submitted - deleted < storedMax; submitted++) {
             var job = list.jobs().get(submitted);
             var definition = Json.object()
                     .put("id", String.format(Locale.ROOT, "j%08d", submitted))
@@ -105,9 +119,8 @@ final class JobReplay {
                     .put("array", tasks(job))
                     .put("cpus", job.processors() / tasks(job))
                     .put("mem", TASK_MEM_MIB)
-                    .put(
-                            "timeoutSeconds",
-                            job.seconds() + 1) // The limit counts from the launch, which precedes the start.
+                    // The limit counts from the launch, which precedes the start.
+                    .put("timeoutSeconds", job.limit() + 1)
                     .put("forgetAfterSeconds", 1);
             batch.post("/moorage/v1/batch", definition, response -> {
                 if (response.status() >= 300) {

@@ -1,6 +1,7 @@
 package io.moorage.benchmarks.jobs;
 
 import io.moorage.api.allocation.SnapshotAllocator;
+import io.moorage.batch.model.JobLimits;
 import io.moorage.benchmarks.report.Report;
 import java.nio.file.Path;
 import java.util.List;
@@ -22,7 +23,11 @@ public final class JobsBenchmark {
             report.put(name + ":jobs", jobs);
             report.put(name + ":skipped", list.skipped());
             report.put(name + ":processors", list.processors());
-            var starts = new JobReplay(list, allocator, done -> report.progress(name, done, jobs)).starts();
+            var replay = new JobReplay(list, allocator, done -> report.progress(name, done, jobs));
+            var starts = replay.starts();
+            report.say("%s: %d jobs waited at the client, because batch stores at most %d"
+                    .formatted(name, replay.waitedAtClient(), JobLimits.JOBS_MAX));
+            report.put(name + ":waitedAtClient", replay.waitedAtClient());
             add(report, name + ":moorage", name + ", Moorage", Schedule.of(list, starts));
             add(report, name + ":easy", name + ", EASY backfill", Schedule.of(list, EasyBackfill.starts(list)));
         }
