@@ -39,6 +39,10 @@ final class ClusterSnapshot {
     final List<String> regions;
 
     final List<Running> running = new ArrayList<>();
+
+    /** The work with a time limit that has a place but no tasks yet. A hold that ignored it would promise too late a start, or none. */
+    final List<Occupant> starting = new ArrayList<>();
+
     final QuotaBounds quota;
 
     /** Unlike {@link #quota}, it counts no work that waits for stopping tasks. A guarantee stays owed until its work can start. */
@@ -127,6 +131,22 @@ final class ClusterSnapshot {
         quotaHeld = new QuotaBounds(quota);
         offered.forEach(
                 offer -> charge(new Claimant(offer.frameworkId(), offer.role()), axes.plain(offer.resources())));
+        if (!offered.isEmpty()) {
+            var byId = spaces.stream().collect(Collectors.toMap(space -> space.agent.id(), space -> space));
+            for (var offer : offered) {
+                var space = byId.get(offer.agentId());
+                var limit = state.openOffers.timeLimit(offer.id());
+                if (space != null && limit.isPresent()) {
+                    addStarting(offer.role(), space, axes.plain(offer.resources()), Times.plus(now, limit.get()));
+                }
+            }
+        }
+    }
+
+    private void addStarting(Role role, AgentSpace space, long[] amounts, Instant end) {
+        if (end.isBefore(Instant.MAX)) {
+            starting.add(new Occupant(role, space, amounts, end));
+        }
     }
 
     /** Returns the agent's region. An agent without a fault domain is in the masters' region. */
@@ -276,6 +296,9 @@ final class ClusterSnapshot {
 
     void assign(Work work, Placement placement) {
         placement.parts().forEach((space, part) -> space.free = Vectors.minus(space.free, part.plain()));
+        if (work.isTrusted()) {
+            placement.parts().forEach((space, part) -> addStarting(work.role(), space, part.plain(), work.end()));
+        }
         charge(work.claimant, placement.plain());
         work.served(placement);
     }

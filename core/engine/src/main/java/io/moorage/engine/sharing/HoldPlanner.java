@@ -237,7 +237,7 @@ final class HoldPlanner {
                     ? ending
                     : shared.contains(space)
                             ? supplying(ending, Vectors.minus(part.plain(), space.free))
-                            : List.<Running>of();
+                            : List.<Occupant>of();
             var held = shared.contains(space)
                     ? Vectors.min(
                             part.plain(),
@@ -252,19 +252,23 @@ final class HoldPlanner {
                 space.gap = Vectors.plus(space.gap, idle);
                 space.gapEnd = Times.earlier(space.gapEnd, gapEnd);
             }
+            // Work that is starting has no tasks to await yet. Its part is held by the pass that follows its launch.
+            var withoutStarting = tasks.stream()
+                    .filter(task -> !(task instanceof Running))
+                    .map(task -> task.frees)
+                    .reduce(held, Vectors::minus);
             plan.hold(
                     work,
                     space,
-                    cluster.axes.resources(held).plus(part.ports()),
-                    tasks.stream().map(task -> task.task.key()).toList());
+                    cluster.axes.resources(withoutStarting).plus(part.ports()),
+                    Occupant.running(tasks).map(task -> task.task.key()).toList());
         });
         awaited.forEach(task -> task.awaited = true);
         keepRoomUnderLimit(work, placement.plain());
-        var untimed = (quotaShort ? found.ended() : awaited)
-                .stream()
-                        .filter(task -> task.finite && !task.timed())
-                        .map(task -> task.task.key())
-                        .toList();
+        var untimed = Occupant.running(quotaShort ? found.ended() : awaited)
+                .filter(task -> task.finite && !task.timed())
+                .map(task -> task.task.key())
+                .toList();
         var before = work.waiting.claim;
         plan.claims.put(
                 work.waiting,
@@ -306,8 +310,8 @@ final class HoldPlanner {
     }
 
     /** Returns as many leading tasks as it takes to free the amounts. */
-    private static List<Running> supplying(List<Running> tasks, long[] amounts) {
-        var chosen = new ArrayList<Running>();
+    private static List<Occupant> supplying(List<Occupant> tasks, long[] amounts) {
+        var chosen = new ArrayList<Occupant>();
         for (var task : tasks) {
             if (Vectors.overlap(amounts, task.frees)) {
                 chosen.add(task);

@@ -27,7 +27,7 @@ final class HoldSearch {
      * @param ended the tasks that must end first
      * @param start when they will have ended, if all of them have time limits
      */
-    record Found(Placement placement, List<Running> ended, Optional<Instant> start) {}
+    record Found(Placement placement, List<Occupant> ended, Optional<Instant> start) {}
 
     /**
      * @param spare elastic tasks that will be asked to leave once the finite ones have ended
@@ -46,7 +46,7 @@ final class HoldSearch {
      */
     Optional<Found> find(Instant expiry, Optional<Instant> promised) {
         var usable = usable();
-        var timed = usable.stream().filter(Running::timed).toList();
+        var timed = usable.stream().filter(Occupant::timed).toList();
         var kept = promised.flatMap(start -> timed(timed)
                 .filter(found -> !found.start()
                         .orElseThrow()
@@ -54,14 +54,14 @@ final class HoldSearch {
         if (kept.isPresent()) {
             return kept;
         }
-        Function<Running, Instant> end = task -> task.timed() ? task.end : expiry;
+        Function<Occupant, Instant> end = task -> task.timed() ? task.end : expiry;
         var ended = shortestPrefix(
-                Stream.concat(usable.stream(), spare.stream())
+                Stream.<Occupant>concat(usable.stream(), spare.stream())
                         .sorted(Comparator.comparing(end))
                         .toList(),
                 end);
         return ended.flatMap(
-                tasks -> timed(tasks.stream().filter(Running::timed).toList()).or(() -> Optional.of(untimed(tasks))));
+                tasks -> timed(tasks.stream().filter(Occupant::timed).toList()).or(() -> Optional.of(untimed(tasks))));
     }
 
     /** Returns whether quota would allow the work once every finite task has ended. */
@@ -69,19 +69,20 @@ final class HoldSearch {
         return Vectors.covers(
                 cluster.quota.bound(
                         work.role(),
-                        withLeaving(cluster.finite().stream()
-                                .filter(task -> !task.leaving)
-                                .toList())),
+                        withLeaving(allFinite().toList())),
                 work.unit);
     }
 
     /** Returns whether the work would fit once all finite tasks and these others have ended. */
     boolean fitsAfterAllFiniteAnd(List<Running> others) {
-        return fitsAfter(Stream.concat(cluster.finite().stream().filter(task -> !task.leaving), others.stream())
-                .toList());
+        return fitsAfter(Stream.<Occupant>concat(allFinite(), others.stream()).toList());
     }
 
-    private List<Running> usable() {
+    private Stream<Occupant> allFinite() {
+        return Stream.concat(cluster.finite().stream().filter(task -> !task.leaving), cluster.starting.stream());
+    }
+
+    private List<Occupant> usable() {
         var outlasted = work.history.outlasted.stream()
                 .filter(key -> cluster.view.task(key).isPresent())
                 .collect(Collectors.toSet());
@@ -89,14 +90,17 @@ final class HoldSearch {
         // Otherwise two roles could pass a turn back and forth, and keep the lender below its share.
         Predicate<Running> followsTurn = task ->
                 lenderWaits && task.onTurn && work.finite() && cluster.shares().aboveWith(work.claimant, work.unit);
-        return cluster.finite().stream()
-                .filter(task -> !task.leaving && !task.awaited && !outlasted.contains(task.task.key()))
-                .filter(followsTurn.negate())
+        var running = cluster.finite().stream()
+                .filter(task -> !task.leaving && !outlasted.contains(task.task.key()))
+                .filter(followsTurn.negate());
+        return Stream.<Occupant>concat(running, cluster.starting.stream())
+                .filter(task -> !task.awaited)
+                .sorted(Comparator.comparing(task -> task.end))
                 .toList();
     }
 
     /** Uses what the tasks release before what is free, so that as little as possible stands idle. */
-    private Optional<Found> timed(List<Running> byEnd) {
+    private Optional<Found> timed(List<Occupant> byEnd) {
         return shortestPrefix(byEnd, task -> task.end).map(ended -> {
             var released = released(ended);
             var placement = Placement.of(
@@ -111,7 +115,7 @@ final class HoldSearch {
     }
 
     /** Uses what is free first and then the agents that lack least, so that the choice stays the same while resources gather. */
-    private Found untimed(List<Running> ended) {
+    private Found untimed(List<Occupant> ended) {
         var released = released(ended);
         var size = work.pieces.getFirst().size();
         var nearest = cluster.spaces.stream()
@@ -135,7 +139,7 @@ final class HoldSearch {
     }
 
     /** Returns the fewest leading tasks after whose end the work fits, with all others that end at the same time. */
-    private Optional<List<Running>> shortestPrefix(List<Running> tasks, Function<Running, Instant> end) {
+    private Optional<List<Occupant>> shortestPrefix(List<Occupant> tasks, Function<Occupant, Instant> end) {
         if (!fitsAfter(tasks)) {
             return Optional.empty();
         }
@@ -153,13 +157,13 @@ final class HoldSearch {
         return Optional.of(tasks.subList(0, high));
     }
 
-    private boolean fitsAfter(List<Running> ended) {
+    private boolean fitsAfter(List<Occupant> ended) {
         var placement = place(ended);
         return placement.units() > 0
                 && Vectors.covers(cluster.quota.bound(work.role(), withLeaving(ended)), placement.plain());
     }
 
-    private Placement place(List<Running> ended) {
+    private Placement place(List<Occupant> ended) {
         var released = released(ended);
         return Placement.of(
                 work,
@@ -169,23 +173,23 @@ final class HoldSearch {
                 devicesAfter(ended));
     }
 
-    private Function<AgentSpace, Devices> devicesAfter(List<Running> ended) {
+    private Function<AgentSpace, Devices> devicesAfter(List<Occupant> ended) {
         boolean matters = work.pieces.stream().anyMatch(piece -> !piece.units().isEmpty());
         return ClusterSnapshot.devicesWithout(
                 matters
-                        ? Stream.concat(cluster.leaving().stream(), ended.stream())
+                        ? Stream.concat(cluster.leaving().stream(), Occupant.running(ended))
                                 .toList()
                         : List.of());
     }
 
-    private List<Running> withLeaving(List<Running> ended) {
+    private List<Occupant> withLeaving(List<Occupant> ended) {
         return cluster.quota.isEmpty()
                 ? ended
-                : Stream.concat(cluster.leaving().stream(), ended.stream()).toList();
+                : Stream.<Occupant>concat(cluster.leaving().stream(), ended.stream()).toList();
     }
 
     /** Returns, by agent, what these tasks and those that are already stopping will free. */
-    private long[][] released(List<Running> ended) {
+    private long[][] released(List<Occupant> ended) {
         var released = new long[cluster.spaces.size()][];
         cluster.spaces.forEach(space -> released[space.index] = space.soon.clone());
         for (var task : ended) {

@@ -4,6 +4,7 @@ import io.moorage.api.AgentId;
 import io.moorage.api.FrameworkId;
 import io.moorage.api.OfferId;
 import io.moorage.engine.change.Claimant;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -50,6 +51,11 @@ final class OpenOffers {
 
     Set<OfferId> ids() {
         return open.keySet();
+    }
+
+    /** Returns the time limit of the work for which the offer was made. */
+    Optional<Duration> timeLimit(OfferId id) {
+        return Optional.ofNullable(open.get(id)).flatMap(Entry::waiting).flatMap(waiting -> waiting.demand.timeLimit());
     }
 
     boolean contains(OfferId id) {

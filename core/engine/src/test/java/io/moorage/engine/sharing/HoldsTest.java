@@ -112,6 +112,39 @@ class HoldsTest {
     }
 
     @Test
+    void shouldBackfillInTheOrderOfTheLine() {
+        batch.submit("running", 1, 6).limitedTo(100);
+        pool.run(1);
+        batch.submit("gang", 1, 8).together().limitedTo(10);
+        batch.submit("filler", 1, 2).limitedTo(20);
+        pool.run(10);
+        var earlier = batch.submit("earlier", 1, 2).together().limitedTo(30);
+        pool.run(1);
+        var larger = batch.submit("larger", 1, 2).together().limitedTo(40);
+
+        pool.run(15);
+
+        assertThat(earlier.starts()).hasSize(2);
+        assertThat(larger.starts()).isEmpty();
+    }
+
+    @Test
+    void shouldHoldForTheNextJobInThePassThatStartsTheFirst() {
+        batch.submit("running", 1, 8).limitedTo(20);
+        pool.run(1);
+        batch.submit("first", 1, 6).together().limitedTo(10);
+        pool.run(1);
+        var second = batch.submit("second", 1, 8).together().limitedTo(10);
+        pool.run(1);
+        var tooLong = batch.submit("long", 1, 2).together().limitedTo(1000);
+
+        pool.run(32);
+
+        assertThat(second.starts()).hasSize(8);
+        assertThat(tooLong.starts()).isEmpty();
+    }
+
+    @Test
     void shouldLeaveFreeWhatThePromisedStartDoesNotNeed() {
         batch.submit("running", 1, 6).limitedTo(100);
         pool.run(1);
