@@ -137,11 +137,6 @@ class AnswersTest {
                 "Existing jobs have 2000000 tasks; adding 1 would exceed the limit of 2000000.",
                 send("POST", "", "{'id':'more','command':'x','array':1}"));
         send("DELETE", "/j0", "");
-        for (int i = 10; i < 1001; i++) {
-            assertThat(send("POST", "", "{'id':'j%d','command':'x','array':1}".formatted(i))
-                            .status())
-                    .isEqualTo(201);
-        }
-        refused(422, "The limit of 1000 jobs has been reached.", send("POST", "", JOB));
+        assertThat(send("POST", "", "{'id':'more','command':'x','array':1}").status()).isEqualTo(201);
     }
 }

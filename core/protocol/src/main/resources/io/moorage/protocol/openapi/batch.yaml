@@ -3,6 +3,11 @@ paths:
     get:
       operationId: listBatches
       summary: List the batch jobs and workflows
+      parameters:
+        - name: jobs
+          in: query
+          description: If false, the list is left empty, for a client that needs only the framework's ID.
+          schema: {type: boolean}
       responses:
         '200': {description: The jobs., content: {application/json: {schema: {$ref: '#/components/schemas/BatchList'}}}}
     post:

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
 import io.moorage.benchmarks.jobs.JobList.Job;
+import io.moorage.binpacking.BinPackingAllocator;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -51,6 +52,44 @@ class JobReplayTest {
         var reference = Schedule.of(list, EasyBackfill.starts(list));
         assertThat(replayed.utilizationPercent()).isBetween(reference.utilizationPercent() - 1, 100.0);
         assertThat(replayed.longestWaitSeconds()).isLessThan(reference.longestWaitSeconds() * 1.1);
+    }
+
+    @Test
+    void shouldPlanWithTheTimeLimitsAndStartWhenJobsEndEarly() {
+        // The third job would end in time, but its limit does not promise that.
+        var list = new JobList(
+                4, List.of(new Job(0, 100, 3, 500), new Job(10, 50, 4), new Job(20, 10, 1, 600), new Job(30, 10, 1, 400)), 0);
+
+        assertThat(EasyBackfill.starts(list)).containsExactly(0, 100, 150, 30);
+        assertThat(new JobReplay(list, Optional.empty(), done -> {}).starts())
+                .containsExactly(new double[] {0, 100, 150, 30}, within(1.0));
+    }
+
+    @Test
+    void shouldWaitAsLongAsTheReferenceInABurstWithLooseLimits() {
+        var random = new Random(1);
+        var jobs = generated(1, 8, 200).jobs().stream()
+                .map(job -> new Job(0, job.seconds(), job.processors(), job.seconds() * random.nextInt(1, 5)))
+                .toList();
+        var list = new JobList(12, jobs, 0);
+        var replay = new JobReplay(list, Optional.of(new BinPackingAllocator()), done -> {});
+
+        var replayed = Schedule.of(list, replay.starts());
+
+        var reference = Schedule.of(list, EasyBackfill.starts(list));
+        assertThat(replayed.meanWaitSeconds()).isLessThan(reference.meanWaitSeconds() * 1.1);
+        assertThat(replayed.longestWaitSeconds()).isLessThan(reference.longestWaitSeconds() * 1.1);
+        assertThat(replay.waitedAtClient()).isZero();
+    }
+
+    @Test
+    void shouldCountTheJobsThatWaitedAtTheClient() {
+        var replay = new JobReplay(withAGap(1), Optional.empty(), done -> {}, 3);
+
+        var starts = replay.starts();
+
+        assertThat(replay.waitedAtClient()).isEqualTo(2);
+        assertThat(starts[3]).isGreaterThan(1100);
     }
 
     /** Sizes and run times are log-uniform. */

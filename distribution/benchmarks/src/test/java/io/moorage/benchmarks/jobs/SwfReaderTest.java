@@ -31,6 +31,14 @@ class SwfReaderTest {
         assertThat(list).isEqualTo(new JobList(8, List.of(new Job(5, 10, 8), new Job(60, 1, 4)), 3));
     }
 
+    @ParameterizedTest
+    @CsvSource({"-1, 60", "0, 60", "59, 60", "3600, 3600", "2147483647, 315359999"})
+    void shouldTakeTheRequestedTimeAsALimitThatTheJobDoesNotExceed(String requested, long limit) throws IOException {
+        var list = read("1 0 -1 60 4 -1 -1 -1 %s -1 1 -1 -1 -1 0 -1 -1 -1".formatted(requested));
+
+        assertThat(list.jobs()).containsExactly(new Job(0, 60, 4, limit));
+    }
+
     @Test
     void shouldTakeTheSizeFromTheNodesOrTheLargestJob() throws IOException {
         var job = line("0", "1", "6", "-1");
@@ -49,6 +57,7 @@ class SwfReaderTest {
                 "1 -2 -1 5 4 -1 -1 -1 -1 -1 1 -1 -1 -1 0 -1 -1 -1 | Line 2: the submit time (column 2) must be -1 or",
                 "1 0 -1 1,5 4 -1 -1 -1 -1 -1 1 -1 -1 -1 0 -1 -1 -1 | got '1,5'",
                 "1 0 -1 5 10000001 -1 -1 -1 -1 -1 1 -1 -1 -1 0 -1 -1 -1 | from 0 to 10000000",
+                "1 0 -1 5 4 -1 -1 -1 1h -1 1 -1 -1 -1 0 -1 -1 -1 | Line 2: the requested time (column 9) must be",
                 "; MaxProcs: many | Line 2: MaxProcs must be",
                 "; no jobs | It has no job"
             })

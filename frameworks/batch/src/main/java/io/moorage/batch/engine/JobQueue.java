@@ -51,6 +51,9 @@ final class JobQueue {
     /** Whether the framework was below its limit of live tasks at the end of the last turn. */
     private boolean room = true;
 
+    /** Whether the last offers were not compared with every waiting array. */
+    private boolean filtered;
+
     JobQueue(BatchState state, FrameworkInfo framework, HomeRegion home) {
         this.home = home;
         matcher = TaskPlacement.matcher(home);
@@ -115,6 +118,7 @@ final class JobQueue {
     void offered(Turn turn, List<Offer> offers) {
         queue.ripen(turn.now());
         var ready = queue.ready();
+        filtered = ready.size() > TaskPlacement.EXPLAINED_MAX;
         var rest = gangs.isEmpty() ? offers : offerToGangs(turn, ready, offers);
         if (ready.isEmpty()
                 || ready.stream().anyMatch(entry -> !entry.key().gang())
@@ -184,6 +188,10 @@ final class JobQueue {
 
     /** Returns why the last offers did not suit a job. */
     List<String> rejections(Job job) {
+        if (filtered && ledger(job).filter(ledger -> ledger.processed() == 0).isPresent()) {
+            return List.of("It is far back in the queue, and only the first %d waiting jobs record why offers do not fit."
+                    .formatted(TaskPlacement.EXPLAINED_MAX));
+        }
         return gangs.placer()
                 .explain(job.id())
                 .map(WaitingWork::sentences)

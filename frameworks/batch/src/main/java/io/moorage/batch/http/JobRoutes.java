@@ -31,16 +31,19 @@ record JobRoutes(BatchEngine engine) {
 
     Response handleAll(Turn turn, Call call) {
         return switch (call.method()) {
-            case "GET" -> list(turn);
+            case "GET" -> list(turn, call.flag("jobs", true));
             case "POST" -> create(turn, call, body(call), call.flag("idempotent", false));
             default -> throw wrongMethod("GET or POST");
         };
     }
 
-    private Response list(Turn turn) {
+    private Response list(Turn turn, boolean withJobs) {
         var body = JsonText.object()
                 .put("frameworkId", engine.frameworkId().map(id -> id.value()).orElse(null));
         var jobs = body.putArray("jobs");
+        if (!withJobs) {
+            return Answer.json(200, body);
+        }
         engine.state()
                 .jobs(turn.caller())
                 .map(Job::submissionId)

@@ -197,7 +197,7 @@ public record BatchJobs(MasterClient master) implements BundledKind {
     }
 
     String frameworkId() {
-        var answer = master.get(ROOT)
+        var answer = master.get(ROOT + "?jobs=false")
                 .orFail("Cannot query the batch framework.", "Run 'moor doctor' to diagnose the problem.");
         return answer.json().path("frameworkId").asText("");
     }
