@@ -1,67 +1,58 @@
 package io.moorage.batch;
 
 import static io.moorage.batch.model.JobLimits.JOBS_MAX;
+import static io.moorage.batch.model.JobLimits.STEPS_MAX;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.moorage.api.scheduler.SchedulerCall;
 import java.time.Duration;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-/** The framework at its limit of jobs. Filling it takes seconds, so each test checks several things. */
+/** The framework at its limit of jobs. Filling it takes seconds, so one test checks all that happens there. */
 class SharedLimitsTest {
     private final BatchHost batch = new BatchHost(1);
 
     @Test
-    void shouldKeepAReserveForOtherTenantsAndExpireOnlyAsManyOldJobsAsItMust() {
+    void shouldServeAFullQueueAndThenAdmitOnlyReplacementsAndOtherTenants() {
+        // given three old jobs, and a full queue of which only the last job fits
         batch.addAgent("a1", 1);
         IntStream.range(0, 3).forEach(number -> batch.submit(job("red", number, "")));
         batch.runAll();
-        IntStream.range(3, JOBS_MAX).forEach(number -> batch.submit(job("red", number, "")));
-        var rejected = batch.request("POST", "", job("red", JOBS_MAX, ""));
+        submitStepsThatFitNowhere("red", JOBS_MAX - 4);
+        batch.world().advance(Duration.ofSeconds(1));
+        batch.submit(job("red", 3, ""));
+        batch.world().restart();
+
+        assertThat(batch.start()).containsExactly("red-3");
+        assertThat(batch.world().sharing().demands()).hasSize(JOBS_MAX - 4);
+        assertThat(batch.get("/red-w0--s1").path("why").toString()).contains("does not meet constraint");
+        assertThat(batch.get("/red-w9--s1").path("why").toString()).contains("only the first 1000 waiting jobs");
+        var rejected = batch.request("POST", "", job("red", 4, ""));
         assertThat(rejected.status()).isEqualTo(422);
         assertThat(rejected.body().toUtf8()).contains("The limit of 10000 jobs has been reached.");
 
-        batch.world().advance(Duration.ofDays(8));
-        batch.submit(job("red", JOBS_MAX, ""));
-        assertThat(IntStream.range(0, 3).map(number -> batch.request("GET", "/red-" + number, "").status()))
-                .containsExactlyInAnyOrder(404, 200, 200);
-
-        // The first two replace the remaining old jobs.
-        IntStream.range(0, 500).forEach(number -> batch.submit(job("blue", number, "")));
-        assertThat(batch.request("POST", "", job("blue", 500, "")).status()).isEqualTo(422);
+        // A small tenant has a reserve.
+        submitStepsThatFitNowhere("blue", 500);
+        assertThat(batch.request("POST", "", job("blue", 0, "")).status()).isEqualTo(422);
         batch.submit(job("green", 0, ""));
-        assertThat(batch.get("").path("jobs")).hasSize(10_499);
+        assertThat(batch.get("").path("jobs")).hasSize(4 + 50 + 3 + 1);
         assertThat(batch.get("?jobs=false").path("jobs")).isEmpty();
         assertThat(batch.world()
                         .get("/moorage/v1/explain/work/batch/")
                         .path("limits")
                         .toString())
-                .contains("10499 jobs exist, and the limit is 10000");
-    }
+                .contains("10501 jobs exist, and the limit is 10000");
+        IntStream.range(0, 3).forEach(number -> batch.request("DELETE", "/blue-w" + number, ""));
+        batch.request("DELETE", "/green-0", "");
 
-    @Test
-    void shouldServeTheEndOfAFullQueueAndDeleteItInBatchesThatTheMasterAccepts() {
-        for (int number = 0; number < JOBS_MAX - 2; number++) {
-            var obstacle = number % 2 == 0 ? ",'disk':" + (20_000 + number) : ",'constraints':[['rack','LIKE','a']]";
-            batch.submit(job("red", number, obstacle + ",'leaseSeconds':60"));
-        }
-        batch.submit(job("red", JOBS_MAX - 2, ""));
-        batch.submit(job("red", JOBS_MAX - 1, ""));
-        batch.world().restart();
-        batch.addAgent("a1", 1);
-
-        assertThat(batch.start()).containsExactly("red-9998", "red-9999");
-        assertThat(batch.world().sharing().demands()).hasSize(JOBS_MAX - 2);
-        assertThat(batch.get("/red-1").path("why").toString()).contains("does not meet constraint");
-        assertThat(batch.get("/red-9997").path("why").toString()).contains("only the first 1000 waiting jobs");
-
-        batch.world().takeCalls();
-        batch.world().advance(Duration.ofSeconds(61));
-
-        assertThat(mostDeletesInOneTurn()).isBetween(1, 1_500);
-        assertThat(batch.get("").path("jobs")).hasSize(2);
-        assertThat(batch.world().committed().keySet()).noneMatch(key -> key.contains("red-1"));
+        // Only as many old jobs expire as must.
+        batch.world().advance(Duration.ofDays(8));
+        batch.submit(job("red", 4, ""));
+        assertThat(IntStream.range(0, 3)
+                        .map(number -> batch.request("GET", "/red-" + number, "").status()))
+                .containsExactlyInAnyOrder(404, 200, 200);
     }
 
     @Test
@@ -78,6 +69,20 @@ class SharedLimitsTest {
         assertThat(batch.world().committed()).isEmpty();
     }
 
+    @Test
+    void shouldCancelOverSeveralTurnsTheJobsWhoseLeasesEndTogether() {
+        // The large jobs exhaust the records of a turn, and the small ones its leases.
+        IntStream.range(0, 20).forEach(number -> batch.submit(
+                "{'id':'large-%d','command':'run','array':20000,'leaseSeconds':60}".formatted(number)));
+        IntStream.range(0, 300).forEach(number -> batch.submit(job("red", number, ",'leaseSeconds':60")));
+        batch.world().takeCalls();
+
+        batch.world().advance(Duration.ofSeconds(61));
+
+        assertThat(mostDeletesInOneTurn()).isLessThan(2 * 320);
+        assertThat(batch.world().committed()).isEmpty();
+    }
+
     /** Each turn sets its timer before it writes. */
     private int mostDeletesInOneTurn() {
         int most = 0;
@@ -87,6 +92,22 @@ class SharedLimitsTest {
             most = Math.max(most, deletes);
         }
         return most;
+    }
+
+    /** Each step counts as a job. Half of them are too large, each by another amount, and the others have a constraint. */
+    private void submitStepsThatFitNowhere(String role, int count) {
+        for (int from = 0; from < count; from += STEPS_MAX) {
+            var steps = IntStream.range(from, Math.min(count, from + STEPS_MAX))
+                    .mapToObj(number -> "{'name':'s%d','command':'run',%s}"
+                            .formatted(
+                                    number % STEPS_MAX,
+                                    number % 2 == 0
+                                            ? "'disk':" + (20_000 + number)
+                                            : "'constraints':[['rack','LIKE','a']]"))
+                    .collect(Collectors.joining(","));
+            batch.submit("{'id':'%s-w%d','role':'%s','cpus':0.1,'steps':[%s]}"
+                    .formatted(role, from / STEPS_MAX, role, steps));
+        }
     }
 
     private static String job(String role, int number, String more) {
