@@ -68,8 +68,12 @@ final class Axes {
 
     /** Returns whether some agent has each of the scalars. */
     boolean knows(Resources some) {
-        return some.flattened().byName().entrySet().stream()
-                .allMatch(entry -> !(entry.getValue() instanceof Scalar) || names.contains(entry.getKey()));
+        for (var entry : some.flattened().byName().entrySet()) {
+            if (entry.getValue() instanceof Scalar && !names.contains(entry.getKey())) {
+                return false;
+            }
+        }
+        return true;
     }
 
     Resources resources(long[] vector) {

@@ -51,6 +51,9 @@ final class JobQueue {
     /** Whether the framework was below its limit of live tasks at the end of the last turn. */
     private boolean room = true;
 
+    /** Whether the last offers were not compared with every waiting array. */
+    private boolean filtered;
+
     JobQueue(BatchState state, FrameworkInfo framework, HomeRegion home) {
         this.home = home;
         matcher = TaskPlacement.matcher(home);
@@ -115,6 +118,7 @@ final class JobQueue {
     void offered(Turn turn, List<Offer> offers) {
         queue.ripen(turn.now());
         var ready = queue.ready();
+        filtered = ready.size() > TaskPlacement.EXPLAINED_MAX;
         var rest = gangs.isEmpty() ? offers : offerToGangs(turn, ready, offers);
         if (ready.isEmpty()
                 || ready.stream().anyMatch(entry -> !entry.key().gang())
@@ -130,12 +134,15 @@ final class JobQueue {
         var combined = AgentOffer.combine(
                 offers.stream().filter(offer -> offer.heldFor().isEmpty()).toList(), turn.now());
         var first = new HashMap<Role, TaskClass>();
+        var filter = new JobFilter(combined);
         for (var entry : ready) {
             var definition = entry.key().job().definition();
-            if (!definition.gang() && !first.containsKey(definition.role())) {
+            if (!definition.gang() && !first.containsKey(definition.role()) && filter.mayFit(entry.key())) {
                 var candidate = TaskPlacement.candidate(entry.key(), home, combined);
                 if (combined.stream().anyMatch(offer -> TaskPlacement.fits(matcher, candidate, offer))) {
                     first.put(definition.role(), entry.key());
+                } else {
+                    filter.failed(entry.key());
                 }
             }
         }
@@ -181,6 +188,10 @@ final class JobQueue {
 
     /** Returns why the last offers did not suit a job. */
     List<String> rejections(Job job) {
+        if (filtered && ledger(job).filter(ledger -> ledger.processed() == 0).isPresent()) {
+            return List.of("It is far back in the queue, and only the first %d waiting jobs record why offers do not fit."
+                    .formatted(TaskPlacement.EXPLAINED_MAX));
+        }
         return gangs.placer()
                 .explain(job.id())
                 .map(WaitingWork::sentences)
