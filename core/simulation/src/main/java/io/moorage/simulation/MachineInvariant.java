@@ -72,6 +72,9 @@ final class MachineInvariant {
     }
 
     void called(String pool, ProviderCall call) {
+        if (!world.checked()) {
+            return;
+        }
         if (call instanceof ProviderCall.CreateMachine create) {
             world.trace("provider: is asked to create %s", create.machineId());
             var now = new Requested(pool, create);
@@ -100,6 +103,9 @@ final class MachineInvariant {
     }
 
     void started(Instance started) {
+        if (!world.checked()) {
+            return;
+        }
         var limit = Objects.requireNonNull(limits.get(started.pool));
         var machines = of(started.pool);
         double price = machines.stream()

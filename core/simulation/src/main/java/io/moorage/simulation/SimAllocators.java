@@ -48,7 +48,7 @@ final class SimAllocators {
 
     private Plan planFairly(AllocationIndex index) {
         var plan = new DrfAllocator().plan(index);
-        var unfair = index.unfair(plan);
+        var unfair = world.checked() ? index.unfair(plan) : List.of();
         if (!unfair.isEmpty()) {
             throw world.broken("I7: fair shares are off by more than an offer: %s".formatted(unfair));
         }
@@ -56,6 +56,11 @@ final class SimAllocators {
     }
 
     private void plan(SnapshotAllocator one, AllocationSnapshot snapshot, Consumer<PlanMade> answered) {
+        if (!world.checked()) {
+            var planned = new PlanMade(snapshot.number(), new PlanAnswer.Planned(one.plan(snapshot)));
+            world.after(Duration.ofMillis(1), () -> answered.accept(planned));
+            return;
+        }
         if (world.below(40) == 0) {
             world.reach("fault plan lost");
             return;

@@ -1,6 +1,7 @@
 package io.moorage.simulation;
 
 import io.moorage.api.AgentInfo;
+import io.moorage.api.Resources;
 import io.moorage.api.Value;
 import io.moorage.api.machine.Machine;
 import io.moorage.api.machine.ProviderCall.CreateMachine;
@@ -118,7 +119,7 @@ final class SimCloud {
                 request.machineId(),
                 "10.0.1.1",
                 5051,
-                request.type().resources(),
+                request.type().resources().with(Resources.PORTS, Value.Ranges.of(31_000, 31_099)),
                 attributes,
                 "sim",
                 request.domain(),

@@ -99,7 +99,7 @@ public final class SimCluster {
         world.after(Duration.ofMillis(700), this::watchHolds);
     }
 
-    private SimCluster(long seed, int agentCount, int masterCount, ClusterId id, EngineConfig config) {
+    SimCluster(long seed, int agentCount, int masterCount, ClusterId id, EngineConfig config) {
         world = new SimWorld(seed);
         network = new SimNetwork(world);
         masters = new SimMasters(world, config, masterCount, agents, id);

@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
@@ -45,6 +46,7 @@ public final class SimHost {
         Optional<ExitStatus> exit = Optional.empty();
         boolean statusLost;
         boolean told;
+        Optional<Duration> signalledAt = Optional.empty();
 
         Kept(ContainerConfig config, long pid) {
             this.config = config;
@@ -100,6 +102,10 @@ public final class SimHost {
                     .toList();
         }
         return running;
+    }
+
+    Kept process(ContainerId id) {
+        return Objects.requireNonNull(processes.get(id.value()));
     }
 
     /** The agent of a new life wants to know about these; what it does not know is ended. */
@@ -210,6 +216,7 @@ public final class SimHost {
     void signal(ContainerId id, int signal) {
         var process = processes.get(id.value());
         if (process != null && process.running()) {
+            process.signalledAt = process.signalledAt.or(() -> Optional.of(world.lived()));
             boolean obeys = signal == 9 || world.chance(0.8);
             if (obeys) {
                 int boot = boots;

@@ -637,6 +637,10 @@ public final class SimMaster {
     }
 
     private void makeOffers(Leadership current) {
+        if (!world.checked()) {
+            current.makeOffers(world.wallClock());
+            return;
+        }
         allocation.look(current); // what the cycle itself changed is looked at before the next
         explanations.ask(current, world.wallClock());
         if (!current.makeOffers(world.wallClock())) {
@@ -645,7 +649,7 @@ public final class SimMaster {
     }
 
     private void wake() {
-        leadership.ifPresent(sharing::decided);
+        leadership.filter(current -> world.checked()).ifPresent(sharing::decided);
         var next = leadership
                 .filter(current -> process.running())
                 .flatMap(current -> current.nextDeadline(world.wallClock()));
@@ -670,6 +674,10 @@ public final class SimMaster {
     private void release(Epoch epoch, Released released) {
         links.committed(released.command());
         var turn = released.turn();
+        if (!world.checked()) {
+            turn.effects().forEach(effect -> perform(epoch, effect));
+            return;
+        }
         releasedDurable +=
                 turn.changes().stream().filter(DurableChange.class::isInstance).count();
         if (releasedDurable > codec.decoded - committedBefore) {
@@ -699,7 +707,9 @@ public final class SimMaster {
                 .filter(plugin -> plugin.incarnation().equals(incarnation))
                 .forEach(plugin -> {
                     for (int time = 0; time < times; time++) {
-                        inverseOffers.told(incarnation, event).ifPresent(this::breakWorld);
+                        if (world.checked()) {
+                            inverseOffers.told(incarnation, event).ifPresent(this::breakWorld);
+                        }
                         plugin.deliver(event);
                     }
                 });

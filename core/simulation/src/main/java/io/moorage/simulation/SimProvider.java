@@ -17,6 +17,9 @@ import java.util.function.Consumer;
 
 /** Hosts a scheduler, and answers its calls to node providers as an unreliable cloud does. */
 final class SimProvider implements SchedulerFactory, SimIo {
+    /** The machines of a type whose name has this prefix start but never join. */
+    static final String BROKEN = "broken";
+
     private static final Duration LAG_MAX = Duration.ofSeconds(45);
 
     private final SimWorld world;
@@ -116,7 +119,7 @@ final class SimProvider implements SchedulerFactory, SimIo {
             case ProviderCall.CheckSettings check -> List.of();
             case ProviderCall.CreateMachine create -> {
                 var instance = cloud.find(create.machineId()).orElseGet(() -> {
-                    var started = cloud.start(pool, create, !fault("never joins", 0.1));
+                    var started = cloud.start(pool, create, joins(create));
                     started.tagged = !(tagsLate && responseLost);
                     invariant.started(started);
                     return started;
@@ -129,6 +132,10 @@ final class SimProvider implements SchedulerFactory, SimIo {
                 yield List.of();
             }
         };
+    }
+
+    private boolean joins(ProviderCall.CreateMachine create) {
+        return !create.type().name().startsWith(BROKEN) && !fault("never joins", 0.1);
     }
 
     private List<Machine> list(String pool) {

@@ -27,6 +27,7 @@ public final class SimWorld {
     private Duration clockSteps = Duration.ZERO;
     private long order;
     private long rare = 10;
+    private boolean checked = true;
 
     private record Event(Instant at, long order, Runnable action) implements Comparable<Event> {
         @Override
@@ -142,6 +143,9 @@ public final class SimWorld {
      * many more.
      */
     boolean reachClosely(String what) {
+        if (!checked) {
+            return false;
+        }
         long times = reached.merge(what, 1L, Long::sum);
         return times <= rare || times % SAMPLE == 0;
     }
@@ -149,6 +153,15 @@ public final class SimWorld {
     /** Sets how many first occurrences {@link #reachClosely} selects. In a short world, the default selects most of them. */
     void checkCloselyAtFirst(int times) {
         rare = times;
+    }
+
+    /** Turns off the checks of the master's decisions, encoding round trips and allocator faults, which take most of a run's time. */
+    void skipChecks() {
+        checked = false;
+    }
+
+    boolean checked() {
+        return checked;
     }
 
     public Map<String, Long> reached() {

@@ -1,0 +1,88 @@
+package io.moorage.simulation;
+
+import io.moorage.simulation.Load.Kind;
+import io.moorage.simulation.Observed.Host;
+import java.util.HashMap;
+import java.util.Map;
+
+/** I31: no machine is paid for without need. */
+final class BillJudge {
+    /** A survey every five seconds, and the call to the provider. */
+    private static final int REACTION = 7;
+    /** Two surveys, the grace period of the last tasks and the call to the provider. */
+    private static final int RETURN = 20;
+    /** The time that schedulers get to use a new machine. */
+    private static final int LAUNCH = 30;
+
+    private final Observed seen;
+    /** When a machine last stood idle for {@link #LAUNCH} beside a workload that seems to fit it. */
+    private final Map<Load, Double> spurnedAt = new HashMap<>();
+
+    private double gangAwaitedAt = Observed.NEVER;
+    private double belowMinAt = Observed.NEVER;
+
+    BillJudge(Observed seen) {
+        this.seen = seen;
+    }
+
+    void created(Host machine) {
+        double recently = seen.now() - REACTION;
+        if (seen.poolChangedAt > recently) {
+            return;
+        }
+        seen.require(!seen.overLimits(), "I31: %s exceeds the pool's maximum or budget.", machine);
+        int wanted = belowMinAt > recently ? seen.pool.min() : 0;
+        for (var load : seen.loads.values()) {
+            if (load.regular()
+                    && load.waitedAt > recently
+                    && load.accepts(machine.type)
+                    && machine.type.size().holds(load.size) > 0
+                    && spurnedAt.getOrDefault(load, Observed.NEVER) <= seen.poolChangedAt + LAUNCH) {
+                wanted++;
+            }
+        }
+        seen.require(wanted > 0, "I31: %s was rented, but no waiting work can use it.", machine);
+    }
+
+    /** Call it every second. */
+    void look() {
+        double now = seen.now();
+        var machines = seen.machines();
+        var open = machines.stream().filter(Host::open).toList();
+        belowMinAt = open.size() < seen.pool.min() || seen.overLimits() ? now : belowMinAt;
+        for (var load : seen.loads.values()) {
+            if (load.kind == Kind.GANG
+                    && load.missing() > 0
+                    && machines.stream().anyMatch(host -> host.joinedAt == Observed.NEVER)) {
+                gangAwaitedAt = now;
+            }
+            boolean spurns = load.needsAbsentPort
+                    && load.missing() > 0
+                    && open.stream()
+                            .anyMatch(host -> host.startedAt == Observed.NEVER && seen.places(load, host.type) > 0);
+            if (seen.heldFor(spurns, "spurns", load) >= LAUNCH) {
+                spurnedAt.put(load, now);
+                seen.world.reach("machine lacks a port");
+            }
+        }
+        long staying = seen.overLimits() ? open.stream().filter(Host::idle).count() : open.size();
+        for (var host : machines) {
+            boolean expired = now > host.busyAt + seen.pool.idleSeconds()
+                    && now > host.joinedAt + Math.max(LAUNCH, seen.pool.idleSeconds())
+                    && now > gangAwaitedAt + LAUNCH
+                    && (staying > seen.pool.min() || !seen.pool.types().contains(host.type));
+            seen.require(
+                    seen.heldFor(host.idle() && (expired || !host.open()), "idle", host) < RETURN,
+                    "I31: %s is still paid for, although it has no regular work.",
+                    host);
+        }
+        var working = open.stream()
+                .filter(host -> host.startedAt > seen.poolChangedAt + REACTION)
+                .toList();
+        seen.require(
+                seen.pool.allows(working, 0, 0), "I31: %s take new tasks beyond the lowered limits.", working);
+        if (seen.overLimits() && now > seen.poolChangedAt + REACTION) {
+            seen.world.reach("busy machine beyond the limits");
+        }
+    }
+}
