@@ -49,7 +49,8 @@ final class BillJudge {
         double now = seen.now();
         var machines = seen.machines();
         var open = machines.stream().filter(Host::open).toList();
-        belowMinAt = open.size() < seen.pool.min() || seen.overLimits() ? now : belowMinAt;
+        long defined = open.stream().filter(host -> seen.pool.types().contains(host.type)).count();
+        belowMinAt = defined < seen.pool.min() || seen.overLimits() ? now : belowMinAt;
         for (var load : seen.loads.values()) {
             if (load.kind == Kind.GANG
                     && load.missing() > 0

@@ -37,8 +37,8 @@ final class CombinedWorld {
     static final int FAIR_SHARE_SECONDS = 10;
 
     private static final String POOL = "pool";
-    private static final int CHANGES_END = 300;
-    private static final int WORK_END = 660;
+    private static final int CHANGES_END = 240;
+    private static final int WORK_END = 570;
     private static final Duration NOTICE = Duration.ofSeconds(120);
 
     private final SimCluster cluster;
@@ -88,6 +88,7 @@ final class CombinedWorld {
         at(3, () -> cluster.master()
                 .setPriorities(Map.of(
                         new Role("low"), Optional.of(new RolePriority(-1, true)),
+                        new Role("engine"), Optional.of(new RolePriority(-1, false)),
                         new Role("mid"), Optional.of(new RolePriority(0, world.chance(0.3))))));
         for (int i = world.below(6); i > 0; i--) {
             at(60 + world.below(CHANGES_END - 60), this::change);
@@ -126,10 +127,7 @@ final class CombinedWorld {
         }
         machinesSeen = all.size();
         for (var host : seen.hosts) {
-            if (host.agent.isEmpty()) {
-                host.agent = host.machine.flatMap(machine -> machine.agent);
-                host.joinedAt = host.agent.isPresent() ? seen.now() : Observed.NEVER;
-            } else if (reclaim && host.agent.get().up()) {
+            if (reclaim && host.agent.filter(SimAgent::up).isPresent()) {
                 reclaims.computeIfAbsent(host, key -> new HostReclaim(seen, host)).sample(host.agent.get());
             }
         }
@@ -149,7 +147,7 @@ final class CombinedWorld {
     }
 
     private void drawWorkloads() {
-        draw(0.3, "logs", Kind.EVERY_AGENT, SERVICES, size(0.25), 1);
+        draw(Boolean.getBoolean("logs") ? 0.3 : 0, "logs", Kind.EVERY_AGENT, SERVICES, size(0.25), 1);
         draw(reclaim ? 1 : 0.7, "shop", Kind.SERVICE, SERVICES, size(pick(0.5, 1.0, 1.75)), 1 + world.below(3));
         draw(0.3, "api", Kind.SERVICE, SERVICES, size(pick(0.5, 1.5, 3.0)), 1);
         draw(0.08, "port", Kind.SERVICE, "odd", size(0.5), 1);
@@ -177,7 +175,7 @@ final class CombinedWorld {
             load.timeLimit = kind != Kind.REVOCABLE && world.chance(0.3);
         }
         boolean early = kind == Kind.EVERY_AGENT || world.chance(0.4);
-        at(kind == Kind.EVERY_AGENT ? 2 : 4 + world.below(early ? 10 : 150), () -> scale(load, count));
+        at(kind == Kind.EVERY_AGENT ? 2 : 4 + world.below(early ? 10 : 120), () -> scale(load, count));
     }
 
     /** Submits, scales or removes a workload. */

@@ -105,9 +105,9 @@ record KillJudge(Observed seen) {
     /** Returns whether the victim's host would be overfull had the lost tasks stayed and the substitutes been killed. */
     private boolean overfull(Run victim, List<Run> lost, double at, Stream<Run> substitutes) {
         var left = seen.runs.stream()
-                .filter(run -> run.host.equals(victim.host) && !run.revocable && run.end > at - 1)
+                .filter(run -> run.host.equals(victim.host) && !run.revocable && run.end >= at)
                 .filter(run -> lost.contains(run)
-                        || (run.start < at - 1
+                        || (run.start < at
                                 ? !run.killed() || run.stoppedAt() > at + 1
                                 : !run.load.role.equals(victim.load.role)))
                 .map(run -> run.load.size)

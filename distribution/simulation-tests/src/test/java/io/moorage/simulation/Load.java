@@ -69,7 +69,11 @@ final class Load {
         return seconds > 0;
     }
 
+    /** An instance of a service on a leaving host needs a replacement. */
     int missing() {
+        if (kind == Kind.SERVICE) {
+            return Math.max(0, count - (int) running.stream().filter(run -> run.host.open()).count());
+        }
         return kind == Kind.GANG && !running.isEmpty() ? 0 : Math.max(0, count - finished.size() - running.size());
     }
 

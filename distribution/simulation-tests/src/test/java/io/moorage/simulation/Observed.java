@@ -146,6 +146,10 @@ final class Observed {
     List<Run> update() {
         List<Run> ended = List.of();
         for (var host : hosts) {
+            if (host.agent.isEmpty() && host.machine.orElseThrow().agent.isPresent()) {
+                host.agent = host.machine.orElseThrow().agent;
+                host.joinedAt = now();
+            }
             if (host.agent.isPresent() && !host.agent.get().host().running().equals(host.seen)) {
                 ended = new ArrayList<>(ended);
                 update(host, host.agent.get().host(), ended);

@@ -43,7 +43,7 @@ record WaitJudge(Observed seen) {
         boolean rentable = waits
                 && !fits
                 && seen.hosts.stream().noneMatch(host -> host.joinedAt > seen.now() - 1)
-                && seen.rentable(load, host -> !host.type.broken() && !(host.open() && host.idle()));
+                && seen.rentable(load, host -> host.type.broken() ? brokenIsNeeded() : !(host.open() && host.idle()));
         double waited = seen.heldFor(rentable, "rentable while waiting", load);
         boolean limits = seen.loads.values().stream().anyMatch(other -> other.timeLimit && other.changedAt > 0);
         seen.require(
@@ -61,6 +61,14 @@ record WaitJudge(Observed seen) {
                 seen.heldFor(shutOut, "shut out", load) < TURN,
                 "I33: the role of %s runs nothing, although only jobs and spare workers are in its way.",
                 load);
+    }
+
+    /** The pool cannot know that a type will never work, so it keeps trying for work that has no other. */
+    private boolean brokenIsNeeded() {
+        return seen.loads.values().stream()
+                .anyMatch(load -> load.regular()
+                        && load.missing() > 0
+                        && (load.needsAbsentPort || !seen.rentable(load, host -> !host.type.broken())));
     }
 
     private static boolean spare(Observed.Run run) {
