@@ -1,5 +1,6 @@
 package io.moorage.testkit;
 
+import io.moorage.api.scheduler.ReleaseDefaults;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -122,7 +123,7 @@ public final class SchedulerHost {
     private long number;
     private boolean applying;
     private Filters lastFilters = Filters.NONE;
-    private final Map<String, String> config = new TreeMap<>(Map.of("hostname", "localhost"));
+    private final Map<String, String> config = new TreeMap<>(Map.of("hostname", "localhost", ReleaseDefaults.CONFIG_KEY, ReleaseDefaults.LATEST.release()));
 
     public SchedulerHost(SchedulerFactory factory, long seed) {
         this.factory = factory;
@@ -758,6 +759,7 @@ public final class SchedulerHost {
             case SchedulerCall.SurveyCapacity survey -> mailbox.add(capacity.survey(survey));
             case SchedulerCall.RetireAgent retire -> capacity.apply(retire);
             case SchedulerCall.ReportSupply supply -> capacity.apply(supply);
+            case SchedulerCall.ReportEveryAgent everyAgent -> capacity.apply(everyAgent);
             case SchedulerCall.KeepAgents keep -> capacity.apply(keep);
             case SchedulerCall.PublishAddresses published -> addresses.apply(roles.info(), published);
             case SchedulerCall.ReportDemand demand -> sharing.apply(demand);

@@ -26,9 +26,11 @@ final class PlannerState {
     final Releases releases = new Releases();
     final OpenOffers openOffers = new OpenOffers();
     final Withholding withholding = new Withholding();
+    final EveryAgentWork everyAgent = new EveryAgentWork();
     final ReplacementHolds replacements = new ReplacementHolds(demands, openOffers, withholding);
 
     ClaimantDelays delays = new ClaimantDelays();
+    RevocableState revocable = RevocableState.NONE;
 
     /**
      * When the turns end of finite tasks that a hold took above their share. Preempting them for that share at once would keep
@@ -61,6 +63,7 @@ final class PlannerState {
     void apply(View view, Plan plan, Instant now) {
         plan.works.forEach(work -> work.waiting.history = work.history);
         delays = plan.delays;
+        revocable = plan.revocable;
         for (var offer : plan.offers) {
             var waiting = offer.work().waiting;
             openOffers.add(offer.ids(), waiting.claimant(), Optional.of(waiting), offer.rows(), offer.stoppedTasks());
@@ -109,6 +112,7 @@ final class PlannerState {
     void forget(FrameworkId frameworkId) {
         demands.forget(frameworkId);
         releases.forget(frameworkId);
+        everyAgent.forget(frameworkId);
         templates.remove(frameworkId);
         supply.remove(frameworkId);
         supplyNotes = null;
@@ -121,5 +125,6 @@ final class PlannerState {
         replacements.shift(step);
         onTurn.replaceAll((task, until) -> until.plus(step));
         delays = delays.restarted(now);
+        revocable = revocable.restarted(now);
     }
 }
