@@ -7,6 +7,11 @@ import io.moorage.api.Resources;
 import io.moorage.api.Role;
 import io.moorage.api.RolePriority;
 import io.moorage.api.Value;
+import io.moorage.api.scheduler.Scheduler;
+import io.moorage.api.scheduler.SchedulerDescription;
+import io.moorage.api.scheduler.SchedulerFactory;
+import io.moorage.api.scheduler.Start;
+import io.moorage.api.scheduler.ReleaseDefaults;
 import io.moorage.batch.BatchSchedulerFactory;
 import io.moorage.binpacking.BinPackingAllocator;
 import io.moorage.engine.EngineConfig;
@@ -49,15 +54,33 @@ final class CombinedWorld {
     private final BillJudge bills;
     private final WaitJudge waits;
     private final Map<String, Type> types = new HashMap<>();
-    private final Map<Host, HostReclaim> reclaims = new HashMap<>();
+    private final Map<Host, ReclaimingHost> reclaims = new HashMap<>();
     private final double gpuShare;
     private final boolean reclaim;
     private final boolean guaranteed;
+    /** Whether long preemptible jobs come first, which makes preemption likely. */
+    private final boolean crowded;
+
     private int machinesSeen;
+
+    private record WithDefaults(SchedulerFactory factory, String release) implements SchedulerFactory {
+        @Override
+        public SchedulerDescription describe() {
+            return factory.describe();
+        }
+
+        @Override
+        public Scheduler create(Start start) {
+            var config = new HashMap<>(start.config());
+            config.put(ReleaseDefaults.CONFIG_KEY, release);
+            return factory.create(new Start(start.incarnation(), start.state(), start.now(), start.entropy(), config));
+        }
+    }
 
     CombinedWorld(long seed) {
         var config = EngineConfig.DEFAULT.preemptingAfter(Duration.ofSeconds(15));
-        config = seed % 4 == 0 ? config : config.sharingFairlyAfter(Duration.ofSeconds(FAIR_SHARE_SECONDS));
+        boolean fair = seed % 4 != 0;
+        config = fair ? config.sharingFairlyAfter(Duration.ofSeconds(FAIR_SHARE_SECONDS)) : config;
         cluster = new SimCluster(seed, 0, 1, PoolWorld.ID, config);
         world = cluster.world();
         world.skipChecks();
@@ -65,14 +88,16 @@ final class CombinedWorld {
         seen = new Observed(world);
         kills = new KillJudge(seen);
         bills = new BillJudge(seen);
-        waits = new WaitJudge(seen);
+        waits = new WaitJudge(seen, fair);
         gpuShare = pick(0.4, 0.5, 0.6, 1.0);
         reclaim = world.chance(0.35);
         guaranteed = world.chance(0.3);
-        cluster.host(SharedPool.SERVICE, new ServiceSchedulerFactory())
-                .host(BatchWatch.BATCH, new BatchSchedulerFactory())
+        crowded = world.chance(0.35);
+        var release = pick("0.3", "0.4", "0.4");
+        cluster.host(SharedPool.SERVICE, new WithDefaults(new ServiceSchedulerFactory(), release))
+                .host(BatchWatch.BATCH, new WithDefaults(new BatchSchedulerFactory(), release))
                 .host(PoolWorld.POOLS, provider);
-        if (world.chance(0.5)) {
+        if (world.chance(0.3)) {
             cluster.allocatedBy(new BinPackingAllocator());
         }
     }
@@ -82,7 +107,7 @@ final class CombinedWorld {
             addOwnedHost("owned" + i, pick(2, 4));
         }
         drawWorkloads();
-        if (world.chance(0.75)) {
+        if (world.chance(crowded ? 0.5 : 0.8)) {
             at(3, this::drawPool);
         }
         at(3, () -> cluster.master()
@@ -128,7 +153,7 @@ final class CombinedWorld {
         machinesSeen = all.size();
         for (var host : seen.hosts) {
             if (reclaim && host.agent.filter(SimAgent::up).isPresent()) {
-                reclaims.computeIfAbsent(host, key -> new HostReclaim(seen, host)).sample(host.agent.get());
+                reclaims.computeIfAbsent(host, key -> new ReclaimingHost(seen, host)).sample(host.agent.get());
             }
         }
         kills.look();
@@ -147,17 +172,17 @@ final class CombinedWorld {
     }
 
     private void drawWorkloads() {
-        draw(Boolean.getBoolean("logs") ? 0.3 : 0, "logs", Kind.EVERY_AGENT, SERVICES, size(0.25), 1);
+        draw(0.25, "logs", Kind.EVERY_AGENT, SERVICES, size(0.25), 1);
         draw(reclaim ? 1 : 0.7, "shop", Kind.SERVICE, SERVICES, size(pick(0.5, 1.0, 1.75)), 1 + world.below(3));
         draw(0.3, "api", Kind.SERVICE, SERVICES, size(pick(0.5, 1.5, 3.0)), 1);
         draw(0.08, "port", Kind.SERVICE, "odd", size(0.5), 1);
         draw(0.3, "engine", Kind.ENGINE, "engine", new Size(500, 64, 0), 2 + world.below(12));
-        draw(0.7, "array", Kind.ARRAY, "low", size(pick(0.5, 1.0)), pick(2, 6, 30));
-        draw(0.4, "train", Kind.GANG, pick("low", "low", "mid"), size(pick(0.5, 1.0)), 2 + world.below(4));
+        draw(crowded ? 1 : 0.6, "array", Kind.ARRAY, "low", size(pick(0.5, 1.0)), crowded ? pick(2, 2, 4) : pick(2, 6, 30));
+        draw(crowded ? 0.8 : 0.3, "train", Kind.GANG, pick("low", "low", "mid"), size(pick(0.5, 1.0)), 2 + world.below(4));
         draw(0.5, "other", Kind.ARRAY, "mid", size(pick(0.5, 1.0, 1.75, 3.0)), pick(1, 2, 10));
         draw(0.25, "gpu", Kind.ARRAY, pick("low", "mid"), new Size(250, 250, 1), 1 + world.below(5));
         draw(reclaim ? 1 : 0, "spare", Kind.REVOCABLE, "low", size(0.5), pick(2, 8, 40));
-        draw(reclaim ? 0.4 : 0, "extra", Kind.REVOCABLE, "mid", size(0.5), pick(2, 8));
+        draw(reclaim ? 0.5 : 0, "extra", Kind.REVOCABLE, "mid", size(0.5), pick(2, 8));
     }
 
     private void draw(double chance, String id, Kind kind, String role, Size size, int count) {
@@ -168,14 +193,15 @@ final class CombinedWorld {
         seen.loads.put(id, load);
         load.needsAbsentPort = id.equals("port");
         load.interruptible = kind == Kind.EVERY_AGENT || (kind != Kind.ENGINE && world.chance(0.8));
+        boolean first = crowded && role.equals("low");
         if (kind == Kind.ENGINE) {
             cluster.keepRunning(DemandScheduler.of(id, role, 0.5, "run", DemandScheduler.Trait.COOPERATIVE));
         } else if (kind != Kind.SERVICE && kind != Kind.EVERY_AGENT) {
-            load.seconds = pick(20, 45, TASK_SECONDS_MAX) - world.below(10);
+            load.seconds = (first ? TASK_SECONDS_MAX : pick(20, 45, TASK_SECONDS_MAX)) - world.below(10);
             load.timeLimit = kind != Kind.REVOCABLE && world.chance(0.3);
         }
-        boolean early = kind == Kind.EVERY_AGENT || world.chance(0.4);
-        at(kind == Kind.EVERY_AGENT ? 2 : 4 + world.below(early ? 10 : 120), () -> scale(load, count));
+        int delay = first || (!crowded && world.chance(0.4)) ? world.below(10) : 10 + world.below(100);
+        at(kind == Kind.EVERY_AGENT ? 2 : 4 + delay, () -> scale(load, count));
     }
 
     /** Submits, scales or removes a workload. */

@@ -28,7 +28,7 @@ record KillJudge(Observed seen) {
 
     void ended(Run run) {
         var load = run.load;
-        if (!run.killed() || !load.regular() || load.changedAt > run.stoppedAt() - GRACE) {
+        if (!run.killed() || load.kind == Kind.EVERY_AGENT || load.changedAt > run.stoppedAt() - GRACE) {
             return;
         }
         var lost = lostWith(run);
@@ -36,6 +36,8 @@ record KillJudge(Observed seen) {
             if (load.kind == Kind.SERVICE) {
                 judgeMove(run);
             }
+        } else if (run.revocable) {
+            seen.world.after(Duration.ofSeconds(FOLLOW_UP), () -> judgeEviction(run));
         } else if (load.running.isEmpty() || load.kind != Kind.GANG) {
             var rentable = seen.loads.values().stream()
                     .filter(other -> rentableFor(other) > GRACE + FOLLOW_UP)
@@ -62,6 +64,21 @@ record KillJudge(Observed seen) {
                 run);
         if (load.running.stream().anyMatch(other -> other.host.joinedAt > run.host.leavingAt)) {
             seen.world.reach("instance moved to a new machine");
+        }
+    }
+
+    /** Leaves evictions for memory to {@link ReclaimingHost}. A machine may be returned with its revocable tasks. */
+    private void judgeEviction(Run victim) {
+        double at = victim.stoppedAt();
+        if (victim.host.exists() && Math.max(victim.host.shrankAt, seen.changedAt) < at - 1) {
+            seen.require(
+                    seen.runs.stream()
+                            .anyMatch(run -> run.start > at - 1
+                                    && !run.load.equals(victim.load)
+                                    && (run.host.equals(victim.host) || foundOtherRoom(run, at))),
+                    "I30: %s was evicted, but no other work took its room.",
+                    victim);
+            seen.world.reach("eviction for another role");
         }
     }
 

@@ -43,6 +43,9 @@ final class Observed {
         /** The time of an interruption notice or of the operator's drain. */
         double leavingAt = NEVER;
 
+        /** When less was last reclaimed than before, or lending was paused. */
+        double shrankAt = NEVER;
+
         Size reclaimed = Size.NONE;
         private List<ContainerConfig> seen = List.of();
 

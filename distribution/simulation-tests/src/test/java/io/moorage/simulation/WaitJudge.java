@@ -5,7 +5,7 @@ import io.moorage.simulation.Load.Size;
 import io.moorage.simulation.Observed.Host;
 
 /** I33: nothing starves. Each limit is in seconds without the start of a task. */
-record WaitJudge(Observed seen) {
+record WaitJudge(Observed seen, boolean fairShares) {
     /** The longest filter of the engine's scheduler, and an offer cycle. */
     private static final int OFFER = 35;
     /** The replacement of an idle machine, and a boot. */
@@ -90,6 +90,16 @@ record WaitJudge(Observed seen) {
         seen.require(
                 seen.heldFor(fits && !mayBeHeld(load), "fits", load) < LENDING,
                 "I33: the revocable %s waits beside idle resources.",
+                load);
+        long others = seen.hosts.stream()
+                .filter(host -> host.open() && load.accepts(host.type) && !seen.overLimits())
+                .flatMap(host -> host.running.stream())
+                .filter(run -> run.revocable && !run.load.equals(load) && idle(run.host).plus(load.size).holds(load.size) > 0)
+                .count();
+        seen.require(
+                seen.heldFor(fairShares && waits && load.running.isEmpty() && others > 1, "unfair", load)
+                        < CombinedWorld.FAIR_SHARE_SECONDS + LENDING,
+                "I33: the revocable %s runs nothing while another role has several tasks.",
                 load);
     }
 

@@ -22,7 +22,7 @@ import java.util.OptionalLong;
  * The production estimator, controller and lending pause of one host. Services use a tenth of their requests, except for a spike of
  * memory in each period. I30 requires that one spike evicts each victim once.
  */
-final class HostReclaim {
+final class ReclaimingHost {
     private static final int PERIOD = 75;
     private static final int SPIKE = 12;
     private static final Map<String, String> SETTINGS = Map.of("warm-up", "10s", "window", "20s");
@@ -34,7 +34,7 @@ final class HostReclaim {
     private final LendingPause pause = new LendingPause();
     private final Map<String, List<Run>> victims = new HashMap<>();
 
-    HostReclaim(Observed seen, Observed.Host host) {
+    ReclaimingHost(Observed seen, Observed.Host host) {
         this.seen = seen;
         this.host = host;
         estimator.configure(Settings.of(estimator.settings(), SETTINGS));
@@ -52,6 +52,9 @@ final class HostReclaim {
         var reclaimed = estimator.estimate(sample);
         var evictions = controller.evictions(sample, reclaimed);
         boolean paused = pause.observe(sample, evictions);
+        if (paused || reclaimed.units(Resources.MEM) < host.reclaimed.mem()) {
+            host.shrankAt = seen.now();
+        }
         host.reclaimed = new Load.Size(
                 (int) reclaimed.thousandths(Resources.CPUS), (int) reclaimed.units(Resources.MEM), 0);
         for (var run : host.running) {
