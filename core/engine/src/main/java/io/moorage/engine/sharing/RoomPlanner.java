@@ -163,16 +163,25 @@ final class RoomPlanner {
         var limit = cluster.quota.shortLimit(work.role(), work.unit);
         var placements = new ArrayList<Placement>();
         var stopped = new ArrayList<Running>();
+        List<Work> lenders = List.of();
         while (work.units > 0 && (placements.size() < promised || (work.isEntitled() && mayStopMore()))) {
             var found = search.next();
             if (found.isEmpty() || awaitsMachine(work, search, found.get())) {
                 break;
+            }
+            if (lenders.isEmpty() && !found.get().victims().isEmpty()) {
+                lenders = lendHeld(work);
+                if (!lenders.isEmpty()) {
+                    search.undo(found.get());
+                    continue;
+                }
             }
             stop(work, search, found.get().victims());
             stopped.addAll(found.get().victims());
             cluster.assignWhenStopped(work, found.get().placement());
             placements.add(found.get().placement());
         }
+        lenders.forEach(this::holdAgain);
         if (!placements.isEmpty()) {
             limit.ifPresent(role -> plan.pause(role, Instant.MIN));
             boolean preempting = stopped.stream().anyMatch(task -> !task.asked)
@@ -181,6 +190,36 @@ final class RoomPlanner {
                     work, placements, preempting ? Remedy.Kind.PREEMPTING : Remedy.Kind.RELEASING, !stopped.isEmpty());
         }
         return placements.size();
+    }
+
+    /**
+     * Counts the idle resources of other roles' holds as free, and returns the holders. Work for which tasks are stopped goes before
+     * every hold. It would take those resources in the next pass, and leave the victims' room unused.
+     */
+    private List<Work> lendHeld(Work work) {
+        var holders = plan.works.stream()
+                .filter(other -> !other.role().equals(work.role())
+                        && other.held.values().stream().anyMatch(idle -> Vectors.overlap(idle, work.unit)))
+                .toList();
+        holders.forEach(holder -> holder.held.forEach((space, idle) -> {
+            space.free = Vectors.plus(space.free, idle);
+            cluster.quota.setAside(idle, -1);
+        }));
+        return holders;
+    }
+
+    /** Gives a holder what is left of the resources that it lent. */
+    private void holdAgain(Work holder) {
+        holder.held.replaceAll((space, idle) -> {
+            var left = Vectors.min(space.free, idle);
+            space.free = Vectors.minus(space.free, left);
+            space.gap = Vectors.minus(space.gap, Vectors.minus(idle, left));
+            cluster.quota.setAside(left, 1);
+            if (!Vectors.covers(left, idle)) {
+                plan.wakeAt(cluster.now.plus(Times.RETRY));
+            }
+            return left;
+        });
     }
 
     /** Takes the result of a search back if a new machine is the better way. */
