@@ -93,6 +93,23 @@ final class SpendingTest {
     }
 
     @Test
+    void shouldRentNoMoreForAMisfitWhoseMachineOtherWorkUsedFirst() {
+        pools.waiting = 1;
+        pools.start("'max': 1, 'idleSeconds': 10");
+        var machine = pools.creates.getFirst().machineId();
+        pools.agent(machine, ACTIVE, false);
+        pools.run(20);
+        pools.agent(machine, ACTIVE, true);
+        pools.run(40);
+        assertThat(pools.retirements()).containsExactly(Retirement.IF_IDLE);
+        pools.agents.clear();
+
+        pools.run(600);
+
+        assertThat(pools.creates).hasSize(1);
+    }
+
+    @Test
     void shouldRentAgainForAMisfitThatIsSubmittedAgain() {
         pools.waiting = 1;
         pools.start("'max': 9");

@@ -62,9 +62,14 @@ final class MachineWatch {
     boolean returnable(Duration idle, Instant now) {
         return !kept()
                 && (used || hasBeen(RentedAgent.State.ACTIVE, Scaler.LAUNCH_TIME, now))
-                && agent.flatMap(RentedAgent::idleSince)
-                        .filter(since -> !now.isBefore(since.plus(idle)))
-                        .isPresent();
+                && (unserved.isEmpty() || idleFor(Scaler.LAUNCH_TIME, now))
+                && idleFor(idle, now);
+    }
+
+    boolean idleFor(Duration duration, Instant now) {
+        return agent.flatMap(RentedAgent::idleSince)
+                .filter(since -> !now.isBefore(since.plus(duration)))
+                .isPresent();
     }
 
     boolean kept() {

@@ -26,7 +26,7 @@ final class Misfits {
         }
     }
 
-    /** Compares each unused machine with the demands that it was rented for, and returns those for which the pool must not rent. */
+    /** Compares each idle machine with the demands that it was rented for, and returns those for which the pool must not rent. */
     Map<DemandKey, Supply.Misfit> observe(
             List<Rental> machines,
             Function<Rental, MachineWatch> watches,
@@ -40,16 +40,14 @@ final class Misfits {
                 watch.unserved.replaceAll((demand, old) -> backlogs.getOrDefault(demand, old));
                 continue;
             }
-            watch.unserved
-                    .entrySet()
-                    .removeIf(each -> watch.used || each.getValue().progressed(each.getKey(), backlogs));
+            watch.unserved.entrySet().removeIf(each -> each.getValue().progressed(each.getKey(), backlogs));
             var type = rental.type().orElse("");
-            if (watch.hasBeen(RentedAgent.State.ACTIVE, Scaler.LAUNCH_TIME, now)) {
+            if (watch.hasBeen(RentedAgent.State.ACTIVE, Scaler.LAUNCH_TIME, now) && watch.idleFor(Scaler.LAUNCH_TIME, now)) {
                 watch.unserved.forEach((demand, backlog) -> findings.merge(
                         demand,
                         new Finding(type, backlog, 0, now),
                         (old, first) -> new Finding(type, backlog, old.pauses() + (old.holds(now) ? 0 : 1), now)));
-            } else if (watch.is(RentedAgent.State.ACTIVE)) {
+            } else if (watch.is(RentedAgent.State.ACTIVE) && watch.idleFor(Duration.ZERO, now)) {
                 watch.unserved.keySet().forEach(demand -> misfits.put(demand, new Supply.Misfit(type, false)));
             }
         }
