@@ -15,7 +15,9 @@ final class BillJudge {
     private static final int LAUNCH = 30;
 
     private final Observed seen;
-    /** When a machine last stood idle for {@link #LAUNCH} beside a workload that seems to fit it. */
+    /** The machines that only one workload can have caused. */
+    private final Map<Host, Load> rentedFor = new HashMap<>();
+    /** When a machine that was rented for a workload had last stood idle beside it for {@link #LAUNCH}. */
     private final Map<Load, Double> spurnedAt = new HashMap<>();
 
     private double gangAwaitedAt = Observed.NEVER;
@@ -31,17 +33,17 @@ final class BillJudge {
             return;
         }
         seen.require(!seen.overLimits(), "I31: %s exceeds the pool's maximum or budget.", machine);
-        int wanted = belowMinAt > recently ? seen.pool.min() : 0;
-        for (var load : seen.loads.values()) {
-            if (load.regular()
-                    && load.waitedAt > recently
-                    && load.accepts(machine.type)
-                    && machine.type.size().holds(load.size) > 0
-                    && spurnedAt.getOrDefault(load, Observed.NEVER) <= seen.poolChangedAt + LAUNCH) {
-                wanted++;
-            }
+        if (belowMinAt > recently && seen.pool.min() > 0) {
+            return;
         }
-        seen.require(wanted > 0, "I31: %s was rented, but no waiting work can use it.", machine);
+        var users = seen.loads.values().stream()
+                .filter(load -> load.regular() && load.waitedAt > recently && seen.places(load, machine.type) > 0)
+                .filter(load -> spurnedAt.getOrDefault(load, Observed.NEVER) <= seen.poolChangedAt + LAUNCH)
+                .toList();
+        seen.require(!users.isEmpty(), "I31: %s was rented, but no waiting work can use it.", machine);
+        if (users.size() == 1) {
+            rentedFor.put(machine, users.getFirst());
+        }
     }
 
     /** Call it every second. */
@@ -59,8 +61,7 @@ final class BillJudge {
             }
             boolean spurns = load.needsAbsentPort
                     && load.missing() > 0
-                    && open.stream()
-                            .anyMatch(host -> host.startedAt == Observed.NEVER && seen.places(load, host.type) > 0);
+                    && open.stream().anyMatch(host -> host.idle() && load.equals(rentedFor.get(host)));
             if (seen.heldFor(spurns, "spurns", load) >= LAUNCH) {
                 spurnedAt.put(load, now);
                 seen.world.reach("machine lacks a port");

@@ -42,8 +42,8 @@ final class CombinedWorld {
     static final int FAIR_SHARE_SECONDS = 10;
 
     private static final String POOL = "pool";
-    private static final int CHANGES_END = 240;
-    private static final int WORK_END = 570;
+    private static final int CHANGES_END = 230;
+    private static final int WORK_END = 600;
     private static final Duration NOTICE = Duration.ofSeconds(120);
 
     private final SimCluster cluster;
@@ -119,7 +119,7 @@ final class CombinedWorld {
             at(60 + world.below(CHANGES_END - 60), this::change);
         }
         cluster.boot();
-        while (seen.now() < CHANGES_END || (seen.now() < WORK_END && !settled())) {
+        while (seen.now() < CHANGES_END + 20 || (seen.now() < WORK_END && !settled())) {
             second();
         }
         seen.loads.values().stream().filter(load -> load.count > 0).forEach(load -> scale(load, 0));
@@ -132,8 +132,9 @@ final class CombinedWorld {
     }
 
     private boolean settled() {
-        return seen.loads.values().stream().allMatch(load -> load.kind == Kind.EVERY_AGENT || load.missing() == 0)
-                && seen.hosts.stream().allMatch(Host::open);
+        return seen.changedAt < seen.now() - 20
+                && !waits.pending()
+                && seen.hosts.stream().allMatch(host -> host.open() || host.idle());
     }
 
     private void second() {

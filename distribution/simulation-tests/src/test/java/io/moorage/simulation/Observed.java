@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
 
@@ -64,7 +65,7 @@ final class Observed {
         }
 
         boolean idle() {
-            return joinedAt > NEVER && running.stream().noneMatch(run -> run.load.regular());
+            return joinedAt > NEVER && running.stream().noneMatch(Run::keepsMachine);
         }
 
         /** Returns the capacity less these tasks. */
@@ -107,6 +108,11 @@ final class Observed {
         String index() {
             var id = process.config.task().taskId().value();
             return load.finite() ? id.substring(0, id.lastIndexOf('.')) : id;
+        }
+
+        /** After three evictions, a task of a revocable job may run on regular resources. */
+        boolean keepsMachine() {
+            return !revocable && load.kind != Kind.EVERY_AGENT;
         }
 
         boolean killed() {
@@ -167,7 +173,7 @@ final class Observed {
                 run.end = now();
                 host.running.remove(run);
                 run.load.running.remove(run);
-                host.busyAt = run.load.regular() ? now() : host.busyAt;
+                host.busyAt = run.keepsMachine() ? now() : host.busyAt;
                 if (run.load.finite() && !run.killed()) {
                     run.load.finished.add(run.index());
                 } else if (run.load.kind == Kind.GANG) {
@@ -186,7 +192,7 @@ final class Observed {
                 load.running.add(run);
                 load.finished.remove(run.index());
                 load.startedAt = now();
-                host.startedAt = load.regular() ? now() : host.startedAt;
+                host.startedAt = run.keepsMachine() ? now() : host.startedAt;
             }
         }
         host.seen = kernel.running();
@@ -199,6 +205,10 @@ final class Observed {
             return -1;
         }
         return now() - holdingSince.computeIfAbsent(List.of(key), first -> now());
+    }
+
+    boolean anyHolds(Set<String> conditions) {
+        return holdingSince.keySet().stream().anyMatch(key -> conditions.contains(String.valueOf(key.getFirst())));
     }
 
     List<Host> machines() {

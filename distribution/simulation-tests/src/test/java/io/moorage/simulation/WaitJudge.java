@@ -3,6 +3,7 @@ package io.moorage.simulation;
 import io.moorage.simulation.Load.Kind;
 import io.moorage.simulation.Load.Size;
 import io.moorage.simulation.Observed.Host;
+import java.util.Set;
 
 /** I33: nothing starves. Each limit is in seconds without the start of a task. */
 record WaitJudge(Observed seen, boolean fairShares) {
@@ -32,6 +33,11 @@ record WaitJudge(Observed seen, boolean fairShares) {
         }
     }
 
+    /** Returns whether any work waits against one of the limits. */
+    boolean pending() {
+        return seen.anyHolds(Set.of("fits", "rentable while waiting", "shut out", "unfair"));
+    }
+
     private void judgeRegular(Load load, boolean waits) {
         boolean fits = waits && seen.fits(load, Host::free);
         seen.require(
@@ -45,6 +51,9 @@ record WaitJudge(Observed seen, boolean fairShares) {
                 && seen.hosts.stream().noneMatch(host -> host.joinedAt > seen.now() - 1)
                 && seen.rentable(load, host -> host.type.broken() ? brokenIsNeeded() : !(host.open() && host.idle()));
         double waited = seen.heldFor(rentable, "rentable while waiting", load);
+        if (waited > 5 && seen.brokenTypes() == 0 && !seen.rentable(load, host -> true)) {
+            seen.world.reach("idle machine in the way");
+        }
         boolean limits = seen.loads.values().stream().anyMatch(other -> other.timeLimit && other.changedAt > 0);
         seen.require(
                 waited < RENTAL + (limits ? EXPECTED_START : 0) + seen.brokenTypes() * (CombinedWorld.JOIN_SECONDS + 10),
@@ -87,18 +96,19 @@ record WaitJudge(Observed seen, boolean fairShares) {
 
     private void judgeRevocable(Load load, boolean waits) {
         boolean fits = waits && seen.fits(load, WaitJudge::idle);
-        seen.require(
-                seen.heldFor(fits && !mayBeHeld(load), "fits", load) < LENDING,
-                "I33: the revocable %s waits beside idle resources.",
-                load);
+        double waited = seen.heldFor(fits && !mayBeHeld(load), "fits", load);
+        seen.require(waited < LENDING, "I33: the revocable %s waits beside idle resources.", load);
         long others = seen.hosts.stream()
                 .filter(host -> host.open() && load.accepts(host.type) && !seen.overLimits())
                 .flatMap(host -> host.running.stream())
                 .filter(run -> run.revocable && !run.load.equals(load) && idle(run.host).plus(load.size).holds(load.size) > 0)
                 .count();
+        double shutOut = seen.heldFor(fairShares && waits && load.running.isEmpty() && others > 1, "unfair", load);
+        if (shutOut > 8) {
+            seen.world.reach("revocable role shut out");
+        }
         seen.require(
-                seen.heldFor(fairShares && waits && load.running.isEmpty() && others > 1, "unfair", load)
-                        < CombinedWorld.FAIR_SHARE_SECONDS + LENDING,
+                shutOut < CombinedWorld.FAIR_SHARE_SECONDS + LENDING,
                 "I33: the revocable %s runs nothing while another role has several tasks.",
                 load);
     }
