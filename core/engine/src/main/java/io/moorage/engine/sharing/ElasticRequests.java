@@ -3,13 +3,16 @@ package io.moorage.engine.sharing;
 import io.moorage.engine.preemption.RolePriorities;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
+import java.util.IdentityHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Finds the elastic tasks that could leave for some work whatever the shares are: idle ones, and those that yield to a turn. */
 final class ElasticRequests {
@@ -74,23 +77,41 @@ final class ElasticRequests {
         int priority = priorities.of(work.role()).value();
         var quota = cluster.quotaHeld.without(cluster.leaving());
         var spare = new ArrayList<Running>();
-        for (var task : cluster.running) {
-            if (!task.leaving
-                    && !task.finite
-                    && !task.owner.equals(work.claimant)
-                    && priorities.of(task.role()).value() <= priority
-                    && cluster.isElastic(task)
-                    && isAboveMinimum(task)
-                    && quota.tryRelease(List.of(task), work.role())) {
+        var taken = new IdentityHashMap<Object, Integer>();
+        var candidates = cluster.running.stream()
+                .filter(task -> !task.leaving
+                        && !task.finite
+                        && !task.owner.equals(work.claimant)
+                        && priorities.of(task.role()).value() <= priority
+                        && cluster.isElastic(task))
+                .toList();
+        for (var task : mostUsefulFirst(work, candidates)) {
+            var group = Objects.requireNonNull(cluster.elastic().get(task.task.key())).group();
+            if (taken.getOrDefault(group, 0) < group.spare && quota.tryRelease(List.of(task), work.role())) {
+                taken.merge(group, 1, Integer::sum);
                 spare.add(task);
             }
         }
         return spare;
     }
 
-    private boolean isAboveMinimum(Running task) {
-        var entry = Objects.requireNonNull(cluster.elastic().get(task.task.key()));
-        return entry.rank() < entry.group().spare;
+    /** Any tasks can make up a minimum, so it stays on the agents where the work could get the least room. */
+    private List<Running> mostUsefulFirst(Work work, List<Running> tasks) {
+        var room = new HashMap<AgentSpace, long[]>();
+        Stream.concat(tasks.stream(), cluster.finite().stream())
+                .forEach(task ->
+                        room.put(task.space, Vectors.plus(room.getOrDefault(task.space, task.space.free), task.frees)));
+        var places = new HashMap<AgentSpace, Long>();
+        room.forEach((space, amounts) -> places.put(
+                space,
+                work.pieces.stream()
+                        .filter(piece -> work.suits(piece, space))
+                        .mapToLong(piece -> Math.min(piece.count(), Vectors.howMany(amounts, piece.size())))
+                        .sum()));
+        return tasks.stream()
+                .sorted(Comparator.<Running>comparingLong(task -> -places.getOrDefault(task.space, 0L))
+                        .thenComparingInt(task -> task.space.index))
+                .toList();
     }
 
     void finish() {
