@@ -4,6 +4,7 @@ import io.moorage.simulation.Load.Kind;
 import io.moorage.simulation.Observed.Host;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.stream.Collectors;
 
 /** I31: no machine is paid for without need. */
 final class BillJudge {
@@ -37,13 +38,24 @@ final class BillJudge {
             return;
         }
         var users = seen.loads.values().stream()
-                .filter(load -> load.regular() && load.waitedAt > recently && seen.places(load, machine.type) > 0)
+                .filter(load -> (load.regular() || evictedThrice(load)) && load.waitedAt > recently && seen.places(load, machine.type) > 0)
                 .filter(load -> spurnedAt.getOrDefault(load, Observed.NEVER) <= seen.poolChangedAt + LAUNCH)
                 .toList();
         seen.require(!users.isEmpty(), "I31: %s was rented, but no waiting work can use it.", machine);
         if (users.size() == 1) {
             rentedFor.put(machine, users.getFirst());
         }
+    }
+
+    /** Such a task requests regular resources, so that it can finish. */
+    private boolean evictedThrice(Load load) {
+        return seen.runs.stream()
+                .filter(run -> run.load.equals(load) && run.revocable && run.killed())
+                .filter(run -> !load.finished.contains(run.index()))
+                .collect(Collectors.groupingBy(Observed.Run::index, Collectors.counting()))
+                .values()
+                .stream()
+                .anyMatch(count -> count >= 3);
     }
 
     /** Call it every second. */
