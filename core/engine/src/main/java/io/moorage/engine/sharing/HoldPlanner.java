@@ -245,9 +245,11 @@ final class HoldPlanner {
                                     .map(task -> task.frees)
                                     .reduce(Vectors.plus(space.free, space.soon), Vectors::plus))
                     : part.plain();
+            var soon = space.soon;
             var idle = space.assign(tasks.stream().map(task -> task.frees).reduce(held, Vectors::minus));
             cluster.quota.setAside(idle, 1);
             work.held.put(space, idle);
+            work.heldSoon.put(space, Vectors.minus(soon, space.soon));
             if (found.start().isPresent()) {
                 space.gap = Vectors.plus(space.gap, idle);
                 space.gapEnd = Times.earlier(space.gapEnd, gapEnd);

@@ -164,10 +164,14 @@ final class RoomPlanner {
         var placements = new ArrayList<Placement>();
         var stopped = new ArrayList<Running>();
         List<Work> lenders = List.of();
+        boolean holds = work.waiting.claim != null && !work.waiting.claim.stopsTasks();
         while (work.units > 0 && (placements.size() < promised || (work.isEntitled() && mayStopMore()))) {
             var found = search.next();
             if (found.isEmpty() || awaitsMachine(work, search, found.get())) {
                 break;
+            }
+            if (holds && !placements.isEmpty() && stopped.isEmpty() && found.get().victims().isEmpty()) {
+                break; // A hold goes first for one unit. Roles that are further behind would preempt the others.
             }
             if (lenders.isEmpty() && !found.get().victims().isEmpty()) {
                 lenders = lendHeld(work);
@@ -193,23 +197,30 @@ final class RoomPlanner {
     }
 
     /**
-     * Counts the idle resources of other roles' holds as free, and returns the holders. Work for which tasks are stopped goes before
+     * Makes what other roles' holds keep available to the search, and returns the holders. Work for which tasks are stopped goes before
      * every hold. It would take those resources in the next pass, and leave the victims' room unused.
      */
     private List<Work> lendHeld(Work work) {
         var holders = plan.works.stream()
                 .filter(other -> !other.role().equals(work.role())
-                        && other.held.values().stream().anyMatch(idle -> Vectors.overlap(idle, work.unit)))
+                        && Stream.concat(other.held.values().stream(), other.heldSoon.values().stream())
+                                .anyMatch(amounts -> Vectors.overlap(amounts, work.unit)))
                 .toList();
         holders.forEach(holder -> holder.held.forEach((space, idle) -> {
             space.free = Vectors.plus(space.free, idle);
             cluster.quota.setAside(idle, -1);
         }));
+        holders.forEach(holder -> holder.heldSoon.forEach((space, soon) -> space.soon = Vectors.plus(space.soon, soon)));
         return holders;
     }
 
     /** Gives a holder what is left of the resources that it lent. */
     private void holdAgain(Work holder) {
+        holder.heldSoon.replaceAll((space, soon) -> {
+            var left = Vectors.min(space.soon, soon);
+            space.soon = Vectors.minus(space.soon, left);
+            return left;
+        });
         holder.held.replaceAll((space, idle) -> {
             var left = Vectors.min(space.free, idle);
             space.free = Vectors.minus(space.free, left);

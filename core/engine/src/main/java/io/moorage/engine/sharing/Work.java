@@ -31,6 +31,9 @@ final class Work {
     /** The free resources that a hold of this pass keeps for the work. */
     final Map<AgentSpace, long[]> held = new LinkedHashMap<>();
 
+    /** What stopping tasks are about to free for that hold. */
+    final Map<AgentSpace, long[]> heldSoon = new LinkedHashMap<>();
+
     /** Replaces the demand's own conditions if it stands for a role's guarantee, which has counted the role's reservations. */
     Optional<Predicate<LiveAgent>> guaranteeOn = Optional.empty();
     /** The largest tasks come first. */
