@@ -61,6 +61,9 @@ final class BillJudge {
     /** Call it every second. */
     void look() {
         double now = seen.now();
+        if (seen.poolChangedAt >= now - 1) {
+            rentedFor.clear(); // Running a pool again asks it to retry.
+        }
         var machines = seen.machines();
         var open = machines.stream().filter(Host::open).toList();
         long defined = open.stream().filter(host -> seen.pool.types().contains(host.type)).count();

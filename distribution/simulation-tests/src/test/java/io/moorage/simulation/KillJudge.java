@@ -31,6 +31,9 @@ record KillJudge(Observed seen) {
         if (!run.killed() || load.kind == Kind.EVERY_AGENT || load.changedAt > run.stoppedAt() - GRACE) {
             return;
         }
+        if (Math.abs(run.host.joinedAt - seen.poolChangedAt) < 2 && run.stoppedAt() < run.host.joinedAt + GRACE) {
+            return; // Lower limits gave the machine up while it was joining.
+        }
         var lost = lostWith(run);
         if (lost.stream().anyMatch(member -> member.host.leavingAt > Observed.NEVER)) {
             if (load.kind == Kind.SERVICE) {
