@@ -134,6 +134,23 @@ final class SpendingTest {
     }
 
     @Test
+    void shouldNotSpendTheBudgetOfAnUntriedTypeOnOnesThatDidNotJoin() {
+        var types = String.join(
+                ",",
+                SMALL.replace("small", "t1"),
+                SMALL.replace("small", "t2"),
+                SMALL.replace("small", "dear").replace("0.5", "2.0"));
+        pools.waiting = 1;
+        pools.submit("p", types, "'max': 9, 'budgetPerHour': 2, 'joinTimeoutSeconds': 60");
+        pools.run(20);
+        pools.waiting = 2;
+
+        pools.run(240);
+
+        assertThat(pools.createdTypes()).contains("dear");
+    }
+
+    @Test
     void shouldReachTheMinimumWithAnotherTypeWhenOneIsRejected() {
         pools.fault = call -> Optional.of(ProviderException.Kind.REJECTED)
                 .filter(kind -> call.call() instanceof ProviderCall.CreateMachine create

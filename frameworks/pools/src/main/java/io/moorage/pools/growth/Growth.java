@@ -160,9 +160,17 @@ public final class Growth {
                 var own = new ArrayList<>(List.of(new TypeChoice.Waiting(item, left)));
                 items.subList(i + 1, items.size())
                         .forEach(other -> own.add(new TypeChoice.Waiting(other, other.count)));
+                int setbacksMax = item.entries.stream()
+                        .filter(entry -> obstacle.apply(entry)
+                                .filter(found -> found == Obstacle.BUDGET && entry.supply.mayFreeBudget())
+                                .isPresent())
+                        .mapToInt(Catalog.Entry::setbacks)
+                        .min()
+                        .orElse(Integer.MAX_VALUE);
+                // Repeating a cheap type that fails would keep the budget from a dearer one for good.
                 var type = choice.best(
                         item.entries.stream()
-                                .filter(entry -> obstacle.apply(entry).isEmpty()),
+                                .filter(entry -> obstacle.apply(entry).isEmpty() && entry.setbacks() <= setbacksMax),
                         own,
                         goal);
                 if (type.isEmpty()) {

@@ -38,6 +38,11 @@ public record Supply(
      */
     public record Misfit(String type, boolean certain) {}
 
+    /** Returns whether a machine is leaving, or is starting with a type that has failed before. */
+    boolean mayFreeBudget() {
+        return machines > staying || starting.stream().anyMatch(machine -> setbacks.containsKey(machine.type()));
+    }
+
     /** Returns the supply as it would be with only this many machines, at this cost. */
     public Supply with(int count, double cost) {
         return new Supply(spec, count, count, cost, starting, failing, setbacks, misfits, boot);
