@@ -266,6 +266,7 @@ final class Observed {
         return pool.types().stream().filter(Type::broken).count();
     }
 
+    @SuppressWarnings("AnnotateFormatMethod") // the annotation is a library of its own
     void require(boolean condition, String judgement, Object... subjects) {
         if (!condition) {
             throw world.broken(judgement.formatted(subjects));
