@@ -93,6 +93,23 @@ final class SpendingTest {
     }
 
     @Test
+    void shouldRentNoMoreForAMisfitWhoseMachineOtherWorkUsedFirst() {
+        pools.waiting = 1;
+        pools.start("'max': 1, 'idleSeconds': 10");
+        var machine = pools.creates.getFirst().machineId();
+        pools.agent(machine, ACTIVE, false);
+        pools.run(20);
+        pools.agent(machine, ACTIVE, true);
+        pools.run(40);
+        assertThat(pools.retirements()).containsExactly(Retirement.IF_IDLE);
+        pools.agents.clear();
+
+        pools.run(600);
+
+        assertThat(pools.creates).hasSize(1);
+    }
+
+    @Test
     void shouldRentAgainForAMisfitThatIsSubmittedAgain() {
         pools.waiting = 1;
         pools.start("'max': 9");
@@ -114,6 +131,23 @@ final class SpendingTest {
         pools.submit("p", types, "'max': 1, 'joinTimeoutSeconds': " + timeout);
         pools.run(6 * timeout + 50);
         assertThat(pools.createdTypes()).containsExactly("t1", "t2", "t3", "t4", "t5", "t6", "t1");
+    }
+
+    @Test
+    void shouldNotSpendTheBudgetOfAnUntriedTypeOnOnesThatDidNotJoin() {
+        var types = String.join(
+                ",",
+                SMALL.replace("small", "t1"),
+                SMALL.replace("small", "t2"),
+                SMALL.replace("small", "dear").replace("0.5", "2.0"));
+        pools.waiting = 1;
+        pools.submit("p", types, "'max': 9, 'budgetPerHour': 2, 'joinTimeoutSeconds': 60");
+        pools.run(20);
+        pools.waiting = 2;
+
+        pools.run(240);
+
+        assertThat(pools.createdTypes()).contains("dear");
     }
 
     @Test
