@@ -39,6 +39,7 @@ cli      22   -XX:UserThreadWaitAttemptsAtExit=0
 # Appends the flags of command $1 to the caller's array flags.
 add_jvm_flags() {
   local command=$1 kind=cli group=all size=all selector from rest flag
+  [ "$command" != ingress ] || command=proxy
   case $command in up | agent | master | proxy | bench) kind=$command ;; esac
   case $command in up | agent | master | proxy) group=server ;; esac
   if [ "$command" = master ]; then

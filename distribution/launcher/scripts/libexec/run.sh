@@ -28,7 +28,7 @@ run_cli() {
   if [ "$command ${2:-}" = "help bench" ]; then find_app benchmarks; else find_app built; fi
   if is_client_command "$@"; then try_client_cache "$@"; fi
   add_jvm_flags "$command"
-  [ "$command" = proxy ] || add_class_archive_flags
+  [ "$command" = proxy ] || [ "$command" = ingress ] || add_class_archive_flags
   add_final_flags
   exec "$java_home/bin/java" "${flags[@]}" -jar "$app/moor.jar" "$@"
 }

@@ -1,5 +1,5 @@
 /** How other tasks and outside clients reach an app or pod. */
-import { Card, CopyButton, type Fact, Facts } from '../components';
+import { Card, CopyButton, ExternalLink, type Fact, Facts } from '../components';
 import { useData } from '../data/use-data';
 import { servicePath } from './api';
 import { Ingress, type ProxyRoutes } from './ingress';
@@ -14,6 +14,8 @@ interface Discovery extends ProxyRoutes {
   name: string;
   ports: (ProxyRoutes['ports'][number] & { servicePort: number })[];
   published: Published;
+  /** Where the running proxies serve the app. */
+  urls?: string[];
 }
 
 /** The name in tasks comes first, except that it leads nowhere without a stable port. */
@@ -46,6 +48,7 @@ export function Addresses({ id, role }: { id: string; role: string }) {
           <Facts items={[dnsName(data), ...(data.published.ports.length > 0 ? inCluster(data.published, role) : [])]} />
           <Facts
             items={[
+              ['Public URLs', data.urls?.map((url) => <div key={url}><ExternalLink url={url} /></div>)],
               ['Proxy ports', servicePorts.join(', ')],
               ['Proxy host names', [...hosts].join(', ')],
             ]}

@@ -289,6 +289,7 @@ public final class Moor {
         verbs.put("master", new ExternalCommand("io.moorage.server.master.MasterVerb"));
         verbs.put("agent", new ExternalCommand("io.moorage.server.agent.AgentVerb"));
         verbs.put("proxy", new ExternalCommand("io.moorage.server.discovery.ProxyVerb"));
+        verbs.put("ingress", new ExternalCommand("io.moorage.server.discovery.IngressVerb"));
         verbs.put("completion", CompletionVerb::new);
         verbs.put("version", VersionVerb::new);
         verbs.put("bench", new ExternalCommand("io.moorage.benchmarks.BenchVerb"));

@@ -14,6 +14,7 @@ public final class ClientArchive {
             "doctor",
             "down",
             "import",
+            "ingress",
             "master",
             "plugin",
             "proxy",

@@ -179,6 +179,10 @@ public final class MasterClient {
         }
     }
 
+    Answer put(String path, JsonNode body, Duration timeout) {
+        return ask("PUT", path, Optional.of(body), (int) timeout.toMillis());
+    }
+
     /** Whether anything speaks HTTP there. */
     public boolean answers() {
         try {

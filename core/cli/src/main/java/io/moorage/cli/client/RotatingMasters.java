@@ -9,6 +9,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 /** Sends each request to the master that responded last, and to the others if that one fails. */
@@ -36,7 +37,16 @@ public final class RotatingMasters implements MasterApi {
     }
 
     @Override
-    public synchronized JsonNode send(String method, String path) throws IOException {
+    public JsonNode send(String method, String path) throws IOException {
+        return rotate(client -> client.send(method, path, TIMEOUT));
+    }
+
+    @Override
+    public JsonNode put(String path, JsonNode body) throws IOException {
+        return rotate(client -> client.put(path, body, TIMEOUT));
+    }
+
+    private synchronized JsonNode rotate(Function<MasterClient, Answer> request) throws IOException {
         var all = new ArrayList<>(clients.get());
         var addresses = all.stream().map(MasterClient::address).toList();
         Collections.rotate(all, -Math.max(0, last.map(addresses::indexOf).orElse(0)));
@@ -44,7 +54,7 @@ public final class RotatingMasters implements MasterApi {
         boolean anyResponse = false;
         for (var client : all) {
             try {
-                var answer = client.send(method, path, TIMEOUT);
+                var answer = request.apply(client);
                 if (answer.ok()) {
                     last = Optional.of(client.address());
                     responded.accept(client);

@@ -11,7 +11,7 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /** The services as of the last successful poll. Not thread-safe. */
-public final class Catalog {
+public final class Catalog<T> {
     public static final String PATH = "/v2/discovery";
 
     private static final JsonMapper JSON = JsonMapper.builder()
@@ -20,14 +20,20 @@ public final class Catalog {
             .build();
 
     private final MasterApi masters;
-    private SortedMap<String, Service> services = new TreeMap<>();
+    private final String view;
+    private final Class<T> type;
+    private SortedMap<String, T> services = new TreeMap<>();
     private String cursor = "";
     private boolean registered;
+    private boolean needsDescription;
 
-    record Page(String cursor, boolean more, boolean registered, List<Service> services) {}
+    record Page(String cursor, boolean more, boolean registered, List<JsonNode> services) {}
 
-    public Catalog(MasterApi masters) {
+    /** @param view the query parameters that select the form of the services; empty for {@link Service} */
+    public Catalog(MasterApi masters, String view, Class<T> type) {
         this.masters = masters;
+        this.view = view;
+        this.type = type;
     }
 
     /**
@@ -36,16 +42,17 @@ public final class Catalog {
      * @param report further query parameters, with which a proxy confirms that it applied the last poll
      */
     public boolean poll(String report) throws IOException {
-        var json = masters.send("GET", PATH + "?cursor=" + cursor + report);
+        var json = masters.send("GET", PATH + "?cursor=" + cursor + view + report);
         var page = read(json, Page.class);
         registered = page.registered();
+        needsDescription = json.path("needsDescription").asBoolean();
         if (page.cursor().equals(cursor)) {
             return false;
         }
         var next = new TreeMap<>(services);
         apply(page, json.path("ids"), next);
         while (page.more()) {
-            json = masters.send("GET", PATH + "?cursor=" + page.cursor());
+            json = masters.send("GET", PATH + "?cursor=" + page.cursor() + view);
             page = read(json, Page.class);
             apply(page, json.path("ids"), next);
         }
@@ -55,23 +62,29 @@ public final class Catalog {
     }
 
     /** Returns the services, sorted by ID. */
-    public List<Service> services() {
+    public List<T> services() {
         return List.copyOf(services.values());
     }
 
     /** Returns whether the master knew the proxy that the last poll named. */
-    public boolean registered() {
+    boolean registered() {
         return registered;
     }
 
-    private static void apply(Page page, JsonNode ids, Map<String, Service> services) {
-        page.services().forEach(service -> services.put(service.id(), service));
+    boolean needsDescription() {
+        return needsDescription;
+    }
+
+    private void apply(Page page, JsonNode ids, Map<String, T> next) throws IOException {
+        for (var service : page.services()) {
+            next.put(service.path("id").asText(), read(service, type));
+        }
         if (ids.isArray()) {
-            services.keySet().retainAll(ids.valueStream().map(JsonNode::asText).collect(Collectors.toSet()));
+            next.keySet().retainAll(ids.valueStream().map(JsonNode::asText).collect(Collectors.toSet()));
         }
     }
 
-    public static <T> T read(JsonNode json, Class<T> type) throws IOException {
+    public static <R> R read(JsonNode json, Class<R> type) throws IOException {
         if (!json.isObject()) {
             throw new IOException("The response is not a JSON object.");
         }

@@ -2,6 +2,7 @@ package io.moorage.discovery.dns;
 
 import io.moorage.discovery.catalog.Catalog;
 import io.moorage.discovery.catalog.MasterApi;
+import io.moorage.discovery.catalog.Service;
 import io.moorage.protocol.api.DiscoveryApi;
 import io.moorage.protocol.api.DiscoveryApi.DiscoveredAgent;
 import io.moorage.protocol.api.DiscoveryApi.Discovery;
@@ -22,7 +23,7 @@ final class ZoneSource {
     private static final int POLLS_PER_CLUSTER_FETCH = 10;
 
     private final MasterApi masters;
-    private final Catalog catalog;
+    private final Catalog<Service> catalog;
     private Optional<Discovery> cluster = Optional.empty();
     private int polls;
     private boolean outdated;
@@ -30,7 +31,7 @@ final class ZoneSource {
 
     ZoneSource(MasterApi masters) {
         this.masters = masters;
-        catalog = new Catalog(masters);
+        catalog = new Catalog<>(masters, "", Service.class);
     }
 
     Optional<Zone> zone() {

@@ -37,10 +37,12 @@ final class ClientConnection extends ChannelInboundHandlerAdapter {
     private final Router router;
     private final ConnectionPool pool;
     private final ProxyConfig.Timeouts timeouts;
+    private final RequestLog log;
     private final HttpCodecs.RequestDecoder decoder = new HttpCodecs.RequestDecoder();
     private final HttpCodecs.ResponseEncoder encoder = new HttpCodecs.ResponseEncoder();
     private final Queue<Object> queue = new ArrayDeque<>();
     private @Nullable Exchange exchange;
+    private RequestLog.@Nullable Entry logged;
     private State state = State.OPEN;
     private boolean first = true;
     private boolean inputClosed;
@@ -65,7 +67,9 @@ final class ClientConnection extends ChannelInboundHandlerAdapter {
             ForwardedHeaders.Client client,
             Router router,
             ConnectionPool pool,
-            ProxyConfig.Timeouts timeouts) {
+            ProxyConfig.Timeouts timeouts,
+            RequestLog log) {
+        this.log = log;
         this.channel = channel;
         this.client = client;
         this.router = router;
@@ -191,10 +195,15 @@ final class ClientConnection extends ChannelInboundHandlerAdapter {
         first = false;
         headMillis = 0;
         encoder.expect(request.method().equals(HttpMethod.HEAD));
+        var entry = new RequestLog.Entry(client.address());
+        logged = entry;
+        entry.method = request.method().name();
         RequestHead head = null;
         try {
             head = RequestHead.of(request);
-            exchange = new Exchange(this, head, router.route(head, client), pool);
+            entry.host = head.host();
+            entry.uri = head.uri();
+            exchange = new Exchange(this, head, router.route(head, client, entry), pool);
             exchange.start(wasFirst);
         } catch (Rejection rejection) {
             ReferenceCountUtil.release(request);
@@ -243,7 +252,17 @@ final class ClientConnection extends ChannelInboundHandlerAdapter {
             response.headers().set(HttpHeaderNames.CONNECTION, HttpHeaderValues.KEEP_ALIVE);
         }
         write(response);
+        if (logged != null) {
+            logged.status = response.status().code();
+        }
         return staysOpen;
+    }
+
+    private void logRequest() {
+        if (logged != null) {
+            log.add(logged);
+            logged = null;
+        }
     }
 
     void write(Object part) {
@@ -261,6 +280,7 @@ final class ClientConnection extends ChannelInboundHandlerAdapter {
 
     void exchangeEnded(boolean staysOpen) {
         exchange = null;
+        logRequest();
         if (staysOpen) {
             channel.flush();
             advance();
@@ -275,6 +295,10 @@ final class ClientConnection extends ChannelInboundHandlerAdapter {
     void upgrade(Channel instance, Balancer.Lease lease) {
         exchange = null;
         state = State.ENDED;
+        if (logged != null) {
+            logged.status = 101;
+        }
+        logRequest();
         channel.pipeline().remove(this).remove(encoder);
         while (!queue.isEmpty()) {
             instance.write(queue.remove());
@@ -289,6 +313,7 @@ final class ClientConnection extends ChannelInboundHandlerAdapter {
 
     private void leave(State next) {
         state = next;
+        logRequest();
         idleMillis = 0;
         if (exchange != null) {
             exchange.abort();

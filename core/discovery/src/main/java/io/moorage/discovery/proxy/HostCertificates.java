@@ -11,6 +11,7 @@ import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.security.KeyFactory;
+import java.security.PrivateKey;
 import java.security.cert.CertificateFactory;
 import java.security.cert.X509Certificate;
 import java.security.spec.PKCS8EncodedKeySpec;
@@ -31,7 +32,7 @@ import org.slf4j.LoggerFactory;
  * The certificate of each host name, in memory only. The masters validate certificates; one is replaced only by a valid
  * one. Thread-safe.
  */
-final class HostCertificates {
+public final class HostCertificates {
     static final String PATH = "/moorage/v1/certificates";
 
     private static final Logger LOG = LoggerFactory.getLogger(HostCertificates.class);
@@ -57,11 +58,12 @@ final class HostCertificates {
     private final Map<String, String> warnings = new HashMap<>();
     private boolean warnedOfProvider;
 
-    private record Loaded(String role, String digest, SslContext context) {}
+    /** A certificate from a secret of the role. The digest is that of the chain. */
+    public record Loaded(String role, String digest, List<X509Certificate> chain, PrivateKey key, SslContext context) {}
 
     private record Retry(String digest, Duration pause, long atNanos) {}
 
-    HostCertificates(MasterApi masters) {
+    public HostCertificates(MasterApi masters) {
         this.masters = masters;
         // Renegotiation lets a client make the proxy sign again and again.
         System.setProperty("jdk.tls.rejectClientInitiatedRenegotiation", "true");
@@ -71,8 +73,12 @@ final class HostCertificates {
         return Optional.ofNullable(byHost.get(host)).map(Loaded::context);
     }
 
+    public Map<String, Loaded> loaded() {
+        return Map.copyOf(byHost);
+    }
+
     /** Loads the certificates of these host names that have changed, and drops all others. Blocks. */
-    synchronized void update(Set<String> hosts) throws IOException {
+    public synchronized void update(Set<String> hosts) throws IOException {
         byHost.keySet().retainAll(hosts);
         retries.keySet().retainAll(hosts);
         warnings.keySet().retainAll(hosts);
@@ -132,7 +138,7 @@ final class HostCertificates {
                     .protocols("TLSv1.3", "TLSv1.2")
                     .ciphers(CIPHERS)
                     .build();
-            return new Loaded(json.path("role").asText(), json.path("digest").asText(), context);
+            return new Loaded(json.path("role").asText(), json.path("digest").asText(), chain, key, context);
         } catch (GeneralSecurityException | RuntimeException e) {
             // Without the message, which could quote the key.
             throw new IOException(

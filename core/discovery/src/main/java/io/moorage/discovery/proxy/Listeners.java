@@ -29,6 +29,7 @@ final class Listeners {
     private final InetSocketAddress httpAddress;
     private final Balancer balancer;
     private final HostCertificates certificates;
+    private final RequestLog log;
     private final Map<EventLoop, Outbound> outbound = new HashMap<>();
     private final List<Listener> byHost = new ArrayList<>();
     private final Map<Integer, ServicePort> byPort = new HashMap<>();
@@ -43,7 +44,8 @@ final class Listeners {
 
     private record Outbound(Connector connector, ConnectionPool pool) {}
 
-    Listeners(EventLoop loop, ProxyConfig config, Balancer balancer, HostCertificates certificates) {
+    Listeners(EventLoop loop, ProxyConfig config, Balancer balancer, HostCertificates certificates, RequestLog log) {
+        this.log = log;
         this.loop = loop;
         this.config = config;
         this.balancer = balancer;
@@ -157,7 +159,7 @@ final class Listeners {
                 config.trusted().contains(address),
                 tls,
                 ((InetSocketAddress) channel.localAddress()).getPort());
-        new ClientConnection(channel, client, router, outbound(channel).pool(), config.timeouts()).install();
+        new ClientConnection(channel, client, router, outbound(channel).pool(), config.timeouts(), log).install();
     }
 
     private Outbound outbound(Channel client) {

@@ -5,10 +5,11 @@ import java.util.function.Function;
 
 /** Finds the service for the requests of one connection. */
 interface Router {
-    /** Rewrites the request for its service, and returns the lease that chooses instances. */
-    Balancer.Lease route(RequestHead head, ForwardedHeaders.Client client) throws Rejection;
+    /** Rewrites the request for its service, and returns the lease that chooses instances. Logs the service. */
+    Balancer.Lease route(RequestHead head, ForwardedHeaders.Client client, RequestLog.Entry logged) throws Rejection;
 
-    private static void checkHealthy(Routes.Route route) throws Rejection {
+    private static void checkHealthy(Routes.Route route, RequestLog.Entry logged) throws Rejection {
+        logged.app = route.service;
         if (route.port.backends().isEmpty()) {
             throw new Rejection(503, "The service has no healthy instance.");
         }
@@ -17,9 +18,11 @@ interface Router {
     /** A service port, which sends all requests to one service. */
     record ByPort(Balancer balancer, Function<Routes, Optional<Routes.Route>> lookup) implements Router {
         @Override
-        public Balancer.Lease route(RequestHead head, ForwardedHeaders.Client client) throws Rejection {
+        public Balancer.Lease route(RequestHead head, ForwardedHeaders.Client client, RequestLog.Entry logged)
+                throws Rejection {
             checkHealthy(
-                    lookup.apply(balancer.routes()).orElseThrow(() -> new Rejection(404, "No service has this port.")));
+                    lookup.apply(balancer.routes()).orElseThrow(() -> new Rejection(404, "No service has this port.")),
+                    logged);
             ForwardedHeaders.rewrite(head, client, head.uri(), "");
             return balancer.lease(lookup);
         }
@@ -33,7 +36,8 @@ interface Router {
      */
     record ByHost(Balancer balancer, Optional<TlsHandshake> tls, int httpsPort) implements Router {
         @Override
-        public Balancer.Lease route(RequestHead head, ForwardedHeaders.Client client) throws Rejection {
+        public Balancer.Lease route(RequestHead head, ForwardedHeaders.Client client, RequestLog.Entry logged)
+                throws Rejection {
             var host = head.host();
             if (tls.isPresent() && !tls.get().serverName().equals(host)) {
                 throw new Rejection(421, "The Host header differs from the server name of the TLS connection.");
@@ -54,7 +58,7 @@ interface Router {
                 throw new Rejection(308, "Use HTTPS.", httpsUrl(head));
             }
             var service = match.entry().route().service;
-            checkHealthy(match.entry().route());
+            checkHealthy(match.entry().route(), logged);
             ForwardedHeaders.rewrite(head, client, match.uri(), match.stripped());
             return balancer.lease(routes -> Optional.ofNullable(routes.byHost().get(host))
                     .flatMap(current -> current.entry(rule.path()))

@@ -3,6 +3,8 @@ package io.moorage.discovery.proxy;
 import io.moorage.discovery.catalog.Catalog;
 import io.moorage.discovery.catalog.MasterApi;
 import io.moorage.discovery.catalog.Poller;
+import io.moorage.discovery.catalog.Registration;
+import io.moorage.discovery.catalog.Service;
 import io.netty.channel.EventLoop;
 import io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.netty.channel.nio.NioIoHandler;
@@ -11,7 +13,6 @@ import io.netty.util.concurrent.DefaultThreadFactory;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Objects;
-import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
@@ -27,34 +28,30 @@ public final class ServiceProxy implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(ServiceProxy.class);
     private static final Duration POLL_PAUSE = Duration.ofMillis(200);
     private static final Duration CERTIFICATE_PAUSE = Duration.ofSeconds(1);
-    private static final int REGISTRATION_RETRY_POLLS = 50;
-    /** More keys would not fit into a request line; the proxy then holds all withdrawn instances. */
-    private static final int BUSY_KEYS_MAX = 300;
     /** All threads share the balancer's lock and one heap. */
     private static final int THREADS_MAX = 8;
 
-    private final String id = UUID.randomUUID().toString();
-    private final String registration = Catalog.PATH + "/proxies/" + id;
     private final Balancer balancer = new Balancer();
     private final Poller poller = new Poller("proxy routes");
     private final Poller certificatePoller = new Poller("certificates");
     private final EventLoop loop;
     private final ProxyConfig config;
-    private final MasterApi masters;
-    private final Catalog catalog;
+    private final Registration registration;
+    private final Catalog<Service> catalog;
     private final HostCertificates certificates;
     private final Listeners listeners;
     private volatile Routes routes = Routes.NONE;
-    private int unregisteredPolls;
 
-    private ServiceProxy(EventLoop loop, ProxyConfig config, Supplier<MasterApi> clients) throws IOException {
+    private ServiceProxy(EventLoop loop, ProxyConfig config, Supplier<MasterApi> clients, RequestLog log)
+            throws IOException {
         this.loop = loop;
         this.config = config;
-        masters = clients.get();
-        catalog = new Catalog(masters);
+        var masters = clients.get();
+        registration = new Registration(masters);
+        catalog = new Catalog<>(masters, "", Service.class);
         certificates = new HostCertificates(clients.get());
-        listeners = new Listeners(loop, config, balancer, certificates);
-        masters.send("PUT", registration);
+        listeners = new Listeners(loop, config, balancer, certificates, log);
+        registration.register();
         try {
             fetchRoutes();
             loadCertificates();
@@ -64,7 +61,7 @@ public final class ServiceProxy implements AutoCloseable {
             });
             applyRoutes();
         } catch (IOException e) {
-            unregister();
+            registration.remove();
             throw e;
         }
     }
@@ -74,7 +71,8 @@ public final class ServiceProxy implements AutoCloseable {
      *
      * @param clients creates one client for routes and one for certificates, so that neither delays the other
      */
-    public static ServiceProxy start(ProxyConfig config, Supplier<MasterApi> clients) throws IOException {
+    public static ServiceProxy start(ProxyConfig config, Supplier<MasterApi> clients, RequestLog log)
+            throws IOException {
         if (System.getProperty("io.netty.leakDetection.level") == null) {
             ResourceLeakDetector.setLevel(ResourceLeakDetector.Level.DISABLED); // It records stack traces.
         }
@@ -83,7 +81,7 @@ public final class ServiceProxy implements AutoCloseable {
                         threads, new DefaultThreadFactory("proxy"), NioIoHandler.newFactory())
                 .next();
         try {
-            var proxy = new ServiceProxy(loop, config, clients);
+            var proxy = new ServiceProxy(loop, config, clients, log);
             proxy.poller.start(POLL_PAUSE, proxy::poll);
             proxy.certificatePoller.start(CERTIFICATE_PAUSE, proxy::pollCertificates);
             return proxy;
@@ -120,16 +118,12 @@ public final class ServiceProxy implements AutoCloseable {
     synchronized void poll() throws IOException {
         fetchRoutes();
         applyRoutes();
-        if (catalog.registered()) {
-            unregisteredPolls = 0;
-        } else if (unregisteredPolls++ % REGISTRATION_RETRY_POLLS == 0) {
-            masters.send("PUT", registration);
-        }
+        registration.renew(catalog, Registration.description(httpPort(), httpsPort(), config.groups()));
     }
 
     private void fetchRoutes() throws IOException {
         var busy = balancer.draining(config.timeouts().drain());
-        if (catalog.poll("&proxy=" + id + "&busy=" + (busy.size() > BUSY_KEYS_MAX ? "all" : String.join(",", busy)))) {
+        if (catalog.poll(registration.report(busy))) {
             var known = routes.conflicts();
             routes = Routes.of(catalog.services(), config);
             routes.conflicts().stream()
@@ -160,14 +154,6 @@ public final class ServiceProxy implements AutoCloseable {
         loop.parent().shutdownGracefully(0, 0, TimeUnit.SECONDS).syncUninterruptibly();
     }
 
-    private void unregister() {
-        try {
-            masters.send("DELETE", registration);
-        } catch (IOException e) {
-            LOG.warn("Cannot unregister the proxy; its registration will expire. {}", e.getMessage());
-        }
-    }
-
     /** Lets requests in progress finish, up to the drain timeout. */
     @Override
     public void close() throws IOException {
@@ -176,7 +162,7 @@ public final class ServiceProxy implements AutoCloseable {
             call(listeners::shutdown);
         } finally {
             stop(loop);
-            unregister();
+            registration.remove();
         }
     }
 }

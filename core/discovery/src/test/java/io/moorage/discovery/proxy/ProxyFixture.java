@@ -7,6 +7,7 @@ import io.moorage.discovery.catalog.Service;
 import io.moorage.testing.Ports;
 import io.moorage.testing.TestCertificate;
 import java.io.IOException;
+import java.io.StringWriter;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
@@ -38,6 +39,8 @@ final class ProxyFixture implements AutoCloseable {
     final FakeMasters masters = new FakeMasters();
     final AtomicInteger keyRequests = new AtomicInteger();
     final int tcpPort = Ports.free();
+    final StringWriter accessLog = new StringWriter();
+    final RequestLog log = new RequestLog(Optional.of(accessLog));
     final ServiceProxy proxy;
 
     private final ServerSocket instance = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
@@ -46,7 +49,7 @@ final class ProxyFixture implements AutoCloseable {
 
     ProxyFixture(TrustedClients trusted, ProxyConfig.Timeouts timeouts) throws IOException {
         instance.setSoTimeout(READ_MILLIS);
-        proxy = ServiceProxy.start(config(Set.of(), trusted, timeouts), () -> this::send);
+        proxy = ServiceProxy.start(config(Set.of(), trusted, timeouts), () -> this::send, log);
         serve();
     }
 
@@ -125,5 +128,6 @@ final class ProxyFixture implements AutoCloseable {
             socket.close();
         }
         proxy.close();
+        log.close();
     }
 }

@@ -17,6 +17,7 @@ import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -43,7 +44,9 @@ class ServiceProxyTest {
     @BeforeEach
     void start() throws IOException {
         proxy = ServiceProxy.start(
-                ProxyFixture.config(Set.of("public"), TrustedClients.NONE, ProxyFixture.PATIENT), () -> masters);
+                ProxyFixture.config(Set.of("public"), TrustedClients.NONE, ProxyFixture.PATIENT),
+                () -> masters,
+                new RequestLog(Optional.empty()));
         servicePort = Ports.free();
     }
 

@@ -3,23 +3,20 @@ package io.moorage.server.discovery;
 import io.moorage.cli.client.ExitCode;
 import io.moorage.cli.client.FailedException;
 import io.moorage.cli.client.Json;
-import io.moorage.cli.client.LearnedMasters;
-import io.moorage.cli.client.RotatingMasters;
 import io.moorage.cli.client.Surroundings;
-import io.moorage.cli.command.AskingVerb;
 import io.moorage.discovery.proxy.ProxyConfig;
+import io.moorage.discovery.proxy.RequestLog;
 import io.moorage.discovery.proxy.ServiceProxy;
 import io.moorage.discovery.proxy.TrustedClients;
 import io.moorage.server.options.HostVerb;
 import io.moorage.server.process.Stopping;
 import java.io.IOException;
-import java.net.ConnectException;
 import java.net.InetSocketAddress;
-import java.net.SocketTimeoutException;
-import java.time.Duration;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.IntPredicate;
 import java.util.regex.Pattern;
@@ -35,14 +32,8 @@ import picocli.CommandLine.Option;
             "Give an app a host name with the label HAPROXY_0_VHOST. The proxy learns the other masters by itself.",
             "For HTTPS, the label MOORAGE_0_TLS_SECRET names a secret with the certificate and its key."
         })
-public final class ProxyVerb extends AskingVerb {
-    /** The service framework waits no longer than this. */
-    private static final int DRAIN_SECONDS_MAX = 300;
-
+public final class ProxyVerb extends BalancerVerb {
     private static final int TIMEOUT_SECONDS_MAX = 86_400;
-    private static final int PORT_MAX = 65_535;
-    private static final Duration START_TIMEOUT = Duration.ofMinutes(1);
-    private static final Duration RETRY_INTERVAL = Duration.ofSeconds(1);
 
     @Option(
             names = "--http",
@@ -58,20 +49,6 @@ public final class ProxyVerb extends AskingVerb {
             paramLabel = "FROM-TO|none",
             description = "service ports to open (default: ${DEFAULT-VALUE})")
     private String servicePorts = "1-65535";
-
-    @Option(
-            names = "--group",
-            paramLabel = "NAME",
-            split = ",",
-            description = "serve only apps with one of these values in the label HAPROXY_GROUP (default: all apps)")
-    private Set<String> groups = Set.of();
-
-    @Option(
-            names = "--drain-timeout",
-            paramLabel = "SECONDS",
-            description =
-                    "how long open requests and connections delay the stop of an instance (default: ${DEFAULT-VALUE})")
-    private int drainTimeout = 60;
 
     @Option(
             names = "--client-timeout",
@@ -94,6 +71,12 @@ public final class ProxyVerb extends AskingVerb {
                     "keep the X-Forwarded-* headers of clients in these networks (default: none with --https, else all)")
     private List<String> trusted = List.of();
 
+    @Option(names = "--access-log", paramLabel = "FILE", description = "append a JSON line for each HTTP request")
+    private Optional<Path> accessLog = Optional.empty();
+
+    @Option(names = "--metrics", paramLabel = "HOST:PORT", description = "serve request counts to Prometheus")
+    private Optional<String> metrics = Optional.empty();
+
     @Mixin
     private DnsOption dns = new DnsOption();
 
@@ -105,7 +88,11 @@ public final class ProxyVerb extends AskingVerb {
     protected ExitCode run() throws InterruptedException {
         var config = config();
         var names = dns.listen(this);
-        var proxy = start(config);
+        var log = requestLog();
+        var proxy = start(
+                "Cannot start the proxy on %s."
+                        .formatted(http + https.map(" and "::concat).orElse("")),
+                () -> ServiceProxy.start(config, this::masters, log));
         var url = "http://%s:%d".formatted(config.host(), proxy.httpPort());
         var json = Json.object().put("url", url);
         var httpsUrl = https.map(text -> "https://%s:%d"
@@ -118,7 +105,12 @@ public final class ProxyVerb extends AskingVerb {
         answerLine(json);
         say("Proxy listening on %s. 'moor describe APP' shows an app's service ports and host names."
                 .formatted(url + httpsUrl.map(" and "::concat).orElse("")));
-        Stopping.onSignal(proxy, new CompletableFuture<>(), surroundings(), () -> "The proxy has stopped.");
+        AutoCloseable both = () -> {
+            try (log) {
+                proxy.close();
+            }
+        };
+        Stopping.onSignal(both, new CompletableFuture<>(), surroundings(), () -> "The proxy has stopped.");
         return ExitCode.OK;
     }
 
@@ -135,41 +127,29 @@ public final class ProxyVerb extends AskingVerb {
                 groups,
                 trustedClients(),
                 new ProxyConfig.Timeouts(
-                        HostVerb.seconds("--drain-timeout", drainTimeout, DRAIN_SECONDS_MAX),
+                        drainTimeout(),
                         HostVerb.seconds("--client-timeout", clientSeconds, TIMEOUT_SECONDS_MAX),
                         HostVerb.seconds("--server-timeout", serverTimeout, TIMEOUT_SECONDS_MAX)));
     }
 
-    private RotatingMasters masters() {
-        return RotatingMasters.following(new LearnedMasters(allMasters(), surroundings()));
-    }
-
-    /** Waits for masters that are starting, slow or electing a leader. */
-    private ServiceProxy start(ProxyConfig config) throws InterruptedException {
-        long began = System.nanoTime();
-        for (int attempt = 0; ; attempt++) {
-            try {
-                return ServiceProxy.start(config, this::masters);
-            } catch (IOException e) {
-                boolean temporary = e instanceof RotatingMasters.UnavailableException
-                        || (e.getCause() instanceof FailedException failed
-                                && (failed.getCause() instanceof SocketTimeoutException
-                                        || failed.getCause() instanceof ConnectException));
-                if (!temporary || System.nanoTime() - began > START_TIMEOUT.toNanos()) {
-                    throw e.getCause() instanceof FailedException unreachable
-                            ? unreachable
-                            : FailedException.refused(
-                                    "Cannot start the proxy on %s."
-                                            .formatted(http
-                                                    + https.map(" and "::concat).orElse("")),
-                                    String.valueOf(e.getMessage()),
-                                    "Fix the error above and retry.");
-                }
-                if (attempt == 0) {
-                    warn("%s Retrying for %d s.".formatted(e.getMessage(), START_TIMEOUT.toSeconds()));
-                }
-                Thread.sleep(RETRY_INTERVAL);
+    private RequestLog requestLog() {
+        var address = metrics.map(text -> DnsOption.listenAddress(text, "--metrics"));
+        try {
+            var log = new RequestLog(
+                    accessLog.isPresent()
+                            ? Optional.of(Files.newBufferedWriter(
+                                    accessLog.get(), StandardOpenOption.CREATE, StandardOpenOption.APPEND))
+                            : Optional.empty());
+            if (address.isPresent()) {
+                log.serveMetrics(new InetSocketAddress(
+                        address.get().host(), address.get().port()));
             }
+            return log;
+        } catch (IOException e) {
+            throw FailedException.refused(
+                    "Cannot open the proxy's access log or metrics port.",
+                    e.toString(),
+                    "Check --access-log and --metrics.");
         }
     }
 

@@ -1,5 +1,6 @@
 package io.moorage.service.discovery;
 
+import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.moorage.api.discovery.ServiceAddresses;
 import io.moorage.api.discovery.ServiceHostName;
@@ -24,14 +25,15 @@ final class CatalogJson {
     private CatalogJson() {}
 
     /** Also writes the addresses that agents get. */
-    static ObjectNode writeAlone(ServiceState state, App app, Requester caller) {
+    static ObjectNode writeAlone(ServiceState state, App app, Requester caller, List<Proxies.Frontend> frontends) {
         var json = write(state, app);
         writePublished(json.putObject("published"), AppAddresses.of(state, app));
         if (HostRoutes.ignoresPaths(app)) {
             json.put("pathLabelsIgnored", true);
         }
-        new LoadBalancerLabels(app.definition().labels())
-                .warnings()
+        var ingress = new IngressJson(app, caller);
+        ingress.urls(frontends).forEach(url -> json.withArrayProperty("urls").add(url));
+        ingress.warnings(frontends)
                 .forEach(warning -> json.withArrayProperty("labelWarnings").add(warning));
         HostRoutes.pathProblem(app)
                 .ifPresent(problem ->
@@ -71,18 +73,21 @@ final class CatalogJson {
     }
 
     /** Only whole host names are in {@code hosts}, so that a proxy without path routing sends a port no other paths. */
-    private static void writeRoutes(ObjectNode json, List<HostRoutes.Route> routes) {
+    private static void writeHosts(ObjectNode json, List<HostRoutes.Route> routes) {
         var hosts = json.putArray("hosts");
         routes.stream().filter(route -> route.path().isEmpty()).forEach(route -> hosts.add(route.host()));
         if (!routes.stream().allMatch(HostRoutes.Route::plain)) {
-            var written = json.putArray("routes");
-            routes.forEach(route -> written.addObject()
-                    .put("host", route.host())
-                    .put("path", route.path())
-                    .put("strip", route.strip())
-                    .put("tlsSecret", route.tlsSecret())
-                    .put("redirect", route.redirect()));
+            writeRoutes(json.putArray("routes"), routes);
         }
+    }
+
+    static void writeRoutes(ArrayNode written, List<HostRoutes.Route> routes) {
+        routes.forEach(route -> written.addObject()
+                .put("host", route.host())
+                .put("path", route.path())
+                .put("strip", route.strip())
+                .put("tlsSecret", route.tlsSecret())
+                .put("redirect", route.redirect()));
     }
 
     private static void writePublished(ObjectNode json, ServiceAddresses service) {
@@ -113,6 +118,16 @@ final class CatalogJson {
 
     /** If no instance works, the proxy tries the unreachable ones: only the master may have lost them. Other strategies
      * keep them so long that another task could get their address. */
+    static List<InstanceAddress> backends(ServiceState state, App app) {
+        return orUnreachable(state, app, InstanceAddress.of(state, app, Instance::works));
+    }
+
+    private static List<InstanceAddress> orUnreachable(ServiceState state, App app, List<InstanceAddress> working) {
+        return working.isEmpty() && app.definition().replacesUnreachableAtOnce()
+                ? InstanceAddress.of(state, app, Instance::workedUntilUnreachable)
+                : working;
+    }
+
     static ObjectNode write(ServiceState state, App app) {
         var instances = InstanceAddress.of(state, app, Instance::works);
         var json = JsonText.object()
@@ -122,14 +137,12 @@ final class CatalogJson {
         var ports = json.putArray("ports");
         var labels = new ProxyLabels(app.definition());
         var routes = HostRoutes.of(app);
-        var backends = instances.isEmpty() && app.definition().replacesUnreachableAtOnce()
-                ? InstanceAddress.of(state, app, Instance::workedUntilUnreachable)
-                : instances;
+        var backends = orUnreachable(state, app, instances);
         var access = new LoadBalancerLabels(app.definition().labels());
         labels.served().filter(index -> !access.restrict(index)).forEach(index -> {
             var port = ports.addObject();
             writePort(port, labels, index, backends);
-            writeRoutes(
+            writeHosts(
                     port, routes.stream().filter(route -> route.port() == index).toList());
         });
         var tasks = json.putArray("tasks");
@@ -143,12 +156,14 @@ final class CatalogJson {
         var port = labels.app().networking().ports().get(index);
         var backends = json.putArray("backends");
         for (var address : instances) {
-            address.serving(port, index)
-                    .ifPresent(endpoint -> backends.addObject()
-                            .put("key", InstanceAddress.key(address.instance()))
-                            .put("host", endpoint.host())
-                            .put("port", endpoint.number()));
+            address.serving(port, index).ifPresent(endpoint -> writeBackend(backends.addObject(), address, endpoint));
         }
+    }
+
+    static ObjectNode writeBackend(ObjectNode json, InstanceAddress address, InstanceAddress.Endpoint endpoint) {
+        return json.put("key", InstanceAddress.key(address.instance()))
+                .put("host", endpoint.host())
+                .put("port", endpoint.number());
     }
 
     private static void writeTask(ObjectNode json, InstanceAddress address) {

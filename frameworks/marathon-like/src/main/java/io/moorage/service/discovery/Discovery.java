@@ -6,17 +6,20 @@ import io.moorage.api.scheduler.IoEvent;
 import io.moorage.api.scheduler.Response;
 import io.moorage.service.engine.ServiceEngine;
 import io.moorage.service.engine.TenantView;
+import io.moorage.service.engine.stored.App;
 import io.moorage.service.engine.stored.Instance;
 import io.moorage.service.model.AppId;
 import io.moorage.workload.Turn;
 import io.moorage.workload.http.Answer;
 import io.moorage.workload.http.Call;
 import io.moorage.workload.json.JsonText;
+import io.moorage.workload.json.Parsed;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Function;
 import java.util.regex.Pattern;
 
 /** Serves {@code /v2/discovery}, and delays the kill of instances that a proxy or an agent still uses. */
@@ -26,6 +29,8 @@ public final class Discovery {
 
     /** A page ends after the app with which it reaches this many apps and instances. */
     private static final int PAGE_ENTRIES = 1_000;
+
+    private static final int DESCRIPTION_BYTES_MAX = 65_536;
 
     private static final Pattern CURSOR = Pattern.compile("(.+)\\.(\\d{1,18})");
 
@@ -51,7 +56,7 @@ public final class Discovery {
     /** Handles a request whose segments start below {@code /v2/discovery}. */
     public Response handle(Turn turn, Call call) {
         if (call.resource().equals("proxies") && call.rest().size() == 1) {
-            return registration(turn, call.method(), call.rest().getFirst());
+            return registration(turn, call, call.rest().getFirst());
         }
         if (!call.method().equals("GET")) {
             return Answer.message(405, "Use GET for this path.");
@@ -70,7 +75,14 @@ public final class Discovery {
         }
         return AppId.parse(String.join("/", call.rest()))
                 .flatMap(id -> switch (call.resource()) {
-                    case "apps" -> view.app(id).map(app -> CatalogJson.writeAlone(engine.state(), app, turn.caller()));
+                    case "apps" ->
+                        view.app(id)
+                                .map(app -> CatalogJson.writeAlone(
+                                        engine.state(),
+                                        app,
+                                        turn.caller(),
+                                        proxies.frontends(
+                                                app.definition().roles().role())));
                     case "similar" -> Optional.of(CatalogJson.writeSimilar(id, view.apps()));
                     default -> Optional.<ObjectNode>empty();
                 })
@@ -103,18 +115,12 @@ public final class Discovery {
         return used;
     }
 
-    private Response registration(Turn turn, String method, String id) {
+    private Response registration(Turn turn, Call call, String id) {
         if (!id.matches("[\\w-]{1,64}")) {
             return Answer.message(400, "A proxy ID must have 1 to 64 letters, digits, dashes or underscores.");
         }
-        return switch (method) {
-            case "PUT" ->
-                proxies.register(id, turn.caller())
-                        ? Answer.empty(204)
-                        : Answer.message(
-                                409,
-                                "Too many proxies are registered (limit %d). Stop one first."
-                                        .formatted(Proxies.PER_TENANT_MAX));
+        return switch (call.method()) {
+            case "PUT" -> register(turn, call, id);
             case "DELETE" -> {
                 proxies.remove(id);
                 replanHeld();
@@ -124,30 +130,56 @@ public final class Discovery {
         };
     }
 
+    private Response register(Turn turn, Call call, String id) {
+        if (call.request().body().length() > DESCRIPTION_BYTES_MAX) {
+            return Answer.message(
+                    413, "The description of a proxy must have at most %d bytes.".formatted(DESCRIPTION_BYTES_MAX));
+        }
+        if (!proxies.register(id, turn.caller())) {
+            return Answer.message(
+                    409,
+                    "Too many proxies are registered (limit %d). Stop one first.".formatted(Proxies.PER_TENANT_MAX));
+        }
+        if (call.body() instanceof Parsed.Document(var json) && json.has("httpPort")) {
+            proxies.describe(id, Proxies.Frontend.read(json));
+        }
+        return Answer.empty(204);
+    }
+
     private Response poll(Turn turn, Call call) {
         if (epoch.isEmpty()) {
             epoch = turn.entropy().uuid();
         }
+        boolean ingress = call.parameter("view").equals(Optional.of("ingress"));
+        // That view depends on the launch policy, so it starts again when the policy changes.
+        var series = ingress ? epoch + "-" + turn.caller().policy().hashCode() : epoch;
         var cursor = CURSOR.matcher(call.parameter("cursor").orElse(""));
         long known =
-                cursor.matches() && cursor.group(1).equals(epoch) ? Long.parseLong(cursor.group(2)) : Revisions.NONE;
+                cursor.matches() && cursor.group(1).equals(series) ? Long.parseLong(cursor.group(2)) : Revisions.NONE;
         var proxy = call.parameter("proxy").orElse("");
         var busy = Set.copyOf(List.of(call.parameter("busy").orElse("").split(",", -1)));
         if (proxies.report(proxy, known, busy, turn.now())) {
             replanHeld();
         }
-        return Answer.json(200, page(engine.view(turn), known).put("registered", proxies.contains(proxy)));
+        Function<App, ObjectNode> writer = ingress
+                ? app -> new IngressJson(app, turn.caller()).write(engine.state())
+                : app -> CatalogJson.write(engine.state(), app);
+        return Answer.json(
+                200,
+                page(engine.view(turn), series, known, writer)
+                        .put("registered", proxies.contains(proxy))
+                        .put("needsDescription", proxies.contains(proxy) && !proxies.described(proxy)));
     }
 
-    private ObjectNode page(TenantView view, long known) {
+    private ObjectNode page(TenantView view, String series, long known, Function<App, ObjectNode> writer) {
         var json = JsonText.object();
         var services = json.putArray("services");
         long reached = revisions.latest();
         int entries = 0;
         for (var change : revisions.after(known).entrySet()) {
-            var service = view.app(change.getValue()).map(app -> CatalogJson.write(engine.state(), app));
+            var service = view.app(change.getValue()).map(writer);
             service.ifPresent(services::add);
-            entries += service.map(added -> 1 + added.path("tasks").size()).orElse(0);
+            entries += service.isPresent() ? 1 + engine.state().instanceCount(change.getValue()) : 0;
             if (entries >= PAGE_ENTRIES) {
                 reached = change.getKey();
                 break;
@@ -156,7 +188,7 @@ public final class Discovery {
         if (revisions.removedAfter(known)) {
             view.apps().stream().map(app -> app.id().value()).forEach(json.putArray("ids")::add);
         }
-        return json.put("cursor", epoch + "." + reached).put("more", reached < revisions.latest());
+        return json.put("cursor", series + "." + reached).put("more", reached < revisions.latest());
     }
 
     private void replanHeld() {

@@ -1,5 +1,6 @@
 package io.moorage.service.discovery;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.moorage.api.Blob;
 import io.moorage.api.Role;
 import io.moorage.api.tenancy.LaunchPolicy;
@@ -12,6 +13,7 @@ import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -34,9 +36,42 @@ final class Proxies {
         Optional<Instant> seenAt = Optional.empty();
         long revision = Revisions.NONE;
         Set<String> busy = Set.of();
+        Optional<Frontend> frontend = Optional.empty();
 
         Registration(List<Role> roles) {
             owner = Requester.of(roles, LaunchPolicy.NONE);
+        }
+    }
+
+    /**
+     * Where a proxy listens, as it last reported. Not stored, so a proxy reports it again to a new leader.
+     *
+     * @param httpsPort 0 for none
+     * @param groups empty for all
+     * @param problems messages by app ID
+     */
+    record Frontend(boolean traefik, int httpPort, int httpsPort, List<String> groups, JsonNode problems) {
+        static Frontend read(JsonNode json) {
+            return new Frontend(
+                    json.path("traefik").asBoolean(),
+                    json.path("httpPort").asInt(),
+                    json.path("httpsPort").asInt(),
+                    json.path("groups").valueStream().map(JsonNode::asText).toList(),
+                    json.path("problems"));
+        }
+
+        boolean serves(List<String> groupsOfPort) {
+            return groups.isEmpty() || !Collections.disjoint(groups, groupsOfPort);
+        }
+
+        String url(String host, boolean tls) {
+            return tls && httpsPort != 0
+                    ? "https://" + host + (httpsPort == 443 ? "" : ":" + httpsPort)
+                    : "http://" + host + (httpPort == 80 ? "" : ":" + httpPort);
+        }
+
+        List<String> problems(String app) {
+            return problems.path(app).valueStream().map(JsonNode::asText).toList();
         }
     }
 
@@ -68,6 +103,22 @@ final class Proxies {
         caller.roles().stream().map(Role::value).forEach(json.putArray("roles")::add);
         writer.put(KEY + id, json);
         return true;
+    }
+
+    void describe(String id, Frontend frontend) {
+        Optional.ofNullable(byId.get(id)).ifPresent(proxy -> proxy.frontend = Optional.of(frontend));
+    }
+
+    boolean described(String id) {
+        return byId.containsKey(id) && byId.get(id).frontend.isPresent();
+    }
+
+    /** Returns the proxies that see a role's apps. */
+    List<Frontend> frontends(Role role) {
+        return byId.values().stream()
+                .filter(proxy -> proxy.owner.owns(role))
+                .flatMap(proxy -> proxy.frontend.stream())
+                .toList();
     }
 
     void remove(String id) {

@@ -223,7 +223,7 @@ public final class ServiceState {
     }
 
     /** Returns the app's step in the deployment that locks it. */
-    Optional<Deployment.Step> stepOf(AppId id) {
+    public Optional<Deployment.Step> stepOf(AppId id) {
         return Optional.ofNullable(locks.get(id)).map(Lock::step);
     }
 

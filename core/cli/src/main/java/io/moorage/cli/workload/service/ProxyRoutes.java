@@ -8,6 +8,7 @@ import io.moorage.protocol.api.CertificateApi;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 
 /** The lines of {@code moor describe} about the routes and certificates of an app or pod at the proxy. */
 final class ProxyRoutes {
@@ -28,10 +29,16 @@ final class ProxyRoutes {
                 field.accept("proxy", String.join(", ", addresses));
             }
         }
+        Json.texts(service.path("urls")).forEach(url -> field.accept("URL", url));
         warnings(service).forEach(warning -> field.accept("proxy", warning));
         if (service.findValuesAsText("tlsSecret").stream().anyMatch(name -> !name.isEmpty())) {
             certificates(master, service.path("id").asText(), field);
         }
+    }
+
+    /** Prints where the running proxies serve a service. */
+    static void printUrls(JsonNode service, Consumer<String> out) {
+        Json.texts(service.path("urls")).forEach(url -> out.accept("Public URL: " + url));
     }
 
     /** Returns the routes and labels of a service that have no effect. */

@@ -143,12 +143,14 @@ final class ServiceRun implements Submission {
                 .formatted(id));
         warnOfKeptVolumes();
         services.warnOfDnsConflicts(id, verb);
-        if (merged().path("labels")
+        routes().ifPresent(service -> ProxyRoutes.warnings(service).forEach(verb::warn));
+    }
+
+    private Optional<JsonNode> routes() {
+        boolean labelled = merged().path("labels")
                 .propertyStream()
-                .anyMatch(label -> label.getKey().startsWith("HAPROXY_"))) {
-            services.discovery(id)
-                    .ifPresent(service -> ProxyRoutes.warnings(service).forEach(verb::warn));
-        }
+                .anyMatch(label -> label.getKey().startsWith("HAPROXY_"));
+        return labelled ? services.discovery(id) : Optional.empty();
     }
 
     @Override
@@ -186,6 +188,7 @@ final class ServiceRun implements Submission {
             return app.json();
         }
         verb.say(app.runningLine() + (app.checked() ? ", healthy." : "."));
+        routes().ifPresent(service -> ProxyRoutes.printUrls(service, verb::say));
         app.tasks().stream()
                 .filter(Task::running)
                 .flatMap(task -> task.address().stream())

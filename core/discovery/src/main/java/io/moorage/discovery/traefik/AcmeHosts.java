@@ -1,0 +1,72 @@
+package io.moorage.discovery.traefik;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/**
+ * The state of the certificates that Traefik orders. Traefik repeats a failed order at each change of any route, and
+ * never otherwise. All tenants share the account's rate limits, so a host name that failed gets a pause. Thread-safe.
+ */
+final class AcmeHosts {
+    private static final Duration FIRST_PAUSE = Duration.ofMinutes(1);
+    private static final Duration PAUSE_MAX = Duration.ofHours(1);
+
+    private final Map<String, Failure> failures = new HashMap<>();
+    private Set<String> wanted = Set.of();
+    private Set<String> certified = Set.of();
+
+    private record Failure(String cause, Duration pause, Instant retryAt) {}
+
+    synchronized void want(Set<String> hosts) {
+        wanted = hosts;
+        failures.keySet().retainAll(hosts);
+    }
+
+    /** Records the names of Traefik's valid certificates. */
+    synchronized void certified(Set<String> names) {
+        certified = names;
+        failures.keySet().removeIf(this::isCertified);
+    }
+
+    synchronized void failed(String host, String cause, Instant now) {
+        var last = Optional.ofNullable(failures.get(host));
+        if (wanted.contains(host)
+                && last.filter(failure -> now.isBefore(failure.retryAt())).isEmpty()) {
+            var doubled = last.map(failure -> failure.pause().multipliedBy(2)).orElse(FIRST_PAUSE);
+            var pause = doubled.compareTo(PAUSE_MAX) < 0 ? doubled : PAUSE_MAX;
+            failures.put(host, new Failure(cause, pause, now.plus(pause)));
+        }
+    }
+
+    /** Returns the host names for which Traefik may order a certificate now. */
+    synchronized Set<String> ordering(Instant now) {
+        var hosts = new HashSet<>(wanted);
+        failures.forEach((host, failure) -> {
+            if (now.isBefore(failure.retryAt())) {
+                hosts.remove(host);
+            }
+        });
+        return hosts;
+    }
+
+    /** Returns a message for each host name without a certificate. */
+    synchronized Map<String, String> problems() {
+        return wanted.stream()
+                .filter(host -> !isCertified(host))
+                .collect(Collectors.toMap(host -> host, host -> Optional.ofNullable(failures.get(host))
+                        .map(failure -> "The ACME order failed, and is repeated %d min later: %.400s"
+                                .formatted(failure.pause().toMinutes(), failure.cause()))
+                        .orElse("The ACME order is not complete yet.")));
+    }
+
+    private boolean isCertified(String host) {
+        int dot = host.indexOf('.');
+        return certified.contains(host) || (dot > 0 && certified.contains("*" + host.substring(dot)));
+    }
+}

@@ -1,0 +1,34 @@
+package io.moorage.discovery.traefik;
+
+import java.net.InetSocketAddress;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * The settings of an ingress.
+ *
+ * @param program the path or name of Traefik
+ * @param environment Traefik's environment, with the operator's {@code TRAEFIK_*} settings
+ * @param servicePorts the ports to open on the host of {@code http}
+ * @param groups the groups to serve; empty for all services
+ * @param drain the longest time for which the ingress delays the stop of an instance, or its own
+ */
+public record IngressSettings(
+        String program,
+        Map<String, String> environment,
+        InetSocketAddress http,
+        InetSocketAddress https,
+        Set<Integer> servicePorts,
+        Set<String> groups,
+        Duration drain) {
+
+    /** Returns whether the operator has configured the certificate resolver {@code acme}. */
+    boolean hasAcme() {
+        return environment.keySet().stream().anyMatch(name -> name.startsWith("TRAEFIK_CERTIFICATESRESOLVERS_ACME_"));
+    }
+
+    static String authority(String host, int port) {
+        return (host.contains(":") && !host.startsWith("[") ? "[" + host + "]" : host) + ":" + port;
+    }
+}

@@ -1,0 +1,32 @@
+package io.moorage.discovery.traefik;
+
+import io.moorage.discovery.catalog.Service;
+import java.util.List;
+
+/** An app or pod in the catalog's view {@code ingress}: only the ports with a host name or a chosen service port. */
+record PublishedService(String id, String role, List<Port> ports) {
+    /**
+     * A port with its validated labels.
+     *
+     * @param servicePort 0 for none
+     * @param http whether the service port balances HTTP requests instead of connections
+     * @param http2 whether the instances expect HTTP/2 without TLS
+     * @param login {@code REALM:USER:HASH}, or empty for no password
+     * @param allowed the networks of the clients; empty for all
+     */
+    record Port(
+            int index,
+            int servicePort,
+            boolean http,
+            boolean http2,
+            boolean sticky,
+            boolean acme,
+            String login,
+            List<String> allowed,
+            List<String> groups,
+            List<Service.HostRoute> routes,
+            List<Backend> backends) {}
+
+    /** The address of one instance's port. The key identifies the instance in reports to the master. */
+    record Backend(String key, String host, int port, long weight) {}
+}

@@ -1,0 +1,208 @@
+package io.moorage.discovery.traefik;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.moorage.discovery.catalog.Catalog;
+import io.moorage.discovery.catalog.MasterApi;
+import io.moorage.discovery.catalog.Poller;
+import io.moorage.discovery.catalog.Registration;
+import io.moorage.discovery.proxy.HostCertificates;
+import java.io.IOException;
+import java.io.PrintStream;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Runs Traefik with the routes that its token may see. Traefik polls one address and acknowledges nothing, so this class
+ * follows the masters in its place, and reports as a proxy which withdrawn instances Traefik may still use.
+ */
+public final class TraefikIngress implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(TraefikIngress.class);
+    private static final Duration POLL_PAUSE = Duration.ofMillis(100);
+    private static final Duration CERTIFICATE_PAUSE = Duration.ofSeconds(1);
+    private static final int ACME_REFRESH_POLLS = 60;
+    /** The masters accept a description of 64 KiB. */
+    private static final int PROBLEM_BYTES_MAX = 48_000;
+
+    private final String key = "Bearer " + UUID.randomUUID();
+    private final Poller poller = new Poller("ingress routes");
+    private final Poller certificatePoller = new Poller("certificates");
+    private final Poller acmePoller = new Poller("states of ACME orders");
+    private final AcmeHosts acme = new AcmeHosts();
+    private final CompletableFuture<Boolean> serving = new CompletableFuture<>();
+    private final IngressSettings settings;
+    private final Registration registration;
+    private final Catalog<PublishedService> catalog;
+    private final HostCertificates secrets;
+    private final Withdrawals withdrawals;
+    private final ConfigEndpoint endpoint;
+    private final TraefikProcess traefik;
+    private volatile RouteTable routes = RouteTable.NONE;
+    private Map<String, HostCertificates.Loaded> loaded = Map.of();
+    private SecretCertificates certificates = SecretCertificates.NONE;
+    private Optional<DynamicConfig> config = Optional.empty();
+    private long version;
+    private long applied;
+    private int acmePolls;
+
+    private TraefikIngress(IngressSettings settings, Supplier<MasterApi> clients, PrintStream log) throws IOException {
+        this.settings = settings;
+        var masters = clients.get();
+        registration = new Registration(masters);
+        catalog = new Catalog<>(masters, "&view=ingress", PublishedService.class);
+        secrets = new HostCertificates(clients.get());
+        withdrawals = new Withdrawals(settings.drain());
+        registration.register();
+        endpoint = new ConfigEndpoint(key);
+        try {
+            catalog.poll(registration.report(Set.of()));
+            routes = RouteTable.of(catalog.services(), settings);
+            loadCertificates();
+            publish(true);
+            traefik = new TraefikProcess(
+                    settings, endpoint.url(), key, log, (host, cause) -> acme.failed(host, cause, Instant.now()));
+        } catch (IOException e) {
+            endpoint.close();
+            registration.remove();
+            throw e;
+        }
+    }
+
+    /**
+     * Returns once Traefik has been started with the current routes.
+     *
+     * @param clients creates one client for routes and one for certificates, so that neither delays the other
+     * @param log receives Traefik's output
+     */
+    public static TraefikIngress start(IngressSettings settings, Supplier<MasterApi> clients, PrintStream log)
+            throws IOException {
+        var ingress = new TraefikIngress(settings, clients, log);
+        ingress.poller.start(POLL_PAUSE, ingress::poll);
+        ingress.certificatePoller.start(CERTIFICATE_PAUSE, ingress::pollSecrets);
+        ingress.acmePoller.start(CERTIFICATE_PAUSE, ingress::pollAcme);
+        return ingress;
+    }
+
+    /** Completes once Traefik serves the routes. */
+    public CompletableFuture<Boolean> serving() {
+        return serving;
+    }
+
+    /** Completes with a message if Traefik exits. */
+    public CompletableFuture<String> ended() {
+        return traefik.ended();
+    }
+
+    private void pollSecrets() throws IOException {
+        secrets.update(routes.tlsHosts(false));
+    }
+
+    /** A certificate that cannot be loaded must not keep the other routes from being served. */
+    private void loadCertificates() {
+        try {
+            pollSecrets();
+        } catch (IOException e) {
+            LOG.debug("Cannot load the certificates; the next poll reports the cause.", e);
+        }
+    }
+
+    private void pollAcme() throws IOException {
+        if (serving.isDone()
+                && settings.hasAcme()
+                && (acmePolls++ % ACME_REFRESH_POLLS == 0 || !acme.problems().isEmpty())) {
+            acme.certified(traefik.certifiedNames());
+        }
+    }
+
+    private void poll() throws IOException {
+        if (applied < version) {
+            applied = Math.max(applied, traefik.version());
+            if (applied > 0) {
+                serving.complete(true);
+            }
+        }
+        boolean changed = false;
+        try {
+            var busy = withdrawals.busy(applied, new OpenConnections(traefik.pid()), System.nanoTime());
+            changed = catalog.poll(registration.report(busy));
+            if (changed) {
+                routes = RouteTable.of(catalog.services(), settings);
+            }
+        } finally {
+            publish(changed); // ACME orders are repeated without the masters too.
+        }
+        registration.renew(catalog, description());
+    }
+
+    private void publish(boolean routesChanged) throws IOException {
+        var current = secrets.loaded();
+        if (routesChanged || !current.equals(loaded)) {
+            loaded = current;
+            certificates = SecretCertificates.of(loaded, routes);
+            acme.want(routes.tlsHosts(true));
+        }
+        var next = new DynamicConfig(
+                routes,
+                certificates.served(),
+                settings.hasAcme() ? acme.ordering(Instant.now()) : Set.of(),
+                settings.https().getPort());
+        if (!config.equals(Optional.of(next))) {
+            withdrawals.update(routes, ++version, System.nanoTime());
+            endpoint.serve(next.write(version, key).toString());
+        }
+        config = Optional.of(next);
+    }
+
+    /** Each app's first problem comes before any app's second, so that one app cannot use up the room. */
+    private ObjectNode description() {
+        var json = Registration.description(
+                settings.http().getPort(), settings.https().getPort(), settings.groups());
+        var byApp = json.put("traefik", true).putObject("problems");
+        var byHost = new TreeMap<>(acme.problems());
+        if (!settings.hasAcme()) {
+            byHost.replaceAll((host, problem) -> "The ingress has no ACME settings. Ask an operator to add them.");
+        }
+        byHost.putAll(certificates.problems());
+        record Problem(String app, int rank, String text) {}
+        var counts = new HashMap<String, Integer>();
+        var problems = new ArrayList<Problem>();
+        byHost.forEach((host, cause) -> Optional.ofNullable(routes.tls().get(host))
+                .ifPresent(claim -> problems.add(new Problem(
+                        claim.app(),
+                        counts.merge(claim.app(), 1, Integer::sum),
+                        "Traefik has no certificate for '%s'. %s".formatted(host, cause)))));
+        problems.sort(Comparator.comparingInt(Problem::rank));
+        int bytes = 0;
+        for (var problem : problems) {
+            bytes += problem.app().length() + problem.text().length() + ":[],".length();
+            if (bytes <= PROBLEM_BYTES_MAX) {
+                byApp.withArrayProperty(problem.app()).add(problem.text());
+            }
+        }
+        return json;
+    }
+
+    /** Keeps following the masters while Traefik finishes its requests. */
+    @Override
+    public void close() {
+        acmePoller.close();
+        try (endpoint;
+                poller;
+                certificatePoller) {
+            traefik.close();
+        } finally {
+            registration.remove();
+        }
+    }
+}

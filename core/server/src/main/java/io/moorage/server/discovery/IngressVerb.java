@@ -1,0 +1,138 @@
+package io.moorage.server.discovery;
+
+import io.moorage.cli.client.ExitCode;
+import io.moorage.cli.client.FailedException;
+import io.moorage.cli.client.Json;
+import io.moorage.cli.client.Surroundings;
+import io.moorage.discovery.traefik.IngressSettings;
+import io.moorage.discovery.traefik.TraefikIngress;
+import io.moorage.server.process.Stopping;
+import java.net.InetSocketAddress;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+
+@Command(
+        name = "ingress",
+        description = "Run Traefik for services, with HTTP/2, gRPC, ACME certificates and access control.",
+        footer = {
+            "",
+            "It needs Traefik 3.7 or newer, which takes further settings from TRAEFIK_* variables.",
+            "examples/ingress.yaml runs it as a service."
+        })
+public final class IngressVerb extends BalancerVerb {
+    /** Traefik rebuilds each port's routers at every change. */
+    private static final int SERVICE_PORTS_MAX = 200;
+
+    private static final int SERVING_SECONDS_MAX = 60;
+    private static final Pattern RANGE = Pattern.compile("([1-9]\\d{0,4})(?:-(\\d{1,5}))?");
+
+    @Option(names = "--traefik", paramLabel = "PROGRAM", description = "Traefik's path (default: ${DEFAULT-VALUE})")
+    private String program = "traefik";
+
+    @Option(
+            names = "--http",
+            paramLabel = "HOST:PORT",
+            description = "address for HTTP; service ports use the same host (default: ${DEFAULT-VALUE})")
+    private String http = "127.0.0.1:8000";
+
+    @Option(names = "--https", paramLabel = "HOST:PORT", description = "address for HTTPS (default: ${DEFAULT-VALUE})")
+    private String https = "127.0.0.1:8443";
+
+    @Option(
+            names = "--service-ports",
+            paramLabel = "PORT|FROM-TO",
+            split = ",",
+            description = "service ports to open, outside 10000-20000 (default: none)")
+    private List<String> servicePorts = List.of();
+
+    public IngressVerb(Surroundings surroundings) {
+        super(surroundings);
+    }
+
+    @Override
+    protected ExitCode run() throws InterruptedException {
+        var settings = settings();
+        var ingress = start(
+                "Cannot start the ingress.",
+                () -> TraefikIngress.start(settings, this::masters, surroundings().err()));
+        var ended = new CompletableFuture<String>();
+        var exited = ingress.ended().thenAccept(ended::complete);
+        var announced = ingress.serving()
+                .completeOnTimeout(false, SERVING_SECONDS_MAX, TimeUnit.SECONDS)
+                .thenAccept(serving -> announce(serving, ended));
+        Stopping.onSignal(
+                () -> {
+                    exited.cancel(false);
+                    announced.cancel(false);
+                    ingress.close();
+                },
+                ended,
+                surroundings(),
+                () -> "The ingress has stopped.");
+        return ExitCode.OK;
+    }
+
+    private void announce(boolean serving, CompletableFuture<String> ended) {
+        if (serving) {
+            answerLine(Json.object().put("url", "http://" + http).put("httpsUrl", "https://" + https));
+            say("Traefik listening on http://%s and https://%s. 'moor describe APP' shows an app's URLs."
+                    .formatted(http, https));
+        } else {
+            ended.complete(
+                    "Traefik did not load its routes within %d s. It ignores its variables if it finds a file such as /etc/traefik/traefik.yml; remove that."
+                            .formatted(SERVING_SECONDS_MAX));
+        }
+    }
+
+    IngressSettings settings() {
+        return new IngressSettings(
+                program,
+                surroundings().environment(),
+                address(http, "--http"),
+                address(https, "--https"),
+                ports(),
+                groups,
+                drainTimeout());
+    }
+
+    private static InetSocketAddress address(String text, String flag) {
+        var address = DnsOption.listenAddress(text, flag);
+        if (address.port() == 0) {
+            throw FailedException.usage(
+                    "Invalid address '%s' in %s.".formatted(text, flag),
+                    "Traefik needs a fixed port.",
+                    "Example: 0.0.0.0:443");
+        }
+        return InetSocketAddress.createUnresolved(address.host(), address.port());
+    }
+
+    private Set<Integer> ports() {
+        var ports = new TreeSet<Integer>();
+        for (var text : servicePorts) {
+            var range = RANGE.matcher(text);
+            int from = range.matches() ? Integer.parseInt(range.group(1)) : 0;
+            int to = from != 0 && range.group(2) != null ? Integer.parseInt(range.group(2)) : from;
+            IntStream.rangeClosed(from, to).forEach(ports::add);
+            if (from == 0 || to < from || to > PORT_MAX || ports.size() > SERVICE_PORTS_MAX) {
+                throw FailedException.usage(
+                        "Invalid value for --service-ports: '%s'.".formatted(text),
+                        "Expected ports or ranges, with up to %d ports in all.".formatted(SERVICE_PORTS_MAX),
+                        "Example: 5432,9000-9019");
+            }
+        }
+        if (!ports.subSet(10_000, true, 20_000, true).isEmpty()) {
+            throw FailedException.usage(
+                    "Invalid value for --service-ports.",
+                    "Ports from 10000 to 20000 are also assigned to apps that publish nothing.",
+                    "Use ports outside that range.");
+        }
+        return ports;
+    }
+}
