@@ -24,6 +24,8 @@ postgres   | postgres_there   | postgresql         | -             | PostgreSQL 
 nginx      | nginx_there      | nginx-light        | -             | nginx (for the example stack)
 moto       | moto_tools_there | python3-venv iproute2 | -          | Python with venv (to install moto, which imitates EC2)
 pytorch    | find_pytorch     | -                  | -             | micromamba (to install PyTorch and Jupyter)
+traefik    | find_traefik     | -                  | -             | micromamba (to install Traefik, grpcurl and gRPC for Python)
+traefik    | pebble_there     | pebble openssl     | -             | Pebble (a test server for ACME)
 prometheus | find_prometheus  | -                  | -             | prometheus with promtool (for the monitoring examples)
 TABLE
   [ "${suite:-faults}" != faults ] || cat <<'TABLE'
@@ -93,6 +95,17 @@ find_pytorch() {
   micromamba create -y -p "$directory" -c conda-forge pytorch-cpu python=3.12 'libblas=*=*openblas' notebook \
     >>"$root/.build/setup.log" 2>&1 </dev/null
 }
+
+find_traefik() {
+  local directory=$root/.build/traefik
+  if [ -x "$directory/bin/traefik" ] && [ -x "$directory/bin/grpcurl" ]; then return; fi
+  [ "$setup" != no ] && [ -z "${MOOR_NO_SETUP:-}" ] && command -v micromamba >/dev/null || return 1
+  say "moor: installing Traefik into .build/traefik (log: .build/setup.log)."
+  micromamba create -y -p "$directory" -c conda-forge traefik=3.7 grpcurl grpcio python=3.12 \
+    >>"$root/.build/setup.log" 2>&1 </dev/null
+}
+
+pebble_there() { hash pebble pebble-challtestsrv openssl 2>/dev/null; }
 
 is_x86_64() { [ "$(uname -m)" = x86_64 ]; }
 

@@ -41,6 +41,7 @@ import picocli.CommandLine.Spec;
             HistoryBenchmark.class,
             TenancyCommand.class,
             TlsCommand.class,
+            TraefikCommand.class,
             WireCommand.class,
             WorkdirBenchmark.class
         },

@@ -31,7 +31,7 @@ import org.junit.jupiter.api.io.TempDir;
 class MultiHostTest {
     /** The engines and Spark suites and {@link StackExampleTest} run these. */
     private static final Set<String> LONG_EXAMPLES =
-            Set.of("flink.json", "hadoop.json", "ray.json", "spark-dispatcher.yaml", "stack.yaml");
+            Set.of("flink.json", "hadoop.json", "ingress.yaml", "ray.json", "spark-dispatcher.yaml", "stack.yaml");
 
     private static final String DIG = "dig @%s -p 8053 +short ".formatted(GATEWAY);
 

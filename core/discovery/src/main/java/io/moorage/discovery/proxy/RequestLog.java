@@ -21,9 +21,8 @@ import org.slf4j.LoggerFactory;
 
 /** Counts the proxy's HTTP requests, and writes its access log on a thread of its own. Thread-safe. */
 public final class RequestLog implements AutoCloseable {
-    static final int QUEUED_MAX = 10_000;
-
     private static final Logger LOG = LoggerFactory.getLogger(RequestLog.class);
+    private static final int QUEUED_MAX = 10_000;
     private static final int SERIES_MAX = 20_000;
     private static final int TEXT_LENGTH_MAX = 1_000;
 

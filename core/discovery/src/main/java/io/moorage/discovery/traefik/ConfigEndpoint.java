@@ -23,6 +23,7 @@ final class ConfigEndpoint implements AutoCloseable {
     private final int port;
     private Buffer config = Buffer.buffer();
     private boolean sent;
+    private boolean stopping;
     private @Nullable HttpServerRequest waiting;
 
     ConfigEndpoint(String key) throws IOException {
@@ -48,6 +49,15 @@ final class ConfigEndpoint implements AutoCloseable {
         });
     }
 
+    /** Traefik cannot stop while a request waits. */
+    void stopHolding() throws IOException {
+        loop.call(() -> {
+            stopping = true;
+            respond();
+            return Future.succeededFuture(true);
+        });
+    }
+
     private void handle(HttpServerRequest request) {
         var given = Objects.requireNonNullElse(request.getHeader("Authorization"), "");
         if (!MessageDigest.isEqual(key.getBytes(StandardCharsets.UTF_8), given.getBytes(StandardCharsets.UTF_8))) {
@@ -56,7 +66,7 @@ final class ConfigEndpoint implements AutoCloseable {
         }
         respond();
         waiting = request;
-        if (!sent) {
+        if (!sent || stopping) {
             respond();
             return;
         }

@@ -11,7 +11,8 @@ import java.util.stream.Collectors;
 
 /**
  * Traefik's dynamic configuration. An app's routers, services and middlewares are named {@code APP:PORT...}, and the
- * ingress' own have no colon, so no two owners share a name.
+ * ingress' own have no colon, so no two owners share a name. Traefik rejects the whole configuration if a
+ * section is empty.
  *
  * @param ordering the host names for which Traefik may order a certificate
  * @param httpsPort the target of redirects
@@ -35,7 +36,9 @@ record DynamicConfig(RouteTable routes, List<SecretCertificates.Pem> certificate
             if (!target.routes().isEmpty() || target.port().http()) {
                 writeHttp(http, name, target);
             }
-            if (target.servicePort() != 0 && !target.port().http()) {
+            if (target.servicePort() != 0
+                    && !target.port().http()
+                    && !target.port().backends().isEmpty()) {
                 writeTcp(json.withObjectProperty("tcp"), name, target);
             }
         }
@@ -132,15 +135,12 @@ record DynamicConfig(RouteTable routes, List<SecretCertificates.Pem> certificate
         }
     }
 
-    /** Without instances there is no router, and Traefik serves nothing on the port. */
     private static void writeTcp(ObjectNode tcp, String name, Target target) {
         var port = target.port();
-        if (!port.backends().isEmpty()) {
-            var servers = add(tcp, "services", name).putObject("loadBalancer").putArray("servers");
-            port.backends().forEach(backend -> servers.addObject().put("address", address(backend)));
-            var entryPoint = TraefikProcess.entryPoint(target.servicePort());
-            router(tcp, name, entryPoint, "HostSNI(`*`)", name, writeAllowList(tcp, name, port));
-        }
+        var servers = add(tcp, "services", name).putObject("loadBalancer").putArray("servers");
+        port.backends().forEach(backend -> servers.addObject().put("address", address(backend)));
+        var entryPoint = TraefikProcess.entryPoint(target.servicePort());
+        router(tcp, name, entryPoint, "HostSNI(`*`)", name, writeAllowList(tcp, name, port));
     }
 
     private static List<String> writeAllowList(ObjectNode section, String name, PublishedService.Port port) {

@@ -195,12 +195,13 @@ public final class TraefikIngress implements AutoCloseable {
 
     /** Keeps following the masters while Traefik finishes its requests. */
     @Override
-    public void close() {
+    public void close() throws IOException {
         acmePoller.close();
         try (endpoint;
                 poller;
-                certificatePoller) {
-            traefik.close();
+                certificatePoller;
+                traefik) {
+            endpoint.stopHolding();
         } finally {
             registration.remove();
         }

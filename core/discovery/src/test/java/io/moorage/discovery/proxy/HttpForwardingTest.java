@@ -51,6 +51,20 @@ class HttpForwardingTest {
     }
 
     @Test
+    void shouldCountAndLogEachRequestWithoutItsQuery() throws IOException {
+        var client = through.http("GET /a?token=1 HTTP/1.1|Host: web.test||");
+        through.accept().send(ProxyFixture.OK);
+        client.until("ok");
+        client.send("GET / HTTP/1.1|Host: other.test||").head();
+
+        Await.atMost(ProxyFixture.LONG)
+                .until("two lines", () -> through.accessLog.toString().lines().count() == 2);
+        assertThat(through.accessLog.toString())
+                .contains("\"host\":\"web.test\",\"path\":\"/a\",\"app\":\"/web\",\"status\":200");
+        assertThat(through.log.metrics()).contains("{app=\"/web\",code=\"200\"} 1", "{app=\"\",code=\"404\"} 1");
+    }
+
+    @Test
     void shouldRemoveHopByHopHeadersButNotTheLengthOrHost() throws IOException {
         var hop =
                 "Connection: a, Content-Length|Connection: HOST, X-Forwarded-For|A: 1|Keep-Alive: 5|Upgrade: h2c|B: é|";

@@ -49,7 +49,7 @@ public final class IngressVerb extends BalancerVerb {
             names = "--service-ports",
             paramLabel = "PORT|FROM-TO",
             split = ",",
-            description = "service ports to open, outside 10000-20000 (default: none)")
+            description = "service ports to open (default: none)")
     private List<String> servicePorts = List.of();
 
     public IngressVerb(Surroundings surroundings) {
@@ -126,12 +126,6 @@ public final class IngressVerb extends BalancerVerb {
                         "Expected ports or ranges, with up to %d ports in all.".formatted(SERVICE_PORTS_MAX),
                         "Example: 5432,9000-9019");
             }
-        }
-        if (!ports.subSet(10_000, true, 20_000, true).isEmpty()) {
-            throw FailedException.usage(
-                    "Invalid value for --service-ports.",
-                    "Ports from 10000 to 20000 are also assigned to apps that publish nothing.",
-                    "Use ports outside that range.");
         }
         return ports;
     }

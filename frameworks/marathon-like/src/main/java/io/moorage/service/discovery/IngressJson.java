@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.moorage.api.tenancy.Requester;
 import io.moorage.service.engine.HostRoutes;
 import io.moorage.service.engine.HostRoutes.Route;
+import io.moorage.service.engine.ServicePorts;
 import io.moorage.service.engine.ServiceState;
 import io.moorage.service.engine.stored.App;
 import io.moorage.service.engine.stored.Deployment;
@@ -13,9 +14,9 @@ import io.moorage.workload.json.JsonText;
 import io.moorage.workload.spec.LoadBalancerLabels;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.function.ToLongFunction;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /** Writes what one app publishes through Traefik, and its public URLs. Only validated label values are written. */
 final class IngressJson {
@@ -62,7 +63,7 @@ final class IngressJson {
                     .put("http", labels.http(index))
                     .put("http2", own.http2())
                     .put("sticky", own.sticky())
-                    .put("acme", own.acme())
+                    .put("acme", options.acme(index))
                     .put("login", own.login());
             own.allowed().forEach(port.putArray("allowed")::add);
             labels.groups(index).forEach(port.putArray("groups")::add);
@@ -81,12 +82,16 @@ final class IngressJson {
     List<String> urls(List<Proxies.Frontend> frontends) {
         var urls = new ArrayList<String>();
         var access = new LoadBalancerLabels(app.definition().labels());
+        var restricted = labels.served().filter(access::restrict).boxed().toList();
         for (var frontend : frontends) {
-            for (var route : frontend.traefik() ? routes : HostRoutes.of(app)) {
-                if (frontend.serves(route.groups()) && (frontend.traefik() || !access.restrict(route.port()))) {
-                    boolean tls = !route.tlsSecret().isEmpty()
-                            || (frontend.traefik() && options(route.port()).acme());
-                    urls.add(frontend.url(route.host(), tls) + route.path());
+            var served = frontend.traefik() ? routes : HostRoutes.of(app);
+            var secure = served.stream()
+                    .filter(route -> !route.tlsSecret().isEmpty() || (frontend.traefik() && options.acme(route.port())))
+                    .map(Route::host)
+                    .collect(Collectors.toSet());
+            for (var route : served) {
+                if (frontend.serves(route.groups()) && (frontend.traefik() || !restricted.contains(route.port()))) {
+                    urls.add(frontend.url(route.host(), secure.contains(route.host())) + route.path());
                 }
             }
         }
@@ -126,10 +131,11 @@ final class IngressJson {
                 .toList();
     }
 
-    /** Returns 0 for a service port that the user may not have chosen. */
+    /** Returns 0 for a service port that may have been assigned, unless a label publishes it. */
     private int explicitPort(int index) {
         int port = labels.servicePort(index);
-        return HostRoutes.mayBeAssigned(port) ? 0 : port;
+        boolean enabled = "true".equalsIgnoreCase(options.labels().get("HAPROXY_" + index + "_ENABLED"));
+        return enabled || port < ServicePorts.FIRST || port > ServicePorts.LAST ? port : 0;
     }
 
     private IngressLabels.Port options(int index) {
@@ -147,7 +153,7 @@ final class IngressJson {
                 .filter(address -> app.matches(address.instance()))
                 .count();
         long others = instances.size() - canaries;
-        Optional<Deployment.Step> step = state.stepOf(app.id());
+        var step = state.stepOf(app.id());
         if (percent.isEmpty() || step.filter(Deployment.Step::canary).isEmpty() || canaries == 0 || others == 0) {
             return address -> 1;
         }

@@ -98,11 +98,6 @@ public final class HostRoutes {
                 .findFirst();
     }
 
-    /** Returns whether a service port is in the range from which ports are assigned. */
-    public static boolean mayBeAssigned(int servicePort) {
-        return servicePort >= ServicePorts.FIRST && servicePort <= ServicePorts.LAST;
-    }
-
     static boolean optsIn(App app) {
         return "true".equalsIgnoreCase(app.definition().labels().get(OPT_IN));
     }

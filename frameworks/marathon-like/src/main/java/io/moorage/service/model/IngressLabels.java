@@ -32,7 +32,7 @@ public record IngressLabels(Map<String, String> labels) {
     private static final String OCTET = "(25[0-5]|2[0-4]\\d|1\\d\\d|[1-9]?\\d)";
     private static final Pattern IPV4 = Pattern.compile("(%1$s\\.){3}%1$s(/(3[0-2]|[12]?\\d))?".formatted(OCTET));
     private static final Pattern IPV6 = Pattern.compile(
-            ("((%1$s:){7}%1$s|(?!(.*?\\p{XDigit}(:|/|$)){8})(%1$s(:%1$s){0,6})?::(%1$s(:%1$s){0,6})?)"
+            ("((%1$s:){7}%1$s|(?!([^/]*?\\p{XDigit}(?![0-9a-fA-F])){8})(%1$s(:%1$s){0,6})?::(%1$s(:%1$s){0,6})?)"
                             + "(/(12[0-8]|1[01]\\d|[1-9]?\\d))?")
                     .formatted("\\p{XDigit}{1,4}"));
 
@@ -41,10 +41,10 @@ public record IngressLabels(Map<String, String> labels) {
      *
      * @param login {@code REALM:USER:HASH}, or empty for no password
      * @param allowed the networks of the clients; empty for all
-     * @param problems the labels that do not parse; such a port must get no traffic, and has no other setting but ACME
+     * @param problems the labels that do not parse; such a port must get no traffic, and has no other setting
      */
     public record Port(
-            boolean http2, boolean sticky, boolean acme, String login, List<String> allowed, List<String> problems) {}
+            boolean http2, boolean sticky, String login, List<String> allowed, List<String> problems) {}
 
     /** @param http whether the port's requests are routed, and not only its connections */
     public Port port(int index, boolean http) {
@@ -52,7 +52,7 @@ public record IngressLabels(Map<String, String> labels) {
         var protocol = choice(PROTOCOL, index, List.of("http", "h2c", "grpc"), problems);
         boolean sticky =
                 choice(STICKY, index, List.of("false", "true"), problems).equals("true");
-        boolean acme = choice(ACME, index, List.of("false", "true"), problems).equals("true");
+        choice(ACME, index, List.of("false", "true"), problems);
         var login = value(AUTH, index);
         if (!login.isEmpty() && !LOGIN.matcher(login).matches()) {
             problems.add(AUTH.formatted(index)
@@ -72,8 +72,12 @@ public record IngressLabels(Map<String, String> labels) {
                     .formatted(AUTH.formatted(index), ALLOWED.formatted(index)));
         }
         return problems.isEmpty()
-                ? new Port(!protocol.equals("http"), sticky, acme, login, allowed, List.of())
-                : new Port(false, false, acme, "", List.of(), List.copyOf(problems));
+                ? new Port(!protocol.equals("http"), sticky, login, allowed, List.of())
+                : new Port(false, false, "", List.of(), List.copyOf(problems));
+    }
+
+    public boolean acme(int index) {
+        return value(ACME, index).equalsIgnoreCase("true");
     }
 
     /** Returns the canaries' share of the requests, if the label is present and valid. */

@@ -1,0 +1,189 @@
+package io.moorage.endtoend;
+
+import static io.moorage.endtoend.MultiHostCluster.GATEWAY;
+import static io.moorage.endtoend.MultiHostCluster.endpoint;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.moorage.testing.MoorProcess;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.CleanupMode;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Runs {@code examples/ingress.yaml} on a {@link MultiHostCluster}, with Pebble in place of Let's Encrypt. */
+@Tag("full")
+@Tag("scenarios")
+@Tag("root")
+@Tag("docker")
+@Tag("hosts")
+@Tag("traefik")
+class TraefikTest {
+    private static final Path TOOLS = AuthorShell.ROOT.resolve(".build/traefik/bin");
+    private static final String CURL = "curl -sS --max-time 30 --cacert roots.pem --connect-to ::$INGRESS: ";
+    private static final String GRPC =
+            "grpcurl -max-time 30 -cacert roots.pem -authority api.localhost -proto api.proto $INGRESS:443 Api/Get";
+
+    @TempDir(cleanup = CleanupMode.ON_SUCCESS)
+    private Path directory;
+
+    private final List<MoorProcess> processes = new ArrayList<>();
+    private final List<MoorProcess> load = new ArrayList<>();
+    private MultiHostCluster cluster;
+    private TestHost team;
+
+    @BeforeEach
+    void start() throws Exception {
+        cluster = new MultiHostCluster(directory);
+        cluster.start();
+        team = cluster.team()
+                .with("PATH", cluster.team().environment().get("PATH") + ":" + TOOLS)
+                .with("INGRESS", cluster.agents().getFirst().address());
+        startPebble();
+        startIngress();
+    }
+
+    @AfterEach
+    void stop() throws Exception {
+        processes.forEach(MoorProcess::killHard);
+        cluster.stop();
+    }
+
+    @Test
+    void shouldServeHttpsAndGrpcThroughAnUpdateAndAFailoverWithoutAFailedRequest() throws Exception {
+        deploy();
+        checkLabels();
+
+        startLoad("fast", CURL + "--fail https://shop.localhost/");
+        startLoad("slow", CURL + "--fail https://shop.localhost/slow");
+        startLoad("grpc", GRPC);
+        awaitResponses("one");
+        team.output("sed -i 's/VERSION: one/VERSION: two/' apps.yaml; moor run --timeout 200 apps.yaml");
+        awaitResponses("two");
+
+        var api = new ClusterApi(cluster);
+        cluster.server(api.leader()).killHard();
+        awaitResponses("two");
+        api.leader();
+        team.await("moor describe /shop/site", "https://shop.localhost", "The ACME order failed");
+        team.output("sed -i 's/VERSION: two/VERSION: six/' apps.yaml; moor run --timeout 200 apps.yaml");
+        awaitResponses("six");
+
+        cluster.masters().forEach(master -> cluster.server(master).killHard());
+        awaitResponses("six");
+        load.forEach(client -> System.out.println(responses(client).size() + " requests, none failed"));
+    }
+
+    /** Pebble resolves every name to the ingress, except one. */
+    private void startPebble() throws IOException {
+        team.output("""
+                for name in pebble closed; do
+                  openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -days 2 -subj /CN=$name \\
+                    -addext subjectAltName=IP:%1$s,DNS:$name.localhost -keyout $name.key -out $name.pem
+                done
+                echo '{"pebble": {"listenAddress": "%1$s:14000", "managementListenAddress": "%1$s:15000",
+                  "certificate": "pebble.pem", "privateKey": "pebble.key", "httpPort": 80, "tlsPort": 443}}' >pebble.json
+                """.formatted(GATEWAY));
+        processes.add(team.start("dns", """
+                pebble-challtestsrv -defaultIPv4 $INGRESS -defaultIPv6 '' -dns01 127.0.0.1:8054 \\
+                  -management 127.0.0.1:8055 -http01 '' -https01 '' -tlsalpn01 ''"""));
+        processes.add(team.with("PEBBLE_VA_NOSLEEP", "1")
+                .with("PEBBLE_WFE_NONCEREJECT", "0")
+                .start("pebble", "pebble -config pebble.json -dnsserver 127.0.0.1:8054"));
+        team.await("curl -sS -i -d '{\"host\": \"unknown.localhost\"}' 127.0.0.1:8055/set-servfail", "200 OK");
+        team.await("curl -sS --cacert pebble.pem https://%s:15000/roots/0 | tee roots.pem".formatted(GATEWAY), "BEGIN");
+    }
+
+    private void startIngress() throws IOException {
+        var example = Files.readString(AuthorShell.ROOT.resolve("examples/ingress.yaml"))
+                .replace("master1.example.org:5050", endpoint(cluster.masters().getFirst()))
+                .replace("acme-v02.api.letsencrypt.org/directory", GATEWAY + ":14000/dir")
+                .replace("[ingress, IS, \"true\"]", "[hostname, IS, node1]")
+                .replace("moor ingress", "moor ingress --service-ports 7000 --traefik " + TOOLS.resolve("traefik"))
+                .replace("-Xmx256m", "-Xmx256m -XX:TieredStopAtLevel=1")
+                .replace("\nenv:", "\nenv:\n  LEGO_CA_CERTIFICATES: " + team.home().resolve("pebble.pem"));
+        assertThat(example).contains(GATEWAY + ":14000").doesNotContain("letsencrypt.org");
+        Files.writeString(cluster.operator().home().resolve("ingress.yaml"), example);
+        cluster.operator().output("""
+                echo '{"read_certificate_keys": [{"principals": {"values": ["ingress"]}, "roles": {"type": "ANY"}}]}' >acls
+                moor rules apply --acls acls
+                moor token create ingress --ttl 365d | moor secret set token --role ingress
+                moor cluster authority | moor secret set authority --role ingress
+                moor run --timeout 200 ingress.yaml""");
+    }
+
+    private void deploy() throws IOException {
+        try (var in = getClass().getResourceAsStream("/traefik/apps.yaml")) {
+            var apps = new String(in.readAllBytes(), StandardCharsets.UTF_8);
+            Files.writeString(team.home().resolve("apps.yaml"), apps.replace("TOOLS", TOOLS.toString()));
+        }
+        assertThat(team.output("""
+                echo 'syntax = "proto3"; message M { string text = 1; } service Api { rpc Get(M) returns (M); }' >api.proto
+                cat closed.pem >>roots.pem
+                cat closed.pem closed.key | moor secret set closed-tls
+                moor run --timeout 200 apps.yaml"""))
+                .contains("Public URL: https://shop.localhost\n", "Public URL: https://api.localhost\n");
+        team.await(CURL + "--http2 -i https://shop.localhost/", "HTTP/2 200", "one /");
+        team.await(GRPC, "one");
+    }
+
+    private void checkLabels() {
+        assertThat(get("http://shop.localhost/a")).contains("Location: https://shop.localhost/a");
+        assertThat(get("https://shop.localhost/admin/a")).contains("HTTP/2 401", "realm=\"staff\"");
+        assertThat(get("--path-as-is https://shop.localhost/a/%2e%2e/admin")).contains("HTTP/2 401");
+        assertThat(get("-u ann:sesame https://shop.localhost/admin/a")).contains("one /a", "set-cookie");
+        assertThat(get("https://shop.localhost/admins")).contains("one /admins");
+        assertThat(get("https://shop.localhost/broken")).contains("HTTP/2 503");
+        assertThat(get("http://other.localhost:7000/tcp")).contains("one /tcp");
+        team.await(CURL + "-i https://closed.localhost", "HTTP/2 403");
+        team.await(
+                "moor describe /shop/site",
+                "HAPROXY_3_AUTH must be",
+                "no certificate for 'unknown.localhost'. The ACME order failed");
+
+        var operator = cluster.operator();
+        assertThat(operator.output("moor logs /ingress")).contains("\"RequestPath\":\"/admins\"");
+        assertThat(operator.output("""
+                moor exec /ingress -- sh -c 'grep -c shop.localhost certificates/acme.json && curl -sS $MOORAGE_HOST_IP:$PORT_METRICS/metrics'"""))
+                .contains("traefik_service_requests_total{", "shop_site:0@http");
+    }
+
+    private String get(String arguments) {
+        return team.output(CURL + "-i " + arguments);
+    }
+
+    /** Prints one line for each request, and repeats none. */
+    private void startLoad(String name, String request) throws IOException {
+        var client = team.start(name, """
+                bash -c 'while :; do out=$(%s 2>&1) && echo ok $out || echo failed $out; sleep 0.1; done'""".formatted(request));
+        processes.add(client);
+        load.add(client);
+    }
+
+    private void awaitResponses(String version) {
+        for (var client : load) {
+            int before = responses(client).size();
+            Outages.AWAIT_LONG.until(
+                    "new responses of version " + version,
+                    () -> responses(client),
+                    lines -> lines.stream()
+                                    .skip(before)
+                                    .filter(line -> line.contains(version))
+                                    .count()
+                            >= 2);
+        }
+    }
+
+    private static List<String> responses(MoorProcess client) {
+        var lines = client.output().lines().toList();
+        assertThat(lines).as("%d requests", lines.size()).noneMatch(line -> line.startsWith("failed"));
+        return lines;
+    }
+}
