@@ -2,10 +2,12 @@
 # It runs on an agent with the attribute ingress:true, which must run as root and have moor and Traefik 3.7 or newer on
 # its PATH. Set the master and your e-mail address below; using Let's Encrypt means accepting its terms. Then:
 #
-#   moor token create ingress --ttl 365d | moor secret set token --role ingress
+#   moor token create ingress --ttl 90d | moor secret set token --role ingress
 #   moor cluster authority | moor secret set authority --role ingress
 #   moor run examples/ingress.yaml
 #   moor logs /ingress
+#
+# Repeat the first command before the token expires, or the routes stop following your apps. That restarts Traefik.
 id: /ingress
 role: ingress
 user: root # for ports 80 and 443

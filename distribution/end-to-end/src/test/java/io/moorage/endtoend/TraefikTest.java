@@ -114,7 +114,7 @@ class TraefikTest {
         cluster.operator().output("""
                 echo '{"read_certificate_keys": [{"principals": {"values": ["ingress"]}, "roles": {"type": "ANY"}}]}' >acls
                 moor rules apply --acls acls
-                moor token create ingress --ttl 365d | moor secret set token --role ingress
+                moor token create ingress --ttl 90d | moor secret set token --role ingress
                 moor cluster authority | moor secret set authority --role ingress
                 moor run --timeout 200 ingress.yaml""");
     }

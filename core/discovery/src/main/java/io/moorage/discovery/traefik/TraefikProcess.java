@@ -124,6 +124,7 @@ final class TraefikProcess implements AutoCloseable {
                     settings.drain().toSeconds() + "s");
         });
         fixed.put(setting(API, "ADDRESS"), "127.0.0.1:" + apiPort);
+        fixed.put(setting(API, "OBSERVABILITY_ACCESSLOGS"), "false");
 
         var environment = new HashMap<>(settings.environment());
         environment.remove("MOOR_TOKEN");
