@@ -149,7 +149,8 @@ class TraefikTest {
                 "no certificate for 'unknown.localhost'. The ACME order failed");
 
         var operator = cluster.operator();
-        assertThat(operator.output("moor logs /ingress")).contains("\"RequestPath\":\"/admins\"");
+        get("https://shop.localhost/logged");
+        operator.await("moor logs /ingress", "\"RequestPath\":\"/logged\"");
         assertThat(operator.output("""
                 moor exec /ingress -- sh -c 'grep -c shop.localhost certificates/acme.json && curl -sS $MOORAGE_HOST_IP:$PORT_METRICS/metrics'"""))
                 .contains("traefik_service_requests_total{", "shop_site:0@http");

@@ -29,7 +29,7 @@ import java.util.List;
 public record TraefikBenchmark(BenchMaster master, int routes, boolean https) implements LinkedAgent.Watcher {
     private static final Duration WAIT_MAX = Duration.ofMinutes(10);
     private static final Duration REST = Duration.ofSeconds(2);
-    private static final int APPS_PER_REQUEST = 250;
+    private static final int APPS_PER_REQUEST = 100;
 
     public void measure(Surroundings surroundings, String program, int rounds, Report report) throws Exception {
         var resources = Resources.of(routes, 64 * routes, 1).with(Resources.PORTS, Value.Ranges.of(40_000, 60_000));
