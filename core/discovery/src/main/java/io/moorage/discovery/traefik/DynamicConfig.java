@@ -12,7 +12,7 @@ import java.util.stream.Collectors;
 /**
  * Traefik's dynamic configuration. An app's routers, services and middlewares are named {@code APP:PORT...}, and the
  * ingress' own have no colon, so no two owners share a name. Traefik rejects the whole configuration if a
- * section is empty.
+ * section is empty. It reads all of it at each change, so defaults are left out.
  *
  * @param ordering the host names for which Traefik may order a certificate
  * @param httpsPort the target of redirects
@@ -23,7 +23,6 @@ record DynamicConfig(RouteTable routes, List<SecretCertificates.Pem> certificate
 
     private static final String RETRY = "retry";
     private static final String REDIRECT = "redirect";
-    private static final String TRANSPORT = "instances";
 
     /** @param key the value of the header {@code Authorization} that opens Traefik's API */
     ObjectNode write(long version, String key) {
@@ -50,13 +49,7 @@ record DynamicConfig(RouteTable routes, List<SecretCertificates.Pem> certificate
         return json;
     }
 
-    /** Idle connections close after a second, so an open one shows that an instance is in use. */
     private void writeShared(ObjectNode http) {
-        add(http, "serversTransports", TRANSPORT)
-                .put("maxIdleConnsPerHost", 200)
-                .putObject("forwardingTimeouts")
-                .put("dialTimeout", "2s")
-                .put("idleConnTimeout", "1s");
         add(http, "middlewares", RETRY).putObject("retry").put("attempts", 3);
         add(http, "middlewares", REDIRECT)
                 .putObject("redirectScheme")
@@ -76,7 +69,10 @@ record DynamicConfig(RouteTable routes, List<SecretCertificates.Pem> certificate
 
     private void writeHttp(ObjectNode http, String name, Target target) {
         var port = target.port();
-        var balancer = add(http, "services", name).putObject("loadBalancer").put("serversTransport", TRANSPORT);
+        var balancer = add(http, "services", name).putObject("loadBalancer");
+        if (port.backends().isEmpty()) {
+            balancer.put("passHostHeader", true);
+        }
         if (port.sticky()) {
             balancer.putObject("sticky").putObject("cookie").put("httpOnly", true);
         }
@@ -107,7 +103,7 @@ record DynamicConfig(RouteTable routes, List<SecretCertificates.Pem> certificate
         }
     }
 
-    /** Traefik's prefixes end anywhere, and ours only at the end of a segment. */
+    /** Traefik's prefixes end anywhere, and ours only at the end of a segment. It prefers the longest rule. */
     private void writeRoute(ObjectNode http, String name, String service, HostRoute route, List<String> guards) {
         var middlewares = new ArrayList<>(guards);
         if (!route.strip().isEmpty()) {
@@ -121,13 +117,10 @@ record DynamicConfig(RouteTable routes, List<SecretCertificates.Pem> certificate
         middlewares.add(RETRY);
         var rule = "Host(`" + route.host() + "`)"
                 + (route.path().isEmpty() ? "" : " && (Path(`%1$s`) || PathPrefix(`%1$s/`))".formatted(route.path()));
-        int priority = 1 + route.path().length();
         boolean secure = routes.tls().containsKey(route.host());
-        router(http, name, TraefikProcess.HTTP, rule, service, secure && route.redirect() ? List.of(REDIRECT) : middlewares)
-                .put("priority", priority);
+        router(http, name, TraefikProcess.HTTP, rule, service, secure && route.redirect() ? List.of(REDIRECT) : middlewares);
         if (secure) {
             var tls = router(http, name + ":https", TraefikProcess.HTTPS, rule, service, middlewares)
-                    .put("priority", priority)
                     .putObject("tls");
             if (ordering.contains(route.host())) {
                 tls.put("certResolver", "acme");
@@ -155,7 +148,9 @@ record DynamicConfig(RouteTable routes, List<SecretCertificates.Pem> certificate
     private static ObjectNode router(
             ObjectNode section, String name, String entryPoint, String rule, String service, List<String> middlewares) {
         var router = add(section, "routers", name).put("rule", rule).put("service", service);
-        router.putArray("entryPoints").add(entryPoint);
+        if (!entryPoint.equals(TraefikProcess.HTTP)) {
+            router.putArray("entryPoints").add(entryPoint);
+        }
         middlewares.forEach(one -> router.withArrayProperty("middlewares").add(one));
         return router;
     }

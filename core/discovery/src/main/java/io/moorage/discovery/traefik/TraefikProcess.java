@@ -109,6 +109,10 @@ final class TraefikProcess implements AutoCloseable {
         fixed.put("PROVIDERS_HTTP_HEADERS_AUTHORIZATION", key);
         fixed.put("PROVIDERS_HTTP_POLLINTERVAL", "50ms");
         fixed.put("PROVIDERS_HTTP_POLLTIMEOUT", 4 * ConfigEndpoint.HOLD_MILLIS + "ms");
+        fixed.put(setting(HTTP, "ASDEFAULT"), "true");
+        defaults.put("SERVERSTRANSPORT_FORWARDINGTIMEOUTS_DIALTIMEOUT", "2s");
+        // So that an open connection shows that an instance is in use.
+        fixed.put("SERVERSTRANSPORT_FORWARDINGTIMEOUTS_IDLECONNTIMEOUT", "1s");
         var addresses = new HashMap<String, String>();
         var host = settings.http().getHostString();
         addresses.put(HTTP, IngressSettings.authority(host, settings.http().getPort()));
