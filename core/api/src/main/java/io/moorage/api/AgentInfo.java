@@ -9,6 +9,7 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /**
  * The description that an agent sends when it registers.
@@ -133,7 +134,31 @@ public record AgentInfo(
         return attributes.equals(other.attributes)
                 && domain.equals(other.domain)
                 && units.equals(other.units)
+                && filtersPorts() == other.filtersPorts()
                 && missingRuntimes().equals(other.missingRuntimes());
+    }
+
+    /**
+     * Returns whether a plugin of the agent is a {@code PortFilter}, healthy or not.
+     *
+     * @since 0.4
+     */
+    public boolean hasPortFilter() {
+        return portFilters().findAny().isPresent();
+    }
+
+    /**
+     * Returns whether the agent can enforce the protection of services.
+     *
+     * @since 0.4
+     */
+    public boolean filtersPorts() {
+        return portFilters()
+                .anyMatch(plugin -> plugin.loaded() && plugin.reason().isEmpty());
+    }
+
+    private Stream<AgentPluginStatus> portFilters() {
+        return plugins.stream().filter(plugin -> plugin.provides().contains(AgentPluginStatus.PORT_FILTER + " "));
     }
 
     /** Returns a copy with the given resources. */

@@ -15,6 +15,9 @@ public record AgentPluginStatus(
         String id, String version, String sha256, String provides, boolean loaded, String reason) {
     public static final int TEXT_LENGTH_MAX = 1024;
 
+    /** How {@link #provides} begins the entry of a {@code PortFilter}; since 0.4. */
+    public static final String PORT_FILTER = "port filter";
+
     public AgentPluginStatus {
         id = truncate(id);
         version = truncate(version);

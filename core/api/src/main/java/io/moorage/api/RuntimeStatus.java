@@ -13,6 +13,9 @@ public record RuntimeStatus(String name, boolean available, String warning) {
     public static final String PROCESS = "process";
     public static final String DOCKER = "docker";
 
+    /** Not a runtime, but listed as missing in an offer whose role needs the protection of services; since 0.4. */
+    public static final String FIREWALL = "firewall";
+
     /** The length to which warnings are truncated. */
     public static final int WARNING_LENGTH_MAX = 1024;
 

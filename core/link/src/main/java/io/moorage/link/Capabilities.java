@@ -5,6 +5,7 @@ import io.moorage.api.Devices;
 import io.moorage.api.GroupMemberKind;
 import io.moorage.api.SecretReference;
 import io.moorage.api.tenancy.LaunchPolicy;
+import io.moorage.api.tenancy.ServiceProtection;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
@@ -71,6 +72,7 @@ public final class Capabilities {
             RULES,
             "networks",
             LaunchPolicy.NOTIFY_CAPABILITY,
+            ServiceProtection.CAPABILITY,
             SecretReference.UPDATES_CAPABILITY,
             "secrets",
             "task-files",
@@ -97,6 +99,7 @@ public final class Capabilities {
             "metrics",
             "networks",
             "process-volumes",
+            ServiceProtection.CAPABILITY,
             SIGNAL,
             SecretReference.UPDATES_CAPABILITY,
             "secrets",

@@ -7,6 +7,7 @@ import io.moorage.api.ExecutorId;
 import io.moorage.api.ExecutorKey;
 import io.moorage.api.FrameworkId;
 import io.moorage.api.Resources;
+import io.moorage.api.Role;
 import io.moorage.api.SecretReference;
 import io.moorage.api.StatusUuid;
 import io.moorage.api.TaskId;
@@ -16,6 +17,7 @@ import io.moorage.api.containerizer.ExecRequest;
 import io.moorage.api.format.Compatible;
 import io.moorage.api.format.Requires;
 import io.moorage.api.format.TypeName;
+import io.moorage.api.tenancy.ServiceProtection;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -23,6 +25,7 @@ import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /** What a master says. Every one may come twice; its frame carries the epoch, and an agent refuses an older one. */
 public sealed interface ToAgent extends LinkMessage {
@@ -341,4 +344,28 @@ public sealed interface ToAgent extends LinkMessage {
     @TypeName("LogArchived")
     @Requires(Capabilities.ARCHIVE)
     record LogArchived(long requestId, long offset) implements ToAgent {}
+
+    /**
+     * The protection of services, for an agent with a port filter. It replaces what the agent knew.
+     *
+     * @param members the users of running tasks, except the user that a top-level role has by default
+     * @param complete false while a new leader waits for agents, whose tasks' users it does not know
+     */
+    @TypeName("Protection")
+    @Requires(ServiceProtection.CAPABILITY)
+    record Protection(Optional<ServiceProtection> setting, List<Member> members, boolean complete) implements ToAgent {
+        public Protection {
+            members = List.copyOf(members);
+        }
+
+        /** A user, by name or ID, of tasks in a role. */
+        public record Member(Role role, String user) {}
+
+        /** Returns what an agent knows after this message. An incomplete list removes no member. */
+        public Protection after(Optional<Protection> known) {
+            var kept = known.filter(any -> !complete).stream().flatMap(old -> old.members().stream());
+            return new Protection(
+                    setting, Stream.concat(members.stream(), kept).distinct().toList(), complete);
+        }
+    }
 }

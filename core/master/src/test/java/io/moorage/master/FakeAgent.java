@@ -236,6 +236,7 @@ final class FakeAgent implements AutoCloseable {
             case ToAgent.InputData data -> {}
             case ToAgent.ReadMetrics read -> {}
             case ToAgent.Addresses addresses -> {}
+            case ToAgent.Protection protection -> {}
             case ToAgent.LogArchived archived -> {}
             case ToAgent.CheckWithdrawals check -> say(check.response(withdrawal -> false));
             case ToAgent.SignalTask signal -> {}

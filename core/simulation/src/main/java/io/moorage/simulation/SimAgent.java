@@ -59,6 +59,7 @@ public final class SimAgent implements SimLink.End {
     private final SimSecrets secrets;
     private final SimSecretUpdates secretUpdates;
     private AddressReceiver addresses = new AddressReceiver();
+    private Optional<ToAgent.Protection> protection = Optional.empty();
     private final SimTaskFiles files;
     private final Map<ContainerId, SimExecutor> executors = new LinkedHashMap<>();
     private final CompletionInvariant completion;
@@ -136,6 +137,10 @@ public final class SimAgent implements SimLink.End {
     /** Whether it runs on a machine of a node pool. */
     boolean rented() {
         return MachineAttributes.machineId(info).isPresent();
+    }
+
+    Optional<ToAgent.Protection> protection() {
+        return protection;
     }
 
     AgentInfo info() {
@@ -245,6 +250,7 @@ public final class SimAgent implements SimLink.End {
         host.abandon();
         secrets.stop();
         addresses = new AddressReceiver();
+        protection = Optional.empty();
         files.stop();
         executors.values().forEach(SimExecutor::disconnect);
         for (var link : links.values()) {
@@ -284,6 +290,9 @@ public final class SimAgent implements SimLink.End {
                 pause = toAgent instanceof ToAgent.Registered ? ExponentialBackoff.RECONNECT.first() : pause;
                 if (toAgent instanceof ToAgent.Addresses changes) {
                     addresses.receive(changes);
+                }
+                if (toAgent instanceof ToAgent.Protection next) {
+                    protection = Optional.of(next.after(protection));
                 }
                 if (toAgent instanceof ToAgent.CheckWithdrawals check) {
                     var known = addresses.services().orElse(List.of());

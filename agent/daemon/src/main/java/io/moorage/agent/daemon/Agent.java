@@ -108,6 +108,9 @@ public final class Agent implements AutoCloseable {
     private final BundleRequests bundles = new BundleRequests(requests);
     private final LogRotation rotation;
     private final AddressReceiver addresses = new AddressReceiver();
+    // The lock of the addresses guards these two.
+    private Optional<ToAgent.Protection> protection = Optional.empty();
+    private Consumer<ToAgent.Protection> onProtection = first -> {};
     private volatile Supplier<Predicate<Withdrawal>> addressUse = () -> withdrawal -> false;
     private volatile ReleaseDefaults defaults = ReleaseDefaults.V0_3;
 
@@ -328,6 +331,14 @@ public final class Agent implements AutoCloseable {
         }
     }
 
+    /** Sets the consumer of the protection of services, which may be known already. It must not block. */
+    public void sendProtectionTo(Consumer<ToAgent.Protection> consumer) {
+        synchronized (addresses) {
+            onProtection = consumer;
+            protection.ifPresent(consumer);
+        }
+    }
+
     /** Sets the source of the test whether withdrawn addresses are still in use on this host. It may block. */
     public void findAddressUseWith(Supplier<Predicate<Withdrawal>> source) {
         addressUse = source;
@@ -522,6 +533,13 @@ public final class Agent implements AutoCloseable {
             if (message instanceof ToAgent.Addresses changes) {
                 synchronized (addresses) {
                     addresses.receive(changes);
+                }
+                return true;
+            }
+            if (message instanceof ToAgent.Protection next) {
+                synchronized (addresses) {
+                    protection = Optional.of(next.after(protection));
+                    protection.ifPresent(onProtection);
                 }
                 return true;
             }

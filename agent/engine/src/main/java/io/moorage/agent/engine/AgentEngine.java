@@ -256,6 +256,7 @@ public final class AgentEngine {
             case ToAgent.InputData data -> {}
             case ToAgent.ReadMetrics read -> {}
             case ToAgent.Addresses addresses -> {}
+            case ToAgent.Protection protection -> {}
             case ToAgent.LogArchived archived -> {}
             case ToAgent.CheckWithdrawals check -> {}
             case ToAgent.OpenPort port -> {}

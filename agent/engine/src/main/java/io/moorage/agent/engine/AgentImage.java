@@ -204,9 +204,12 @@ public record AgentImage(
 
     /** Returns the role of a live container's task or executor. */
     public Optional<Role> roleOf(ContainerId id) {
+        return termsOf(id).flatMap(LaunchTerms::role);
+    }
+
+    public Optional<LaunchTerms> termsOf(ContainerId id) {
         return Optional.ofNullable(containers.get(id))
                 .map(HeldTask::terms)
-                .or(() -> Optional.ofNullable(executors.get(id)).map(HeldExecutor::terms))
-                .flatMap(LaunchTerms::role);
+                .or(() -> Optional.ofNullable(executors.get(id)).map(HeldExecutor::terms));
     }
 }

@@ -7,6 +7,7 @@ import io.moorage.api.Experimental;
 import io.moorage.api.FrameworkId;
 import io.moorage.api.NamedNetwork;
 import io.moorage.api.TaskInfo;
+import io.moorage.api.Value;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
@@ -112,6 +113,19 @@ public record ContainerConfig(
         return parent.map(Parent::portMappings)
                 .or(() -> executorNetworking().or(task::container).map(ContainerInfo::portMappings))
                 .orElse(List.of());
+    }
+
+    /**
+     * Returns the allocated ports of the host, with those that the executor holds for a task group.
+     *
+     * @since 0.4
+     */
+    public Value.Ranges hostPorts() {
+        var shared = task.executor().filter(executor -> parent.isPresent()).map(ExecutorInfo::resources);
+        return shared.map(task.resources()::plus)
+                .orElseGet(task::resources)
+                .flattened()
+                .ports();
     }
 
     /** Returns the ID that all containers in one network namespace have in common: the parent's, or else this one's. */

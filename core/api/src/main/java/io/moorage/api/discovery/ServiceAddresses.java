@@ -3,6 +3,7 @@ package io.moorage.api.discovery;
 import io.moorage.api.Experimental;
 import io.moorage.api.FrameworkInfo;
 import io.moorage.api.Role;
+import io.moorage.api.format.Compatible;
 import java.util.Comparator;
 import java.util.List;
 import java.util.regex.Pattern;
@@ -68,6 +69,9 @@ public record ServiceAddresses(String name, Role role, List<Role> visibleTo, Lis
         }
         for (var port : ports) {
             bytes += 48 + port.name().length() + 4 * port.stablePorts().size();
+            for (var variable : port.ingressVariables()) {
+                bytes += 20 + variable.length();
+            }
             for (var address : port.addresses()) {
                 bytes += 20 + address.host().length();
             }
@@ -97,9 +101,23 @@ public record ServiceAddresses(String name, Role role, List<Role> visibleTo, Lis
      * @param name empty if the port has none
      * @param stablePorts the ports at which clients reach it under the service's name, wherever the instances run
      * @param addresses in an order that depends only on the addresses
+     * @param ingressVariables empty unless ingresses may reach the port when services are protected. The first of these
+     *     variables that an instance has is its host port; since 0.4
      */
-    public record Port(String name, List<Integer> stablePorts, List<Address> addresses) {
+    public record Port(
+            String name,
+            List<Integer> stablePorts,
+            List<Address> addresses,
+
+            @Compatible("An older agent protects no service.")
+            List<String> ingressVariables) {
+        /** Creates a port that is not published to ingresses. */
+        public Port(String name, List<Integer> stablePorts, List<Address> addresses) {
+            this(name, stablePorts, addresses, List.of());
+        }
+
         public Port {
+            ingressVariables = ingressVariables == null ? List.of() : List.copyOf(ingressVariables);
             stablePorts = List.copyOf(stablePorts);
             addresses = List.copyOf(addresses);
             if (!isValidName(name)) {

@@ -18,6 +18,7 @@ import java.util.TreeMap;
  * @param enforceStored whether workloads that predate this policy lose their exemption
  * @param idPrefixes the reserved names; since 0.3
  * @param notifyUrls the {@link UrlPattern}s that a role and its descendants may notify, or all roles under {@code *}; since 0.4
+ * @param serviceProtection present if only those who may see a tenant's service can connect to it; since 0.4
  */
 @Experimental(since = "0.2")
 public record LaunchPolicy(
@@ -28,7 +29,8 @@ public record LaunchPolicy(
         @Compatible("An older plugin host does not check IDs, which no stored state depends on.")
         List<IdPrefix> idPrefixes,
 
-        @Requires(LaunchPolicy.NOTIFY_CAPABILITY) Map<Role, List<String>> notifyUrls) {
+        @Requires(LaunchPolicy.NOTIFY_CAPABILITY) Map<Role, List<String>> notifyUrls,
+        @Requires(ServiceProtection.CAPABILITY) Optional<ServiceProtection> serviceProtection) {
 
     /** The capability of masters that store {@link #notifyUrls}; since 0.4. */
     public static final String NOTIFY_CAPABILITY = "notify";
@@ -39,6 +41,17 @@ public record LaunchPolicy(
         roles = Map.copyOf(roles);
         idPrefixes = idPrefixes == null ? List.of() : List.copyOf(idPrefixes);
         notifyUrls = notifyUrls == null ? Map.of() : Map.copyOf(notifyUrls);
+        serviceProtection = serviceProtection == null ? Optional.empty() : serviceProtection;
+    }
+
+    /** Creates a policy that leaves the ports of services open. */
+    public LaunchPolicy(
+            Map<Role, LaunchRules> roles,
+            Optional<LaunchRules> fallback,
+            boolean enforceStored,
+            List<IdPrefix> idPrefixes,
+            Map<Role, List<String>> notifyUrls) {
+        this(roles, fallback, enforceStored, idPrefixes, notifyUrls, Optional.empty());
     }
 
     /** Creates a policy that allows no notifications. */

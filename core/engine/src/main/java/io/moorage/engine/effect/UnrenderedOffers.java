@@ -1,12 +1,16 @@
 package io.moorage.engine.effect;
 
 import io.moorage.api.AgentId;
+import io.moorage.api.AgentInfo;
 import io.moorage.api.Offer;
 import io.moorage.api.OfferId;
 import io.moorage.api.Resources;
 import io.moorage.api.Role;
+import io.moorage.api.RuntimeStatus;
 import io.moorage.api.Value.Scalar;
 import io.moorage.api.scheduler.SchedulerEvent;
+import io.moorage.api.tenancy.LaunchPolicy;
+import io.moorage.api.tenancy.ServiceProtection;
 import io.moorage.engine.change.Claimant;
 import io.moorage.engine.change.ClaimantOffers;
 import io.moorage.engine.state.ClusterState;
@@ -25,8 +29,9 @@ import java.util.stream.LongStream;
  * render them.
  *
  * @param cycle the new offers of all frameworks
+ * @param policy the launch policy in force
  */
-public record UnrenderedOffers(ClusterState state, List<Column> columns, List<Column> cycle) {
+public record UnrenderedOffers(ClusterState state, List<Column> columns, List<Column> cycle, LaunchPolicy policy) {
     private static final BinaryOperator<Scalar> LOWER =
             BinaryOperator.minBy(Comparator.comparingLong(Scalar::thousandths));
 
@@ -36,7 +41,7 @@ public record UnrenderedOffers(ClusterState state, List<Column> columns, List<Co
     }
 
     public UnrenderedOffers(ClusterState state, List<Column> columns) {
-        this(state, columns, columns);
+        this(state, columns, columns, LaunchPolicy.NONE);
     }
 
     /**
@@ -106,6 +111,15 @@ public record UnrenderedOffers(ClusterState state, List<Column> columns, List<Co
         return lowest;
     }
 
+    private List<String> missingRuntimes(AgentInfo agent, Role role) {
+        if (policy.serviceProtection().isEmpty() || !ServiceProtection.covers(role) || agent.filtersPorts()) {
+            return agent.missingRuntimes();
+        }
+        var missing = new ArrayList<>(agent.missingRuntimes());
+        missing.add(RuntimeStatus.FIREWALL);
+        return missing;
+    }
+
     private Offer render(
             long number,
             Claimant claimant,
@@ -126,7 +140,7 @@ public record UnrenderedOffers(ClusterState state, List<Column> columns, List<Co
                 info.attributes(),
                 info.domain(),
                 state.decided().maintenance().windowOf(info),
-                info.missingRuntimes(),
+                missingRuntimes(info, claimant.role()),
                 agent.executors().isEmpty()
                         ? List.of()
                         : agent.executorsOf(claimant.frameworkId()).stream()

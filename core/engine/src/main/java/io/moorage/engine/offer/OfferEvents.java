@@ -72,7 +72,8 @@ final class OfferEvents {
                 .framework(id)
                 .flatMap(LiveFramework::incarnation)
                 .ifPresent(incarnation ->
-                        events.add(new SendOffers(id, incarnation, new UnrenderedOffers(view.state(), own, all)))));
+                        events.add(new SendOffers(
+                                id, incarnation, new UnrenderedOffers(view.state(), own, all, view.launchPolicy())))));
         return events;
     }
 }

@@ -213,7 +213,8 @@ final class DirectOffers {
                     .framework(id)
                     .flatMap(LiveFramework::incarnation)
                     .orElseThrow();
-            draft.effect(new Effect.SendOffers(id, incarnation, new UnrenderedOffers(view.state(), own)));
+            draft.effect(new Effect.SendOffers(
+                    id, incarnation, new UnrenderedOffers(view.state(), own, own, view.launchPolicy())));
         });
     }
 }

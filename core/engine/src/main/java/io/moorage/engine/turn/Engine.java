@@ -21,6 +21,7 @@ import io.moorage.engine.command.dispatch.GatedParts;
 import io.moorage.engine.command.dispatch.Handlers;
 import io.moorage.engine.command.explain.ExplainHandler;
 import io.moorage.engine.discovery.AddressFeed;
+import io.moorage.engine.discovery.ProtectionFeed;
 import io.moorage.engine.effect.Effect;
 import io.moorage.engine.explain.Explainer;
 import io.moorage.engine.explain.RecentDecisions;
@@ -58,6 +59,7 @@ final class Engine {
     private final AgentsToVacate vacate;
     private final AgentSetEvents agentSet = new AgentSetEvents();
     private final AddressFeed addresses;
+    private final ProtectionFeed protection = new ProtectionFeed();
     private final RentedAgents rented = new RentedAgents();
     private ClusterState state;
     private long turns;
@@ -156,6 +158,7 @@ final class Engine {
         if (!state.decided().held()) {
             parts.accept(sharing.settle(parts::view, now));
             addresses.settle(effects, now);
+            protection.settle(parts.view(), effects, now);
         }
         notes.note(state, command, changes, effects, now);
         starved.follow(state.decided(), now);
@@ -172,6 +175,7 @@ final class Engine {
         vacate.follow(change, state);
         agentSet.follow(before, change);
         addresses.follow(change);
+        protection.follow(change);
     }
 
     /** The cycle that has become due since the last one, if any. */
@@ -215,6 +219,7 @@ final class Engine {
         rented.clockStepped(now);
         outside.shift(step);
         addresses.clockStepped(step);
+        protection.clockStepped(step);
         return handle(new Command.PassTime(List.of(new Deadline.ClockStep(step))), now);
     }
 
@@ -259,7 +264,9 @@ final class Engine {
 
     /** A restored plugin has outdated addresses, so agents keep theirs during the hold. */
     private Optional<Instant> nextAddresses() {
-        return state.decided().held() ? Optional.empty() : addresses.nextRound();
+        return state.decided().held()
+                ? Optional.empty()
+                : Deadlines.earlier(addresses.nextRound(), protection.nextRound());
     }
 
     Optional<Instant> nextDeadline() {

@@ -6,6 +6,7 @@ import io.moorage.api.Role;
 import io.moorage.api.tenancy.IdPrefix;
 import io.moorage.api.tenancy.LaunchPolicy;
 import io.moorage.api.tenancy.LaunchRules;
+import io.moorage.api.tenancy.ServiceProtection;
 import io.moorage.api.tenancy.UrlPattern;
 import io.moorage.codec.text.InvalidTextException;
 import io.moorage.codec.text.SourceMap;
@@ -41,7 +42,8 @@ public final class LaunchPolicyReader {
     }
 
     private LaunchPolicy policy(JsonNode file) {
-        requireKnown(file, Stream.of("roles", "default", "enforce_stored", "id_prefixes", "notify"));
+        requireKnown(
+                file, Stream.of("roles", "default", "enforce_stored", "id_prefixes", "notify", "protect_services"));
         var entries = field(file, "roles", JsonNode::isObject, "an object");
         var roles = new HashMap<Role, LaunchRules>();
         entries.fieldNames().forEachRemaining(name -> roles.put(role(entries, name), rules(entries, name)));
@@ -50,7 +52,21 @@ public final class LaunchPolicyReader {
                 file.has("default") ? Optional.of(rules(file, "default")) : Optional.empty(),
                 flag(file, "enforce_stored", false),
                 prefixes(field(file, "id_prefixes", JsonNode::isObject, "an object that maps roles to lists of names")),
-                notifyUrls(field(file, "notify", JsonNode::isObject, "an object that maps roles to lists of URLs")));
+                notifyUrls(field(file, "notify", JsonNode::isObject, "an object that maps roles to lists of URLs")),
+                file.has("protect_services") ? Optional.of(protection(file)) : Optional.empty());
+    }
+
+    private ServiceProtection protection(JsonNode file) {
+        var entry = field(file, "protect_services", JsonNode::isObject, "an object, which may be empty");
+        requireKnown(entry, Stream.of("ingress_roles", "ingress_addresses"));
+        int line = source.line(file, "protect_services");
+        var roles = values(entry, "ingress_roles");
+        var addresses = values(entry, "ingress_addresses");
+        try {
+            return new ServiceProtection(roles.stream().map(Role::new).toList(), addresses);
+        } catch (IllegalArgumentException e) {
+            throw new InvalidTextException(line, String.valueOf(e.getMessage()));
+        }
     }
 
     private Map<Role, List<String>> notifyUrls(JsonNode entries) {

@@ -54,6 +54,7 @@ public final class AgentPart {
     private final HostUsers users;
     private final Fetcher fetcher;
     private final AddressBook addresses = new AddressBook();
+    private final ServiceAccess access = new ServiceAccess(addresses);
     private final FileUpdates fileUpdates = new FileUpdates(addresses);
     private final TaskSecrets secrets;
     private final HostRuntimes host;
@@ -71,6 +72,7 @@ public final class AgentPart {
         fetcher = new Fetcher(flags.fetcher().apply(data), System.getenv());
         var ip = flags.ip().orElse(LOOPBACK);
         var extensions = new AgentExtensions(data, ip);
+        extensions.filterPortsBy(access);
         var plugins = new PluginIsolation(extensions, users);
         secrets = new TaskSecrets(data, users, fileUpdates);
         var names = new NamesPart(flags.serviceNames(), data, addresses);
@@ -160,6 +162,11 @@ public final class AgentPart {
             fetcher.bundles().connect(agent.bundles()::read);
             agent.forwardPortsWith(new TaskSockets(users, settings.ip())::connect);
             agent.findAddressUseWith(this::addressUse);
+            access.connect(id -> agent.image().termsOf(id));
+            agent.sendProtectionTo(protection -> {
+                access.receive(protection);
+                fetcher.protectContainers(access.enabled());
+            });
             agent.sendAddressesTo(addresses::replace, addresses::change);
             return agent;
         } catch (IOException broken) {

@@ -178,6 +178,7 @@ public final class DoctorVerb extends AskingVerb {
             rules.files().stream()
                     .flatMap(file -> file.warning().stream())
                     .forEach(warning -> findings.add(new Finding(true, true, "rules", warning)));
+            FirewallCheck.unenforced(rules, agents).ifPresent(problem -> bad("firewall", problem));
         }
     }
 

@@ -20,6 +20,12 @@ public final class RuntimeDecider<W> implements Decider<W> {
 
     @Override
     public Verdict decide(W work, AgentOffer offer) {
+        if (!offer.hasRuntime(RuntimeStatus.FIREWALL)) {
+            return new Verdict.No(
+                    Verdict.Reason.CONSTRAINT,
+                    "agent %s has no working firewall plugin, which 'protect_services' needs (see moor doctor)"
+                            .formatted(offer.label()));
+        }
         boolean image = hasImage.test(work);
         if (offer.hasRuntime(image ? RuntimeStatus.DOCKER : RuntimeStatus.PROCESS)) {
             return Verdict.YES;

@@ -189,6 +189,7 @@ public final class LinkedAgent implements AutoCloseable, WebSocket.Listener {
             case ToAgent.InputData data -> {}
             case ToAgent.ReadMetrics read -> {}
             case ToAgent.Addresses addresses -> {}
+            case ToAgent.Protection protection -> {}
             case ToAgent.LogArchived archived -> {}
             case ToAgent.CheckWithdrawals check -> say(check.response(withdrawal -> false));
             case ToAgent.SignalTask signal -> {}

@@ -2,11 +2,15 @@ package io.moorage.service.discovery;
 
 import io.moorage.api.discovery.ServiceAddresses;
 import io.moorage.api.discovery.ServiceAddresses.Address;
+import io.moorage.service.engine.ServicePorts;
 import io.moorage.service.engine.ServiceState;
+import io.moorage.service.engine.launch.TaskEnvironment;
 import io.moorage.service.engine.stored.App;
 import io.moorage.service.engine.stored.Instance;
+import io.moorage.service.model.AppDefinition;
 import io.moorage.service.model.AppLimits;
 import io.moorage.service.model.Networking;
+import io.moorage.service.model.ProxyLabels;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -49,13 +53,27 @@ final class AppAddresses {
                             .sorted(Address.ORDER)
                             .distinct()
                             .limit(ServiceAddresses.ADDRESSES_MAX / tcp.size())
-                            .toList()));
+                            .toList(),
+                    isPublished(definition, index) ? TaskEnvironment.hostPortNames(definition, index) : List.of()));
         }
         return new ServiceAddresses(
                 app.id().value(),
                 definition.roles().role(),
                 definition.options().visibleTo(),
                 ports);
+    }
+
+    /**
+     * Returns whether the user has asked for ingresses to serve a port. A stored service port in the automatic range may
+     * have been assigned, and clients send it back with every update, so it proves nothing.
+     */
+    private static boolean isPublished(AppDefinition app, int index) {
+        var labels = new ProxyLabels(app);
+        int port = labels.servicePort(index);
+        return labels.enabled(index)
+                && (!labels.hosts(index).isEmpty()
+                        || "true".equalsIgnoreCase(app.labels().get("HAPROXY_" + index + "_ENABLED"))
+                        || (port != 0 && (port < ServicePorts.FIRST || port > ServicePorts.LAST)));
     }
 
     /** Returns the addresses that can have been published for an instance. */

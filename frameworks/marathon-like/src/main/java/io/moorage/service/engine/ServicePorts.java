@@ -13,9 +13,9 @@ import java.util.Set;
 import java.util.function.IntPredicate;
 
 /** Assigns service ports to the apps of one change. An app keeps the ports that it had. */
-final class ServicePorts {
-    static final int FIRST = 10_000;
-    static final int LAST = 20_000;
+public final class ServicePorts {
+    public static final int FIRST = 10_000;
+    public static final int LAST = 20_000;
 
     private final ServiceState state;
     private final Set<Integer> added = new HashSet<>();

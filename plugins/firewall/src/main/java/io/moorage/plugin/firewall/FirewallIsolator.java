@@ -5,12 +5,14 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.moorage.api.ContainerId;
 import io.moorage.api.ContainerInfo;
 import io.moorage.api.DockerOptions;
+import io.moorage.api.NamedNetwork;
+import io.moorage.api.Value.Range;
 import io.moorage.api.Value.Ranges;
 import io.moorage.api.containerizer.ContainerConfig;
 import io.moorage.api.isolation.ExtensionContext;
-import io.moorage.api.isolation.Isolator;
 import io.moorage.api.isolation.Launch;
 import io.moorage.api.isolation.Limitation;
+import io.moorage.api.isolation.PortFilter;
 import io.moorage.api.isolation.Preparation;
 import io.moorage.api.settings.Configurable;
 import io.moorage.api.settings.Setting;
@@ -18,6 +20,7 @@ import io.moorage.api.settings.Settings;
 import io.moorage.api.tenancy.RoleUser;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.lang.System.Logger.Level;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
@@ -29,15 +32,16 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.pf4j.Extension;
 
-/** Tags the connections of tasks with their user, and keeps the ports of tasks that request it from other users. */
+/** Tags the connections of tasks with their user, and keeps protected ports from other users. */
 @Extension
-public final class FirewallIsolator implements Isolator, Configurable {
+public final class FirewallIsolator implements PortFilter, Configurable {
     /** Set in a task whose ports are protected. An agent without this plugin ignores the request, so a task checks it. */
     static final String CONFIRMATION = "MOORAGE_PORTS_PROTECTED";
 
@@ -45,13 +49,27 @@ public final class FirewallIsolator implements Isolator, Configurable {
     private static final Setting<Long> LOWEST_PORT = Setting.integer(
                     "lowest-port", "the lowest port that any agent can protect", 1, 65_535)
             .withDefault("20000");
+    private static final long REFRESH_NANOS = 500_000_000L;
+
+    /** Exists while services are protected. */
+    private static final String SERVICES_FILE = "services";
 
     private final Nftables nftables;
     private final LongSupplier nanos;
     private final Path proc;
 
-    /** The first processes of the tasks that have not been seen in a network namespace of their own. */
+    private final Map<ContainerId, ContainerConfig> configs = new ConcurrentHashMap<>();
     private final Map<ContainerId, Long> pids = new ConcurrentHashMap<>();
+
+    /** The script that each task's own network namespace has; empty if that is unknown. */
+    private final Map<ContainerId, String> privateScripts = new ConcurrentHashMap<>();
+
+    /** Also held to remove a task, which a refresh would otherwise add again. */
+    private final ReentrantLock refreshing = new ReentrantLock();
+
+    private @Nullable Long refreshedAt;
+    private volatile Optional<Rules> rules = Optional.empty();
+    private volatile boolean recovered;
 
     private Settings values = Settings.of(List.of(LOWEST_PORT), Map.of());
     private Path stateDirectory = Path.of("");
@@ -97,34 +115,97 @@ public final class FirewallIsolator implements Isolator, Configurable {
     }
 
     @Override
+    public void follow(Rules source) {
+        rules = Optional.of(source);
+    }
+
+    @Override
     public Optional<String> problem() {
+        refresh();
         return table().check().map("Cannot load the firewall rules: %s."::formatted);
     }
 
     @Override
     public void recover(List<ContainerConfig> known) {
         var tasks = new HashMap<ContainerId, Ruleset.Task>();
-        var files = known.stream().map(config -> userFile(config.containerId())).collect(Collectors.toSet());
+        var files = known.stream()
+                .map(ContainerConfig::containerId)
+                .flatMap(id -> Stream.of(userFile(id), accessFile(id).path()))
+                .collect(Collectors.toSet());
         try (var recorded = Files.list(stateDirectory)) {
-            for (var file : recorded.filter(file -> file.toString().endsWith(".uid") && !files.contains(file))
+            for (var file : recorded.filter(
+                            file -> file.toString().matches(".*\\.(uid|access|new)") && !files.contains(file))
                     .toList()) {
                 Files.delete(file);
             }
             for (var config : known) {
-                var file = userFile(config.containerId());
-                // Without a file, the task is older than this plugin. Its connections need a tag all the same.
+                var id = config.containerId();
+                var file = userFile(id);
+                // Without a file, the task is root's or older than this plugin. Its connections need a tag too.
                 boolean prepared = Files.exists(file) && Files.size(file) > 0;
-                var uid = prepared
-                        ? Optional.of(Integer.parseInt(Files.readString(file)))
-                        : config.task().command().user().flatMap(RoleUser::id);
+                int uid = prepared
+                        ? Integer.parseInt(Files.readString(file))
+                        : config.task().command().user().flatMap(RoleUser::id).orElse(0);
                 var protection = prepared ? Protection.read(config.environment()) : Optional.<Protection>empty();
-                uid.ifPresent(
-                        user -> tasks.put(config.containerId(), new Ruleset.Task(user, ports(config), protection)));
+                var access = accessFile(id).read();
+                access.ifPresent(any -> privateScripts.put(id, ""));
+                configs.put(id, config);
+                tasks.put(id, new Ruleset.Task(uid, config.hostPorts(), protection, access));
             }
         } catch (IOException e) {
             throw new UncheckedIOException("Cannot read the users of the running tasks: %s.".formatted(e), e);
         }
+        table().protectServices(Files.exists(stateDirectory.resolve(SERVICES_FILE)));
         table().add(tasks);
+        recovered = true;
+    }
+
+    /** Applies the agent's rules to the running tasks. Every task is watched, so most calls return at once. */
+    private void refresh() {
+        var source = rules.filter(Rules::complete).orElse(null);
+        if (source == null || !recovered || !refreshing.tryLock()) {
+            return;
+        }
+        try {
+            if ((source.enabled() || table().protectsServices())
+                    && (refreshedAt == null || nanos.getAsLong() - refreshedAt >= REFRESH_NANOS)) {
+                apply(source);
+                refreshedAt = nanos.getAsLong();
+            }
+        } finally {
+            refreshing.unlock();
+        }
+    }
+
+    private void apply(Rules source) {
+        boolean enabled = source.enabled();
+        var changed = new HashMap<ContainerId, Ruleset.Task>();
+        configs.forEach((id, config) -> table().find(id).ifPresent(task -> {
+            var access = enabled ? source.of(config) : Optional.<Access>empty();
+            if (!access.equals(task.access())) {
+                changed.put(id, new Ruleset.Task(task.uid(), task.ports(), task.protection(), access));
+            }
+        }));
+        table().protectServices(enabled);
+        table().add(changed);
+        // A full disk must not keep a port open.
+        try {
+            for (var entry : changed.entrySet()) {
+                accessFile(entry.getKey()).write(entry.getValue().access());
+            }
+            recordServices(enabled);
+        } catch (IOException e) {
+            LOG.log(Level.WARNING, "Cannot record the access to services: %s.".formatted(e));
+        }
+    }
+
+    private void recordServices(boolean enabled) throws IOException {
+        var file = stateDirectory.resolve(SERVICES_FILE);
+        if (!enabled) {
+            Files.deleteIfExists(file);
+        } else if (!Files.exists(file)) {
+            Files.writeString(file, "");
+        }
     }
 
     @Override
@@ -133,22 +214,38 @@ public final class FirewallIsolator implements Isolator, Configurable {
         int uid = launch.uid().orElse(0);
         try {
             var protection = Protection.read(config.environment());
-            var obstacle = protection.flatMap(request -> obstacle(config, uid, request));
-            if (obstacle.isEmpty() && uid > 0) {
-                Files.writeString(userFile(config.containerId()), Integer.toString(uid));
-                obstacle = table().add(Map.of(config.containerId(), new Ruleset.Task(uid, ports(config), protection)));
+            var access = rules.flatMap(source -> source.of(config));
+            var obstacle = protection
+                    .flatMap(request -> obstacle(config, uid, request))
+                    .or(() -> access.flatMap(any -> lowPort(config.hostPorts().ranges().stream())));
+            if (obstacle.isEmpty()) {
+                obstacle = add(config, new Ruleset.Task(uid, config.hostPorts(), protection, access));
             }
             var isolation = withoutForgery(launch, uid);
-            if (protection.isEmpty()) {
+            if (protection.isEmpty() && access.isEmpty()) {
                 return isolation;
             }
             return obstacle.map(FirewallIsolator::refusal)
-                    .orElseGet(() -> isolation.withVariable(CONFIRMATION, "true"));
+                    .orElseGet(() -> protection.isEmpty() ? isolation : isolation.withVariable(CONFIRMATION, "true"));
         } catch (IllegalArgumentException e) {
             return refusal(String.valueOf(e.getMessage()));
         } catch (IOException e) {
             return new Preparation.Refused("Cannot record the task's user: %s.".formatted(e));
         }
+    }
+
+    private Optional<String> add(ContainerConfig config, Ruleset.Task task) throws IOException {
+        var id = config.containerId();
+        if (task.uid() > 0) {
+            Files.writeString(userFile(id), Integer.toString(task.uid()));
+        }
+        if (task.access().isPresent()) {
+            accessFile(id).write(task.access());
+            recordServices(true);
+            table().protectServices(true);
+        }
+        configs.put(id, config);
+        return table().add(Map.of(id, task));
     }
 
     /**
@@ -179,8 +276,11 @@ public final class FirewallIsolator implements Isolator, Configurable {
         if (sysctl("tcp_syncookies").equals("2")) {
             return Optional.of("net.ipv4.tcp_syncookies is 2, which hides the users of listeners. Set it to 1");
         }
-        return Stream.concat(ports(config).ranges().stream(), request.extraPorts().ranges().stream())
-                .filter(range -> range.begin() < ruleset.lowestPort())
+        return lowPort(Stream.concat(config.hostPorts().ranges().stream(), request.extraPorts().ranges().stream()));
+    }
+
+    private Optional<String> lowPort(Stream<Range> ports) {
+        return ports.filter(range -> range.begin() < ruleset.lowestPort())
                 .findFirst()
                 .map(range -> "port %d is below the setting 'lowest-port'. Lower that on every agent"
                         .formatted(range.begin()));
@@ -202,35 +302,61 @@ public final class FirewallIsolator implements Isolator, Configurable {
             if (task.protection().isPresent() && privateNetwork(containerId).isPresent()) {
                 throw new IllegalStateException(message("it is not in the agent's network namespace"));
             }
-            tagPrivateNetwork(containerId, task.uid());
+            updatePrivateNetwork(containerId, task);
         });
     }
 
     @Override
     public Optional<Limitation> watch(ContainerId containerId) {
+        refresh();
         var task = table().find(containerId);
         // An exec prefix can join a network after the call of isolate.
-        task.ifPresent(found -> tagPrivateNetwork(containerId, found.uid()));
+        task.ifPresent(found -> updatePrivateNetwork(containerId, found));
         return task.flatMap(Ruleset.Task::protection)
                 .flatMap(request -> table().lastingFailure())
                 .map(cause -> Limitation.killed(message(cause)));
     }
 
-    /** Adds the tagging rule to a task's own network namespace, where it disappears with the namespace. */
-    private void tagPrivateNetwork(ContainerId id, int uid) {
+    /** Loads the rules of a task's own network namespace, where they disappear with the namespace. */
+    private void updatePrivateNetwork(ContainerId id, Ruleset.Task task) {
+        boolean tagged = task.uid() > 0 || table().protectsServices();
+        if (!tagged && !privateScripts.containsKey(id)) {
+            return;
+        }
         privateNetwork(id).ifPresent(namespace -> {
-            pids.remove(id);
             // The members of a task group share a namespace, and can have different users.
-            var own = new Ruleset("moorage_" + uid, ruleset.lowestPort(), ruleset.ephemeral());
+            var own = new Ruleset("moorage_" + task.uid(), ruleset.lowestPort(), ruleset.ephemeral());
+            boolean closed = task.access().isPresent()
+                    && Optional.ofNullable(configs.get(id))
+                            .filter(FirewallIsolator::isBridged)
+                            .isPresent();
+            var script = own.script(new TreeSet<>(tagged ? Set.of(task.uid()) : Set.of()), List.of(), false)
+                    + ServiceRules.bridged(closed);
+            var before = privateScripts.put(id, script);
             try {
-                nftables.run(
-                        List.of("nsenter", "--net=" + namespace), own.script(new TreeSet<>(Set.of(uid)), List.of()));
+                if (!script.equals(before)) {
+                    nftables.run(List.of("nsenter", "--net=" + namespace), script);
+                }
             } catch (IOException e) {
+                if (table().protectsServices()) {
+                    privateScripts.put(id, ""); // The next watch retries.
+                }
                 LOG.log(
-                        Files.exists(namespace) ? System.Logger.Level.WARNING : System.Logger.Level.DEBUG,
-                        "Container '%s' cannot reach protected ports: %s.".formatted(id.value(), e.getMessage()));
+                        Files.exists(namespace) && !"".equals(before) ? Level.WARNING : Level.DEBUG,
+                        "Cannot load the firewall rules of container '%s': %s.".formatted(id.value(), e.getMessage()));
             }
         });
+    }
+
+    /** On a named network, peers connect to the private address and to ports that get no tag, so it stays open. */
+    private static boolean isBridged(ContainerConfig config) {
+        if (!config.hasImage()) {
+            return config.networks().stream().map(NamedNetwork::name).toList().equals(List.of("mesos-bridge"));
+        }
+        var container = config.task().container().orElseThrow();
+        return DockerOptions.value(container.parameters(), "network")
+                .map(name -> name.equals("bridge") || name.equals("default"))
+                .orElse(config.networks().isEmpty() && container.network() == ContainerInfo.Network.BRIDGE);
     }
 
     private Optional<Path> privateNetwork(ContainerId id) {
@@ -248,11 +374,17 @@ public final class FirewallIsolator implements Isolator, Configurable {
     @Override
     public void cleanup(ContainerId containerId) {
         pids.remove(containerId);
-        table().remove(containerId);
+        privateScripts.remove(containerId);
+        refreshing.lock();
         try {
+            configs.remove(containerId);
+            table().remove(containerId);
+            accessFile(containerId).write(Optional.empty());
             Files.deleteIfExists(userFile(containerId));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
+        } finally {
+            refreshing.unlock();
         }
     }
 
@@ -275,8 +407,8 @@ public final class FirewallIsolator implements Isolator, Configurable {
         return UUID.nameUUIDFromBytes(text.getBytes(UTF_8)).toString();
     }
 
-    private static Ranges ports(ContainerConfig config) {
-        return config.task().resources().flattened().ports();
+    private AccessFile accessFile(ContainerId id) {
+        return new AccessFile(stateDirectory.resolve(hash(id.value()) + ".access"));
     }
 
     /** Reads by line, because the kernel returns such a value only to the first read. */

@@ -27,6 +27,7 @@ final class HostTable {
     /** A user stays after its last task, so that short tasks do not reload the table. */
     private final SortedSet<Integer> users = new TreeSet<>();
 
+    private volatile boolean services;
     private String loaded = "";
     private String listing = "";
     private long checkedAt;
@@ -42,8 +43,18 @@ final class HostTable {
     /** Adds tasks, and returns why the rules are not in effect if they are not. */
     synchronized Optional<String> add(Map<ContainerId, Ruleset.Task> added) {
         tasks.putAll(added);
-        added.values().forEach(task -> users.add(task.uid()));
-        return update(added.values().stream().anyMatch(task -> task.protection().isPresent()));
+        added.values().stream().map(Ruleset.Task::uid).filter(uid -> uid > 0).forEach(users::add);
+        return update(added.values().stream()
+                .anyMatch(task -> task.protection().isPresent() || task.access().isPresent()));
+    }
+
+    /** Sets whether services are protected, from the next {@link #add} on. */
+    void protectServices(boolean enabled) {
+        services = enabled;
+    }
+
+    boolean protectsServices() {
+        return services;
     }
 
     synchronized void remove(ContainerId id) {
@@ -59,7 +70,7 @@ final class HostTable {
 
     /** Restores rules that another program has changed, and returns why that failed if it did. */
     synchronized Optional<String> check() {
-        return failure.isPresent() || (!users.isEmpty() && nanos.getAsLong() - checkedAt >= CHECK_NANOS)
+        return failure.isPresent() || (isNeeded() && nanos.getAsLong() - checkedAt >= CHECK_NANOS)
                 ? update(true)
                 : failure;
     }
@@ -71,14 +82,19 @@ final class HostTable {
 
     /** Deletes the table unless tasks need it. Those stay protected while no agent runs. */
     synchronized void close() {
-        if (tasks.isEmpty() && !users.isEmpty()) {
+        if (tasks.values().stream().noneMatch(task -> task.uid() > 0 || services) && isNeeded()) {
             users.clear();
+            services = false;
             update(false);
         }
     }
 
+    private boolean isNeeded() {
+        return services || !users.isEmpty();
+    }
+
     private Optional<String> update(boolean compare) {
-        var script = ruleset.script(users, tasks.values());
+        var script = ruleset.script(users, tasks.values(), services);
         if (script.equals(loaded) && !compare) {
             return failure;
         }
@@ -86,7 +102,7 @@ final class HostTable {
             if (!script.equals(loaded) || failure.isPresent() || !intact()) {
                 loaded = script;
                 nftables.run(List.of(), script);
-                listing = users.isEmpty() ? "" : list();
+                listing = isNeeded() ? list() : "";
             }
             failure = Optional.empty();
         } catch (IOException e) {

@@ -2,8 +2,10 @@ package io.moorage.plugin.firewall;
 
 import io.moorage.api.Resources;
 import io.moorage.api.Value.Ranges;
+import io.moorage.api.isolation.PortFilter;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
@@ -21,16 +23,24 @@ import java.util.stream.Stream;
  * @param ephemeral the ports that the kernel gives to a listener that asks for any
  */
 record Ruleset(String table, long lowestPort, Ranges ephemeral) {
-    private static final String SYN = "tcp flags & (syn | ack) == syn";
+    static final String SYN = "tcp flags & (syn | ack) == syn";
     private static final String SYN_ACK = "tcp flags & (syn | ack) == syn | ack";
     private static final List<String> FAMILIES = List.of("ip", "ip6");
 
-    /** A task that does not run as root, with the ports from its offer. */
-    record Task(int uid, Ranges ports, Optional<Protection> protection) {}
+    /** Tags precede the checks of every agent on the host, and both precede address translation at priority -100. */
+    private static final Map<String, String> HOOKS = Map.of(
+            "input", "input priority -10",
+            "output", "output priority -10",
+            "early", "output priority -160",
+            "local", "output priority -150",
+            "arriving", "prerouting priority -150");
+
+    /** A task with the ports from its offer. It has {@code access} if it is an instance of a protected service. */
+    record Task(int uid, Ranges ports, Optional<Protection> protection, Optional<PortFilter.Access> access) {}
 
     /** Returns a script that replaces the rules in one transaction. The sets keep what they have recorded. */
-    String script(SortedSet<Integer> users, Collection<Task> tasks) {
-        if (users.isEmpty()) {
+    String script(SortedSet<Integer> users, Collection<Task> tasks, boolean services) {
+        if (users.isEmpty() && !services) {
             return "add table inet %1$s\ndelete table inet %1$s\n".formatted(table);
         }
         var owners = tasks.stream()
@@ -40,8 +50,15 @@ record Ruleset(String table, long lowestPort, Ranges ephemeral) {
         var script = new Script();
         script.rule("input", SYN + " jump request");
         script.rule("output", SYN_ACK + " jump reply");
-        script.rule("output", "%s tcp dport >= %d jump tag".formatted(SYN, lowestPort));
-        users.forEach(uid -> script.rule("tag", "meta skuid %1$d tcp ackseq set %1$d accept".formatted(uid)));
+        script.rule("output", "%s tcp ackseq 0 tcp dport >= %d jump tag".formatted(SYN, lowestPort));
+        // Root gets a tag only where it has a task, because the agent's downloads for any tenant share it.
+        var root = tasks.stream().map(Task::uid).filter(uid -> uid == 0 && services);
+        Stream.concat(users.stream(), root.limit(1))
+                .forEach(uid -> script.rule(
+                        "tag", "meta skuid %d tcp ackseq set %d accept".formatted(uid, ServiceRules.tag(uid))));
+        if (services) {
+            ServiceRules.write(tasks, lowestPort, script::rule);
+        }
         for (int uid : owners) {
             var own = tasks.stream().filter(task -> task.uid() == uid).toList();
             guardOtherPorts(script, uid, own);
@@ -120,7 +137,7 @@ record Ruleset(String table, long lowestPort, Ranges ephemeral) {
         private final StringBuilder rules = new StringBuilder();
 
         Script() {
-            declarations.add("add chain inet %s request\n".formatted(table));
+            List.of("request", "tag").forEach(chain -> declarations.add("add chain inet %s %s\n".formatted(table, chain)));
         }
 
         void set(String name, String type, String timeout) {
@@ -129,7 +146,7 @@ record Ruleset(String table, long lowestPort, Ranges ephemeral) {
         }
 
         void rule(String chain, String rule) {
-            var hook = chain.matches("input|output") ? " { type filter hook %s priority -10; }".formatted(chain) : "";
+            var hook = HOOKS.containsKey(chain) ? " { type filter hook %s; }".formatted(HOOKS.get(chain)) : "";
             declarations.add("add chain inet %s %s%s\n".formatted(table, chain, hook));
             rules.append("add rule inet %s %s %s\n".formatted(table, chain, rule));
         }

@@ -1,8 +1,10 @@
 package io.moorage.agent.daemon.plugins;
 
+import io.moorage.api.AgentPluginStatus;
 import io.moorage.api.PluginId;
 import io.moorage.api.isolation.AgentExtension;
 import io.moorage.api.isolation.Isolator;
+import io.moorage.api.isolation.PortFilter;
 import io.moorage.api.reclaim.QosController;
 import io.moorage.api.reclaim.ResourceEstimator;
 import io.moorage.api.resource.ResourceType;
@@ -82,6 +84,9 @@ final class PluginLoader {
             var provides = Stream.of(
                             names(code, ResourceType.class, "resource"),
                             names(code, Isolator.class, "isolator"),
+                            code.extensions(Isolator.class).stream()
+                                    .filter(PortFilter.class::isInstance)
+                                    .map(filter -> AgentPluginStatus.PORT_FILTER + " " + filter.name()),
                             names(code, ResourceEstimator.class, "estimator"),
                             names(code, QosController.class, "QoS controller"))
                     .flatMap(names -> names);

@@ -19,6 +19,20 @@ public final class AddressBook {
 
     private final List<Consumer<Set<String>>> listeners = new CopyOnWriteArrayList<>();
     private volatile Optional<Map<String, ServiceAddresses>> services = Optional.empty();
+    private volatile boolean protectedPorts;
+
+    /** Returns whether the agents' firewalls protect the ports of services. */
+    public boolean protectedPorts() {
+        return protectedPorts;
+    }
+
+    public synchronized void protect(boolean enabled) {
+        boolean changed = enabled != protectedPorts;
+        protectedPorts = enabled;
+        if (changed && services.isPresent()) {
+            listeners.forEach(listener -> listener.accept(Set.of()));
+        }
+    }
 
     /** Returns all services by name, or empty until a leader has sent the complete list. */
     public Optional<Map<String, ServiceAddresses>> services() {

@@ -6,6 +6,7 @@ import io.moorage.api.UnitLayout;
 import io.moorage.api.containerizer.ContainerConfig;
 import io.moorage.api.isolation.AgentExtension;
 import io.moorage.api.isolation.ExtensionContext;
+import io.moorage.api.isolation.PortFilter;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -49,6 +50,8 @@ public final class AgentExtensions implements AutoCloseable {
     /** The containers that have not terminated; empty until the runtimes have recovered. */
     private Optional<Supplier<List<ContainerConfig>>> known = Optional.empty();
 
+    private volatile Optional<PortFilter.Rules> portRules = Optional.empty();
+
     /** Creates an empty registry that keeps its state below the agent's data directory. */
     public AgentExtensions(Path dataDirectory) {
         this(dataDirectory, LOOPBACK);
@@ -70,6 +73,11 @@ public final class AgentExtensions implements AutoCloseable {
         this.pollInterval = pollInterval;
     }
 
+    /** Sets the rules for the port filters that are opened from now on. */
+    public void filterPortsBy(PortFilter.Rules rules) {
+        portRules = Optional.of(rules);
+    }
+
     /**
      * Opens a plugin's extensions and closes its previous ones. After an exception the previous ones stay. A failed
      * detection is only a {@link #problem}, because it is repeated. Blocks.
@@ -83,6 +91,9 @@ public final class AgentExtensions implements AutoCloseable {
                 opened.add(new LoadedExtension(new GuardedExtension(extension, callTimeout), inventory, host));
                 opened.getLast()
                         .open(new ExtensionContext(state.toString(), dataDirectory.toString(), agentIp), pollInterval);
+                if (extension instanceof PortFilter filter) {
+                    opened.getLast().guarded().run("follow", () -> portRules.ifPresent(filter::follow));
+                }
             }
             activate(pluginId, opened);
         } catch (IOException e) {

@@ -28,8 +28,10 @@ final class Downloader {
 
     private final Duration stall;
     private final ProxyVariables proxies;
+    private final BridgeGuard guard;
 
-    Downloader(Duration stall, ProxyVariables proxies) {
+    Downloader(Duration stall, ProxyVariables proxies, BridgeGuard guard) {
+        this.guard = guard;
         this.stall = stall;
         this.proxies = proxies;
     }
@@ -53,7 +55,7 @@ final class Downloader {
     boolean isCurrent(FetchUrl url, Map<String, String> version) throws IOException, InterruptedException {
         var current = new AtomicBoolean(true);
         // A silent server must not delay a task whose file is cached.
-        var hurried = new Downloader(Collections.min(List.of(stall, CHECK_TIMEOUT)), proxies);
+        var hurried = new Downloader(Collections.min(List.of(stall, CHECK_TIMEOUT)), proxies, guard);
         hurried.http(url, HttpVersions.conditions(version), (body, announced, found) -> {
             current.set(found.equals(version) && !version.equals(HttpVersions.TOO_RECENT));
             return 0;
@@ -66,7 +68,7 @@ final class Downloader {
         var url = first;
         for (int hop = 0; hop <= REDIRECTS_MAX; hop++) {
             var proxy = proxies.proxyFor(url);
-            try (var call = new HttpCall(url, proxy, stall)) {
+            try (var call = new HttpCall(url, proxy, stall, guard)) {
                 var response = call.send(conditions);
                 if (response.getCode() == HttpStatus.SC_NOT_MODIFIED && !conditions.isEmpty()) {
                     return;

@@ -21,6 +21,7 @@ import java.util.function.Function;
 
 /** Fetches files, as Mesos' fetcher does. Blocks; an interrupt ends it, on a virtual thread also while it reads from a socket. */
 public final class Fetcher {
+    private final BridgeGuard guard = new BridgeGuard();
     private final FetchSources sources;
     private final FetchCache cache;
     private final TaskBundles bundles;
@@ -32,10 +33,15 @@ public final class Fetcher {
     /** @param environment the agent's variables, for proxies and the Hadoop client */
     public Fetcher(FetchSettings settings, Map<String, String> environment) {
         sources = new FetchSources(
-                new Downloader(settings.stall(), new ProxyVariables(environment)),
+                new Downloader(settings.stall(), new ProxyVariables(environment), guard),
                 new HadoopClient(settings.hadoopHome(), settings.hadoopTimeout(), environment));
         cache = new FetchCache(settings.cacheDirectory(), settings.cacheBytes(), FetchCache.FILES_MAX);
         bundles = new TaskBundles(cache);
+    }
+
+    /** Sets whether downloads from the private addresses of containers are rejected. */
+    public void protectContainers(boolean enabled) {
+        guard.enable(enabled);
     }
 
     /** Clears the cache and opens it. Call this once the agent has locked its data, so that no running agent loses files. */

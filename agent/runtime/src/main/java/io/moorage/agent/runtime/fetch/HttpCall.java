@@ -38,11 +38,12 @@ final class HttpCall implements AutoCloseable {
     private final Optional<FetchUrl> proxy;
     private final CloseableHttpClient client;
 
-    HttpCall(FetchUrl url, Optional<FetchUrl> proxy, Duration stall) {
+    HttpCall(FetchUrl url, Optional<FetchUrl> proxy, Duration stall, BridgeGuard guard) {
         this.url = url;
         this.proxy = proxy;
         var timeout = Timeout.of(stall);
         var connections = PoolingHttpClientConnectionManagerBuilder.create()
+                .setDnsResolver(guard)
                 .setConnectionFactory(ManagedHttpClientConnectionFactory.builder()
                         .http1Config(HEADER_LIMITS)
                         .build())

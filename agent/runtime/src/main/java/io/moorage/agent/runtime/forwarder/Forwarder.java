@@ -128,7 +128,7 @@ final class Forwarder {
         try {
             Relay.run(
                     client,
-                    instances.getOrDefault(virtual, new Instances(List.of())).connect(traffic),
+                    instances.getOrDefault(virtual, new Instances(List.of())).connect(traffic, table.marked()),
                     traffic);
         } catch (IOException | InterruptedException e) {
             reject(client, virtual, String.valueOf(e.getMessage()));

@@ -20,14 +20,19 @@ import java.util.stream.Stream;
  * @param agentPid the forwarder exits when this process and all tasks have exited
  * @param routes the healthy instances behind each virtual address and port
  * @param views the virtual addresses that each role may use
+ * @param marked whether connections to instances are marked for the firewall
  */
 public record ForwardingTable(
         String listen,
         long agentPid,
         Map<Endpoint, List<Endpoint>> routes,
         Map<String, Set<String>> views,
-        Set<Grant> grants) {
+        Set<Grant> grants,
+        boolean marked) {
     private static final String HEADER = "moorage-forwarding-table 1";
+
+    /** A forwarder that cannot mark connections rejects this version, and is therefore replaced. */
+    private static final String MARKED_HEADER = "moorage-forwarding-table 2";
 
     /** A host without white space, and a TCP port. */
     public record Endpoint(String host, int port) {
@@ -66,6 +71,15 @@ public record ForwardingTable(
         grants = Set.copyOf(grants);
     }
 
+    public ForwardingTable(
+            String listen,
+            long agentPid,
+            Map<Endpoint, List<Endpoint>> routes,
+            Map<String, Set<String>> views,
+            Set<Grant> grants) {
+        this(listen, agentPid, routes, views, grants, false);
+    }
+
     /** A task that starts as root may switch to any user, so a user without tasks counts as root. */
     boolean allows(Caller caller, String address) {
         var effective = caller instanceof User && roles(caller).findAny().isEmpty() ? new User(0) : caller;
@@ -88,7 +102,7 @@ public record ForwardingTable(
     }
 
     String format() {
-        var lines = new ArrayList<>(List.of(HEADER, "listen " + listen, "agent " + agentPid));
+        var lines = new ArrayList<>(List.of(marked ? MARKED_HEADER : HEADER, "listen " + listen, "agent " + agentPid));
         routes.forEach((virtual, instances) -> lines.add(line("route " + virtual, instances)));
         views.forEach((role, addresses) -> lines.add(line("view " + role, addresses)));
         for (var grant : grants) {
@@ -109,7 +123,8 @@ public record ForwardingTable(
     }
 
     static ForwardingTable parse(String text) throws IOException {
-        if (!text.startsWith(HEADER + "\n")) {
+        boolean marked = text.startsWith(MARKED_HEADER + "\n");
+        if (!marked && !text.startsWith(HEADER + "\n")) {
             throw new IOException("the forwarding table is damaged or from a newer version");
         }
         var listen = "";
@@ -137,6 +152,6 @@ public record ForwardingTable(
                 throw new IOException("the forwarding table has a damaged line: " + line, e);
             }
         }
-        return new ForwardingTable(listen, agentPid, routes, views, grants);
+        return new ForwardingTable(listen, agentPid, routes, views, grants, marked);
     }
 }

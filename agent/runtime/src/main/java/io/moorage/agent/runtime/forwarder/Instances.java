@@ -1,5 +1,6 @@
 package io.moorage.agent.runtime.forwarder;
 
+import io.moorage.agent.runtime.MarkedSockets;
 import io.moorage.agent.runtime.forwarder.ForwardingTable.Endpoint;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -35,13 +36,13 @@ final class Instances {
         return all;
     }
 
-    SocketChannel connect(Traffic traffic) throws IOException {
+    SocketChannel connect(Traffic traffic, boolean marked) throws IOException {
         var failure = new IOException("the service has no healthy instance");
         for (var instance : candidates()) {
             traffic.connecting(instance);
             var socket = SocketChannel.open();
             try {
-                socket.socket().connect(resolve(instance), CONNECT_TIMEOUT_MILLIS);
+                MarkedSockets.connect(socket.socket(), resolve(instance), CONNECT_TIMEOUT_MILLIS, marked);
                 return socket;
             } catch (IOException e) {
                 socket.close();

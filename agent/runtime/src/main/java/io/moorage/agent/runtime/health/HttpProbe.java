@@ -1,5 +1,6 @@
 package io.moorage.agent.runtime.health;
 
+import io.moorage.agent.runtime.MarkedSockets;
 import io.moorage.api.CheckStatus;
 import io.moorage.api.HealthCheck;
 import java.io.IOException;
@@ -9,6 +10,7 @@ import java.net.Socket;
 import java.net.URI;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.function.IntPredicate;
 import java.util.stream.Stream;
 
 /**
@@ -21,12 +23,14 @@ final class HttpProbe {
     private final String host;
     private final Deadline deadline;
     private final boolean readsBody;
+    private final IntPredicate ownPorts;
     private boolean connected;
     private boolean clientError;
 
     private record Response(ResponseHead head, Optional<CheckStatus.Body> body) {}
 
-    private HttpProbe(String host, Deadline deadline, boolean readsBody) {
+    private HttpProbe(String host, Deadline deadline, boolean readsBody, IntPredicate ownPorts) {
+        this.ownPorts = ownPorts;
         this.readsBody = readsBody;
         this.host = host;
         this.deadline = deadline;
@@ -36,12 +40,13 @@ final class HttpProbe {
      * Probes the first host that accepts a connection. If none does, the result is that of the first host. After a 4xx
      * status one more host may respond, because a server may restrict its health endpoint to loopback.
      */
-    static ProbeResult run(Stream<String> hosts, HealthCheck.Http check, Duration timeout, boolean readsBody) {
+    static ProbeResult run(
+            Stream<String> hosts, HealthCheck.Http check, Duration timeout, boolean readsBody, IntPredicate ownPorts) {
         var deadline = Deadline.in(timeout);
         var failure = Optional.<ProbeResult>empty();
         boolean rejected = false;
         for (var each = hosts.iterator(); each.hasNext(); ) {
-            var probe = new HttpProbe(each.next(), deadline, readsBody);
+            var probe = new HttpProbe(each.next(), deadline, readsBody, ownPorts);
             var result = probe.run(check);
             if (probe.connected) {
                 if (rejected || !probe.clientError) {
@@ -104,7 +109,8 @@ final class HttpProbe {
         boolean secure = "https".equals(at.getScheme());
         int port = at.getPort() >= 0 ? at.getPort() : secure ? 443 : 80;
         try (var plain = new Socket()) {
-            plain.connect(new InetSocketAddress(InetAddress.getByName(host), port), deadline.millisLeft());
+            var address = new InetSocketAddress(InetAddress.getByName(host), port);
+            MarkedSockets.connect(plain, address, deadline.millisLeft(), ownPorts.test(port));
             connected = true;
             deadline.bound(plain);
             try (var socket = secure ? AnyCertificate.layer(plain, host, port) : plain) {

@@ -34,6 +34,16 @@ record ProbeHosts(String agentIp, String agentHostname, String containerIp) {
         return Stream.of(containerIp);
     }
 
+    /**
+     * Returns whether a port is the container's own, at the addresses of a check of {@code checked}. A check or a redirect
+     * can name any port, and must not pass the firewall of another task.
+     */
+    boolean owns(ContainerConfig container, int checked, int port) {
+        return (!containerIp.isEmpty() && !isPublished(container, checked))
+                || container.hostPorts().ranges().stream()
+                        .anyMatch(range -> range.begin() <= port && port <= range.end());
+    }
+
     /** Services name the host port; Mesos frameworks name the port inside the container. */
     private static boolean isPublished(ContainerConfig container, int port) {
         return container.portMappings().stream()

@@ -1,5 +1,6 @@
 package io.moorage.agent.runtime.health;
 
+import io.moorage.agent.runtime.MarkedSockets;
 import io.moorage.api.CheckStatus;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -14,11 +15,11 @@ final class TcpProbe {
     private TcpProbe() {}
 
     /** Tries the hosts in turn. If none accepts a connection, the result is that of the first host. */
-    static ProbeResult run(Stream<String> hosts, int port, Duration timeout) {
+    static ProbeResult run(Stream<String> hosts, int port, Duration timeout, boolean ownPort) {
         var deadline = Deadline.in(timeout);
         var failure = Optional.<ProbeResult>empty();
         for (var each = hosts.iterator(); each.hasNext(); ) {
-            var result = connect(each.next(), port, deadline);
+            var result = connect(each.next(), port, deadline, ownPort);
             if (result.works()) {
                 return result;
             }
@@ -27,9 +28,9 @@ final class TcpProbe {
         return failure.orElseThrow();
     }
 
-    private static ProbeResult connect(String host, int port, Deadline deadline) {
+    private static ProbeResult connect(String host, int port, Deadline deadline, boolean ownPort) {
         try (var socket = new Socket()) {
-            socket.connect(new InetSocketAddress(host, port), deadline.millisLeft());
+            MarkedSockets.connect(socket, new InetSocketAddress(host, port), deadline.millisLeft(), ownPort);
             return result(Optional.of(true), Optional.empty());
         } catch (SocketTimeoutException e) {
             return result(Optional.empty(), problem(host, port, e));

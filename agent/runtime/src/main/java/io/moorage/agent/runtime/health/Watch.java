@@ -67,8 +67,11 @@ final class Watch {
     ProbeResult probe(CommandProbes commands) {
         var timeout = schedule.timeout();
         return switch (schedule.probe()) {
-            case HealthCheck.Http http -> HttpProbe.run(hosts(http.port()), http, timeout, readsBody);
-            case HealthCheck.Tcp tcp -> TcpProbe.run(hosts(tcp.port()), tcp.port(), timeout);
+            case HealthCheck.Http http ->
+                HttpProbe.run(
+                        hosts(http.port()), http, timeout, readsBody, port -> hosts.owns(container, http.port(), port));
+            case HealthCheck.Tcp tcp ->
+                TcpProbe.run(hosts(tcp.port()), tcp.port(), timeout, hosts.owns(container, tcp.port(), tcp.port()));
             case HealthCheck.Command command -> commands.run(container, command.command(), timeout);
         };
     }

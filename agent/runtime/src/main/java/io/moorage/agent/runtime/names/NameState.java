@@ -156,7 +156,8 @@ final class NameState {
                 ProcessHandle.current().pid(),
                 views.routes(),
                 visible,
-                grants.collect(Collectors.toSet())));
+                grants.collect(Collectors.toSet()),
+                book.protectedPorts()));
     }
 
     /** Brings all hosts files up to date, and deletes those that no task uses. */

@@ -47,7 +47,7 @@ class ForwardingTableTest {
                         network blue 42 /run/a b
                         """)).isEqualTo(TABLE);
         assertThat(ForwardingTable.parse(TABLE.format())).isEqualTo(TABLE);
-        assertThatThrownBy(() -> ForwardingTable.parse("moorage-forwarding-table 2\n"))
+        assertThatThrownBy(() -> ForwardingTable.parse("moorage-forwarding-table 3\n"))
                 .hasMessageContaining("newer version");
     }
 

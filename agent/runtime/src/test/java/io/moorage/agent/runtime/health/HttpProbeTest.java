@@ -152,7 +152,7 @@ class HttpProbeTest {
 
         // when
         var http = probe("/", TIMEOUT);
-        var tcp = TcpProbe.run(Stream.of("127.0.0.1"), server.getLocalPort(), TIMEOUT);
+        var tcp = TcpProbe.run(Stream.of("127.0.0.1"), server.getLocalPort(), TIMEOUT, true);
 
         // then
         assertThat(http.works()).isFalse();
@@ -161,14 +161,18 @@ class HttpProbeTest {
 
     @Test
     void shouldTakeOpenPortForHealthy() {
-        assertThat(TcpProbe.run(Stream.of("127.0.0.1"), server.getLocalPort(), TIMEOUT)
+        assertThat(TcpProbe.run(Stream.of("127.0.0.1"), server.getLocalPort(), TIMEOUT, true)
                         .works())
                 .isTrue();
     }
 
     private ProbeResult probe(String path, Duration timeout) {
         return HttpProbe.run(
-                Stream.of("127.0.0.1"), new HealthCheck.Http("http", server.getLocalPort(), path), timeout, false);
+                Stream.of("127.0.0.1"),
+                new HealthCheck.Http("http", server.getLocalPort(), path),
+                timeout,
+                false,
+                port -> true);
     }
 
     private void answer(String... answers) {

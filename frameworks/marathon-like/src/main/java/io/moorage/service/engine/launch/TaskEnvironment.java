@@ -11,9 +11,10 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** The variables that Marathon gave each task. */
-final class TaskEnvironment {
+public final class TaskEnvironment {
     /** Longer keys and values of labels are left out, as Marathon did. */
     private static final int LABEL_LENGTH_MAX = 512;
 
@@ -47,6 +48,15 @@ final class TaskEnvironment {
                         ? ofContainer(app, "", task, "", "", ports)
                         : of(app, "", "", definition.networking().reachable(ports)))
                 .keySet();
+    }
+
+    /** Returns the variables that can have a host port. The name comes first, because an update may move the port. */
+    public static List<String> hostPortNames(AppDefinition app, int index) {
+        var name = app.networking().ports().get(index).name();
+        return Stream.concat(
+                        name.map(given -> (app.isPod() ? "EP_HOST_" : "PORT_") + variable(given)).stream(),
+                        Stream.of("PORT" + index))
+                .toList();
     }
 
     /** Returns the variables that both an app's task and a pod's container get. */

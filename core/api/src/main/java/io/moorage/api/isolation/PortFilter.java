@@ -1,0 +1,58 @@
+package io.moorage.api.isolation;
+
+import io.moorage.api.Experimental;
+import io.moorage.api.containerizer.ContainerConfig;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * An isolator that enforces the launch policy's {@link io.moorage.api.tenancy.ServiceProtection}. While that is set,
+ * tenants' work is placed only on agents with a healthy filter.
+ *
+ * @since 0.4
+ */
+@Experimental(since = "0.4")
+public interface PortFilter extends Isolator {
+    /**
+     * The DSCP value with which the agent marks the SYN of a health check, and of a connection that it has authorized
+     * and forwards. A filter must admit it if the socket is root's.
+     */
+    int AGENT_DSCP = 3;
+
+    /** Receives the agent's rules, which the filter polls. Called once, after {@link #open}. Must not block. */
+    void follow(Rules rules);
+
+    /** The current rules. Thread-safe. */
+    @Experimental(since = "0.4")
+    interface Rules {
+        /** Returns false while a starting agent waits for a master. Running containers then keep their last access. */
+        boolean complete();
+
+        /** Returns whether the agent knows that services are protected. */
+        boolean enabled();
+
+        /** Returns who may connect to a container, or empty if everyone may. May block to look up a user. */
+        Optional<Access> of(ContainerConfig container);
+    }
+
+    /**
+     * Who may connect to a container besides its own user. The lists are sorted.
+     *
+     * @param users the IDs of the users who may connect to every port
+     * @param publishedPorts the host ports to which ingresses may connect
+     * @param ingressAddresses IPv4 addresses and networks
+     */
+    @Experimental(since = "0.4")
+    record Access(
+            List<Integer> users,
+            List<Integer> publishedPorts,
+            List<Integer> ingressUsers,
+            List<String> ingressAddresses) {
+        public Access {
+            users = List.copyOf(users);
+            publishedPorts = List.copyOf(publishedPorts);
+            ingressUsers = List.copyOf(ingressUsers);
+            ingressAddresses = List.copyOf(ingressAddresses);
+        }
+    }
+}

@@ -1,0 +1,68 @@
+package io.moorage.api.tenancy;
+
+import io.moorage.api.Experimental;
+import io.moorage.api.Role;
+import io.moorage.api.TaskInfo;
+import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * The launch policy's setting {@code protect_services}: only those who may see a tenant's service can connect to it.
+ *
+ * @param ingressRoles the top-level roles whose tasks may connect to published ports
+ * @param ingressAddresses the IPv4 networks from which programs other than tasks may connect to them
+ * @since 0.4
+ */
+@Experimental(since = "0.4")
+public record ServiceProtection(List<Role> ingressRoles, List<String> ingressAddresses) {
+    /** The capability of masters that store the setting, and of agents that receive it. */
+    public static final String CAPABILITY = "protect-services";
+
+    /** The limit of each list. */
+    public static final int ENTRIES_MAX = 32;
+
+    private static final Pattern NETWORK = Pattern.compile(
+            "%1$s(\\.%1$s){3}(/(3[0-2]|[12]?[0-9]))?".formatted("(25[0-5]|2[0-4][0-9]|1[0-9][0-9]|[1-9]?[0-9])"));
+
+    /** Accepts only numbers as addresses, because they become part of a script that root runs. */
+    public ServiceProtection {
+        ingressRoles = List.copyOf(ingressRoles);
+        ingressAddresses = List.copyOf(ingressAddresses);
+        if (ingressRoles.size() > ENTRIES_MAX
+                || !ingressRoles.stream().allMatch(role -> covers(role) && role.equals(topOf(role)))) {
+            throw new IllegalArgumentException(
+                    "'ingress_roles' must list up to %d top-level roles other than '*' and 'stateful'"
+                            .formatted(ENTRIES_MAX));
+        }
+        if (ingressAddresses.size() > ENTRIES_MAX || !ingressAddresses.stream().allMatch(NETWORK.asMatchPredicate())) {
+            throw new IllegalArgumentException(
+                    "'ingress_addresses' must list up to %d IPv4 addresses or networks, such as 10.1.0.0/16"
+                            .formatted(ENTRIES_MAX));
+        }
+    }
+
+    /** Returns whether a role's tasks need an agent that enforces the setting. All do but those of the default roles. */
+    public static boolean covers(Role role) {
+        return !role.equals(Role.DEFAULT) && !topOf(role).value().equals("stateful");
+    }
+
+    /** Returns whether a role's services are protected. Those of an ingress must accept the public. */
+    public boolean protects(Role role) {
+        return covers(role) && !isIngress(role);
+    }
+
+    public boolean isIngress(Role role) {
+        return ingressRoles.contains(topOf(role));
+    }
+
+    public static Role topOf(Role role) {
+        int slash = role.value().indexOf('/');
+        return slash < 0 ? role : new Role(role.value().substring(0, slash));
+    }
+
+    /** Returns the names or IDs of the users of a task and its executor. A task that names none counts as root's. */
+    public static Stream<String> users(TaskInfo task) {
+        return ProcessAccess.all(task).map(ProcessAccess::account);
+    }
+}

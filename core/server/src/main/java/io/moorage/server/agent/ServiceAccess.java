@@ -1,0 +1,115 @@
+package io.moorage.server.agent;
+
+import io.moorage.agent.runtime.HostUsers;
+import io.moorage.agent.runtime.discovery.AddressBook;
+import io.moorage.api.ContainerId;
+import io.moorage.api.Role;
+import io.moorage.api.containerizer.ContainerConfig;
+import io.moorage.api.discovery.ServiceAddresses;
+import io.moorage.api.isolation.PortFilter;
+import io.moorage.api.tenancy.RoleUser;
+import io.moorage.api.tenancy.ServiceProtection;
+import io.moorage.link.LaunchTerms;
+import io.moorage.link.ToAgent.Protection;
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/** Decides which users may connect to the instances of services on this agent. Thread-safe. */
+final class ServiceAccess implements PortFilter.Rules {
+    private final AddressBook book;
+    private final Map<String, Optional<Integer>> userIds = new ConcurrentHashMap<>();
+    private volatile Function<ContainerId, Optional<LaunchTerms>> terms = id -> Optional.empty();
+    private volatile Optional<Protection> received = Optional.empty();
+
+    ServiceAccess(AddressBook book) {
+        this.book = book;
+    }
+
+    /** Sets the source of each container's role and framework. Call it before {@link #receive}. */
+    void connect(Function<ContainerId, Optional<LaunchTerms>> source) {
+        terms = source;
+    }
+
+    void receive(Protection protection) {
+        received = Optional.of(protection);
+        userIds.clear();
+        book.protect(enabled());
+    }
+
+    @Override
+    public boolean complete() {
+        return received.isPresent() && (!enabled() || book.services().isPresent());
+    }
+
+    @Override
+    public boolean enabled() {
+        return received.flatMap(Protection::setting).isPresent();
+    }
+
+    /** A task can overwrite its variables, but the role comes from the master, so it can only expose itself. */
+    @Override
+    public Optional<PortFilter.Access> of(ContainerConfig container) {
+        var protection = received.filter(known -> known.setting().isPresent());
+        var name = container.environment().get("MARATHON_APP_ID");
+        var launch = terms.apply(container.containerId()).orElse(LaunchTerms.UNSTATED);
+        var role = launch.role().orElse(Role.DEFAULT);
+        if (name == null
+                || protection.flatMap(Protection::setting).stream().noneMatch(setting -> setting.protects(role))) {
+            return Optional.empty();
+        }
+        var listed = book.find(name, role).filter(service -> service.tenant().equals(ServiceProtection.topOf(role)));
+        if (listed.isEmpty()
+                && launch.framework().filter(ServiceAddresses::publishedBy).isEmpty()) {
+            return Optional.empty(); // The original Marathon sets the variable too.
+        }
+        return Optional.of(listed.orElseGet(() -> new ServiceAddresses("/unlisted", role, List.of(), List.of())))
+                .filter(service -> !service.visibleTo().contains(Role.DEFAULT))
+                .map(service -> access(protection.orElseThrow(), service, container.environment()));
+    }
+
+    private PortFilter.Access access(Protection protection, ServiceAddresses service, Map<String, String> variables) {
+        var setting = protection.setting().orElseThrow();
+        var readers = Stream.concat(Stream.of(service.tenant()), service.visibleTo().stream());
+        var published = service.ports().stream()
+                .flatMap(port -> port.ingressVariables().stream()
+                        .filter(variables::containsKey)
+                        .limit(1)
+                        .map(variables::get))
+                .filter(value -> value.matches("[0-9]{1,5}"))
+                .map(Integer::valueOf);
+        return new PortFilter.Access(
+                users(protection, readers, service::isVisibleTo),
+                published.sorted().toList(),
+                users(protection, setting.ingressRoles().stream(), setting::isIngress),
+                setting.ingressAddresses());
+    }
+
+    /** Returns the users that the roles have by default, and those of the members that pass the test. */
+    private List<Integer> users(Protection protection, Stream<Role> roles, Predicate<Role> admitted) {
+        return Stream.concat(
+                        roles.map(role -> RoleUser.id(RoleUser.of(role))),
+                        protection.members().stream()
+                                .filter(member -> admitted.test(member.role()))
+                                .map(member -> userIds.computeIfAbsent(member.user(), ServiceAccess::userId)))
+                .flatMap(Optional::stream)
+                .distinct()
+                .sorted()
+                .toList();
+    }
+
+    /** A name that this host does not have stands for nobody. */
+    private static Optional<Integer> userId(String user) {
+        try {
+            return (user.matches("[0-9]+") ? Optional.of(user) : HostUsers.ids(user))
+                    .map(ids -> Integer.valueOf(ids.split(":", 2)[0]));
+        } catch (IOException | NumberFormatException unknown) {
+            return Optional.empty();
+        }
+    }
+}
