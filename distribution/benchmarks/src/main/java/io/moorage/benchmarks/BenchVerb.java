@@ -20,6 +20,7 @@ import picocli.CommandLine.Spec;
             CronCommand.class,
             ExecutorCommand.class,
             FailoverCommand.class,
+            FirewallCommand.class,
             GridCommand.class,
             IngressCommand.class,
             IsolatorCommand.class,

@@ -227,6 +227,12 @@ final class MultiHostCluster {
         return team;
     }
 
+    /** Returns a shell like {@link #team} for another role; for {@code *}, its token is not confined. */
+    TestHost tenant(String role) throws IOException {
+        var name = role.equals("*") ? "admin" : role;
+        return signIn(client(name), name + (role.equals("*") ? "" : " --role " + role));
+    }
+
     /** Returns the process of a master or an agent. */
     MoorProcess server(TestHost host) {
         return servers.get(host.name());

@@ -67,6 +67,19 @@ class PublishedAddressesTest {
     }
 
     @Test
+    void shouldOpenToIngressesOnlyThePortsThatTheUserPublished() {
+        put("/v2/apps/web", """
+                {'cmd':'run','portDefinitions':[{'port':0},{'port':10080},{'port':0,'name':'www'},{'port':5432},{'port':0},{'port':80}],
+                 'labels':{'HAPROXY_2_VHOST':'a.example','HAPROXY_4_ENABLED':'true','HAPROXY_5_ENABLED':'false'}}""");
+        put("/v2/pods/pod", POD.formatted("'labels':{'HAPROXY_0_VHOST':'b.example'},"));
+
+        assertThat(service("/web").ports())
+                .map(port -> String.join(" ", port.ingressVariables()))
+                .containsExactly("", "", "PORT_WWW PORT2", "PORT3", "PORT4", "");
+        assertThat(service("/pod").ports().getFirst().ingressVariables()).startsWith("EP_HOST_SQL");
+    }
+
+    @Test
     void shouldGiveEachStablePortToOneTcpPort() {
         put("/v2/apps/db", """
                 {'networks':[{'mode':'container/bridge'}],'container':{'type':'DOCKER','docker':{'image':'db'},'portMappings':[

@@ -20,6 +20,7 @@ import io.moorage.api.tenancy.LaunchPolicy;
 import io.moorage.api.tenancy.LaunchRules;
 import io.moorage.api.tenancy.Requester;
 import io.moorage.api.tenancy.RoleUser;
+import io.moorage.codec.text.InvalidTextException;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -70,6 +71,33 @@ class LaunchPolicyTest {
                 List.of(new ContainerInfo.Parameter(key, value)),
                 false,
                 privileged));
+    }
+
+    @Test
+    void shouldPassOnlyNetworksAndTopLevelRolesToTheFirewall() {
+        var form = "{\"protect_services\": {\"ingress_roles\": [\"%s\"], \"ingress_addresses\": [\"%s\"]}}";
+        assertThat(LaunchPolicyReader.read("{}").serviceProtection()).isEmpty();
+        for (var role : List.of("red/edge", "*", "stateful")) {
+            assertThatThrownBy(() -> LaunchPolicyReader.read(form.formatted(role, "10.0.0.1")))
+                    .hasMessageContaining("'ingress_roles' must list");
+        }
+        var random = new Random(1);
+        int accepted = 0;
+        for (int i = 0; i < 200; i++) {
+            var text = new StringBuilder("10.1.0.0/16")
+                    .insert(random.nextInt(12), "12 ,./;{}$#a".charAt(random.nextInt(12)))
+                    .toString();
+            try {
+                var read = LaunchPolicyReader.read(form.formatted("edge", text));
+                assertThat(read.serviceProtection().orElseThrow().ingressAddresses())
+                        .singleElement()
+                        .matches(network -> network.matches("(\\d+\\.){3}\\d+/\\d\\d"));
+                accepted++;
+            } catch (InvalidTextException e) {
+                assertThat(e).hasMessageContaining("'ingress_addresses' must list");
+            }
+        }
+        assertThat(accepted).isBetween(1, 199);
     }
 
     private static void assertNeeds(String rule, String grant, TaskInfo task) {

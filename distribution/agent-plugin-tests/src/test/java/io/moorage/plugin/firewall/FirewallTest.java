@@ -6,8 +6,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.moorage.api.Resources;
 import io.moorage.api.TaskInfo;
 import io.moorage.api.Value.Ranges;
+import io.moorage.api.containerizer.ContainerConfig;
 import io.moorage.api.isolation.Isolator;
 import io.moorage.api.isolation.Launch;
+import io.moorage.api.isolation.PortFilter;
 import io.moorage.api.isolation.Preparation;
 import io.moorage.testkit.agent.IsolatorContract;
 import io.moorage.testkit.agent.TaskRuntime;
@@ -15,6 +17,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Random;
 import java.util.TreeMap;
@@ -96,6 +99,52 @@ class FirewallTest extends IsolatorContract {
         assertThat(firewall.prepare(task(1001, 31_003, Map.of()))).isInstanceOf(Preparation.Isolation.class);
     }
 
+    @Test
+    void shouldKeepAServicesLastAccessUntilAMasterRespondsAfterARestart() {
+        var task = task(1000, 31_000, Map.of());
+        var id = task.config().containerId();
+        var rules = new FakeRules();
+        var first = (PortFilter) start();
+        first.follow(rules);
+        assertThat(first.prepare(task(1000, 80, Map.of()))).isInstanceOf(Preparation.Refused.class);
+        first.prepare(task);
+        assertThat(kernel).contains("31000 : goto service_0", "{ 1000, 7, 8, 4294967295 }", "ip saddr 10.0.0.0/8");
+        var before = kernel;
+        first.close();
+
+        kernel = "";
+        rules.complete = false;
+        rules.enabled = false;
+        var second = (PortFilter) start(task.config());
+        second.follow(rules);
+        second.watch(id);
+        assertThat(kernel).isEqualTo(before);
+
+        rules.complete = true;
+        second.watch(id);
+        assertThat(kernel).doesNotContain("drop");
+    }
+
+    private static final class FakeRules implements PortFilter.Rules {
+        boolean complete = true;
+        boolean enabled = true;
+
+        @Override
+        public boolean complete() {
+            return complete;
+        }
+
+        @Override
+        public boolean enabled() {
+            return enabled;
+        }
+
+        @Override
+        public Optional<PortFilter.Access> of(ContainerConfig container) {
+            return Optional.of(new PortFilter.Access(List.of(7), List.of(31_000), List.of(8), List.of("10.0.0.0/8")));
+        }
+    }
+
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             0    | 31000 | MOORAGE_PROTECT_ALLOW       |                         | other than root
@@ -129,7 +178,7 @@ class FirewallTest extends IsolatorContract {
             var task = allowing(text.toString());
             if (firewall.prepare(task) instanceof Preparation.Isolation) {
                 accepted++;
-                assertThat(kernel.lines().filter(line -> line.contains("ackseq 0")))
+                assertThat(kernel.lines().filter(line -> line.contains("ackseq 0 ip")))
                         .as(text.toString())
                         .hasSize(4)
                         .allMatch(line -> line.matches(".* ackseq 0 ip saddr [0-9./]+ (accept|update @.*)"));

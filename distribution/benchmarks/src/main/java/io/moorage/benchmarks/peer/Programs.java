@@ -7,7 +7,7 @@ import java.nio.file.Path;
 import java.util.Map;
 
 /** Runs programs in a directory that is also their home, so that they neither read nor change the user's settings. */
-record Programs(Path home, Map<String, String> environment) {
+public record Programs(Path home, Map<String, String> environment) {
 
     /** Starts a program whose output and errors go to {@code log}. */
     Process start(Path log, String... command) throws IOException {
@@ -22,7 +22,7 @@ record Programs(Path home, Map<String, String> environment) {
     }
 
     /** Runs a program to a successful end, and returns its output. */
-    String run(String... command) throws IOException, InterruptedException {
+    public String run(String... command) throws IOException, InterruptedException {
         var log = home.resolve("command.log");
         int code = start(log, command).waitFor();
         if (code != 0) {
