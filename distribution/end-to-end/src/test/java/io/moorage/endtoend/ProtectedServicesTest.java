@@ -66,7 +66,7 @@ class ProtectedServicesTest {
         node1 = cluster.agents().getFirst();
         node1.output("moor plugin install firewall");
         create(cluster.team(), "db", "node1", """
-                'mem': 256, 'cmd': 'PATH=$(ls -d /usr/lib/postgresql/*/bin | tail -1):$PATH; initdb -N -U postgres data && exec postgres -D data -h $MOORAGE_HOST_IP -p $PORT0 -c unix_socket_directories=',
+                'mem': 256, 'cmd': 'PATH=$(ls -d /usr/lib/postgresql/*/bin | tail -1):$PATH; initdb -N -U postgres data && echo host all all all trust >>data/pg_hba.conf && exec postgres -D data -h $MOORAGE_HOST_IP -p $PORT0 -c unix_socket_directories=',
                 'portDefinitions': [{'port': 0}], 'healthChecks': [{'protocol': 'MESOS_TCP', %s}]""".formatted(CHECK));
         create(cluster.team(), "box", "node1", """
                 'mem': 32, 'labels': {'HAPROXY_1_VHOST': 'box.localhost'}, %s, 'healthChecks': [{'protocol': 'MESOS_HTTP', %s}]
@@ -215,7 +215,9 @@ class ProtectedServicesTest {
     /** Waits until exactly the expected targets respond to a task. */
     private static void awaitReach(TestHost owner, String client, Predicate<String> expected) {
         awaitRunning(owner, client);
+        // On node2, the private address is that of another container.
         var script = TARGETS.entrySet().stream()
+                .filter(target -> client.endsWith("node1") || !target.getKey().equals("private"))
                 .map(target -> "%s %s 2>/dev/null && echo reached %s &"
                         .formatted(target.getKey().startsWith("db-") ? "db" : "web", target.getValue(), target.getKey()))
                 .collect(Collectors.joining("\n", PROBE, "\nwait; echo reached nothing else"));
