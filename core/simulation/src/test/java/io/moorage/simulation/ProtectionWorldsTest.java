@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -55,6 +56,24 @@ class ProtectionWorldsTest {
         assertThat(cluster.agents().getLast().protection()).isEmpty();
     }
 
+    @Test
+    void shouldLimitTheMembersOfOneTenantButNotOfAnother() {
+        var roles = Stream.of("blue/" + "a".repeat(3_000), "blue/" + "b".repeat(3_000), "red/db")
+                .map(Role::new)
+                .toList();
+        var cluster = new SimCluster(1, 3);
+        IntStream.range(0, 3).forEach(i -> cluster.keepRunning("db" + i, roles.get(i), "run", Duration.ofDays(7)));
+        apply(boot(cluster), SETTING);
+
+        IntStream.range(0, 3).forEach(i -> cluster.want("db" + i, 1));
+        cluster.run(Duration.ofSeconds(30));
+
+        assertThat(cluster.running("db0") + cluster.running("db1")).isEqualTo(2);
+        assertThat(cluster.agents().getFirst().protection().orElseThrow().members())
+                .map(member -> ServiceProtection.topOf(member.role()).value())
+                .containsExactly("blue", "red");
+    }
+
     @ParameterizedTest
     @MethodSource("seeds")
     void shouldEndWithTheLastPolicyAfterFaults(int seed) {
@@ -76,10 +95,11 @@ class ProtectionWorldsTest {
     }
 
     private static SimCluster boot(int seed) {
-        var cluster = new SimCluster(seed, 3)
-                .keepRunning("db", ROLE, "run", Duration.ofDays(7))
-                .boot();
-        cluster.run(Duration.ofSeconds(10));
+        return boot(new SimCluster(seed, 3).keepRunning("db", ROLE, "run", Duration.ofDays(7)));
+    }
+
+    private static SimCluster boot(SimCluster cluster) {
+        cluster.boot().run(Duration.ofSeconds(10));
         var plugin = new AgentPluginStatus("firewall", "1", "", "isolator firewall, port filter firewall", true, "");
         filters(cluster).forEach(agent -> agent.report(List.of(plugin)));
         return cluster;

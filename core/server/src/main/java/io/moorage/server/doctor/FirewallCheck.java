@@ -3,7 +3,6 @@ package io.moorage.server.doctor;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.moorage.api.AgentPluginStatus;
 import io.moorage.cli.client.AgentRuntimes;
-import io.moorage.master.identity.LaunchPolicyReader;
 import io.moorage.protocol.api.RulesApi;
 import java.util.List;
 import java.util.Optional;
@@ -18,10 +17,11 @@ final class FirewallCheck {
         boolean required = rules.files().stream()
                 .filter(file -> file.kind().equals("launchPolicy"))
                 .flatMap(file -> file.text().stream())
-                .anyMatch(text ->
-                        LaunchPolicyReader.read(text).serviceProtection().isPresent());
+                .anyMatch(text -> text.contains("\"protect_services\""));
         var lacking = without(
-                agents,
+                agents.stream()
+                        .filter(agent -> agent.path("connected").asBoolean(true))
+                        .toList(),
                 plugin -> plugin.path("provides").asText().contains(AgentPluginStatus.PORT_FILTER + " ")
                         && plugin.path("state").asText().equals("RUNNING"));
         return required && !lacking.isEmpty()

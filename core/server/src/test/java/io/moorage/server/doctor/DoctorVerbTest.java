@@ -73,6 +73,20 @@ class DoctorVerbTest {
     }
 
     @Test
+    void shouldNameTheConnectedAgentsThatCannotProtectServices() throws IOException {
+        master.answerNow("GET /moorage/v1/rules", 200, """
+                {"version": 1, "idPrefixes": [], "files": [
+                  {"kind": "launchPolicy", "stored": true, "source": "applied", "text": "{\\"protect_services\\": {}}"}]}""");
+        master.answerNow("GET /moorage/v1/state", 200, """
+                {"agents": [{"hostname": "new", "plugins": [{"provides": "port filter firewall", "state": "RUNNING"}]},
+                  {"hostname": "old", "plugins": [{"provides": "isolator firewall", "state": "RUNNING"}]},
+                  {"hostname": "sick", "plugins": [{"provides": "port filter firewall", "state": "UNHEALTHY"}]},
+                  {"hostname": "away", "connected": false}]}""");
+
+        assertThat(terminal.run("doctor").output()).contains("firewall old, sick cannot enforce");
+    }
+
+    @Test
     void shouldSayWhichMastersDoNotAnswer() throws IOException {
         // given
         master.answerNow(
