@@ -1,6 +1,5 @@
 package io.moorage.simulation;
 
-import io.moorage.api.scheduler.ReleaseDefaults;
 import io.moorage.api.Blob;
 import io.moorage.api.PluginId;
 import io.moorage.api.StatusReason;
@@ -12,6 +11,7 @@ import io.moorage.api.scheduler.Incarnation;
 import io.moorage.api.scheduler.IoCall;
 import io.moorage.api.scheduler.IoDelivery;
 import io.moorage.api.scheduler.IoEvent;
+import io.moorage.api.scheduler.ReleaseDefaults;
 import io.moorage.api.scheduler.Request;
 import io.moorage.api.scheduler.RequestId;
 import io.moorage.api.scheduler.Response;
@@ -71,7 +71,11 @@ public final class SimPlugin {
                         new TreeMap<>(state.entries()),
                         world.wallClock(),
                         world.bits(),
-                        Map.of(IoCall.AwaitWithdrawal.CONFIG_KEY, "true", ReleaseDefaults.CONFIG_KEY, ReleaseDefaults.LATEST.release()))
+                        Map.of(
+                                IoCall.AwaitWithdrawal.CONFIG_KEY,
+                                "true",
+                                ReleaseDefaults.CONFIG_KEY,
+                                ReleaseDefaults.LATEST.release()))
                 .withClockStep(master.takeClockStep(id)));
         master.submit(
                 new Command.SubscribePlugin(id, incarnation, factory.describe().framework()));

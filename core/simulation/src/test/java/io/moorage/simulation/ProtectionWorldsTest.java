@@ -44,9 +44,10 @@ class ProtectionWorldsTest {
         cluster.heal();
         for (int step = 0; step < 1_000; step++) {
             cluster.run(Duration.ofMillis(20));
-            filters(cluster).forEach(agent -> assertThat(
-                            agent.protection().orElseThrow().members())
-                    .isEqualTo(MEMBERS));
+            filters(cluster)
+                    .forEach(
+                            agent -> assertThat(agent.protection().orElseThrow().members())
+                                    .isEqualTo(MEMBERS));
         }
 
         cluster.want("db", 0);
@@ -110,8 +111,11 @@ class ProtectionWorldsTest {
     }
 
     private static void awaitFilters(SimCluster cluster, Protection expected) {
-        cluster.runUntil("the agents have " + expected, Duration.ofMinutes(20), () -> filters(cluster).stream()
-                .allMatch(agent -> agent.protection().equals(Optional.of(expected))));
+        cluster.runUntil(
+                "the agents have " + expected,
+                Duration.ofMinutes(20),
+                () -> filters(cluster).stream()
+                        .allMatch(agent -> agent.protection().equals(Optional.of(expected))));
     }
 
     private static void apply(SimCluster cluster, Optional<ServiceProtection> setting) {

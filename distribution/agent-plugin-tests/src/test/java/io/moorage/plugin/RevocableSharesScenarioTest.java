@@ -31,14 +31,15 @@ class RevocableSharesScenarioTest {
             cluster.await("the first role has all idle CPUs", () -> share(cluster, "a") == 0.9);
 
             submit(cluster, "b");
-            cluster.await("the second role is blocked", () -> shares(cluster, "b")
-                    .at("/waiting/0/remedy")
-                    .asText()
-                    .equals("blocked"));
+            cluster.await(
+                    "the second role is blocked",
+                    () -> shares(cluster, "b").at("/waiting/0/remedy").asText().equals("blocked"));
             assertThat(moor(cluster, "shares")).containsPattern("\na +90% +[45]\\d(\\.\\d)?%\nb +0% +[45]\\d");
-            cluster.await("explain names the role in the way", () -> moor(cluster, "explain", "job-b")
-                    .replaceAll("\\s+", " ")
-                    .contains("of framework 'batch' in role 'a' (1.8 cpus"));
+            cluster.await(
+                    "explain names the role in the way",
+                    () -> moor(cluster, "explain", "job-b")
+                            .replaceAll("\\s+", " ")
+                            .contains("of framework 'batch' in role 'a' (1.8 cpus"));
 
             cluster.await("the shares are equal", () -> share(cluster, "a") == 0.45 && share(cluster, "b") == 0.45);
             var nextDelayEnds = Instant.now().plusSeconds(23);
@@ -64,7 +65,10 @@ class RevocableSharesScenarioTest {
     }
 
     private static int evictions(LocalCluster cluster, String role) {
-        return cluster.api().get("/moorage/v1/batch/job-" + role).path("evictions").asInt();
+        return cluster.api()
+                .get("/moorage/v1/batch/job-" + role)
+                .path("evictions")
+                .asInt();
     }
 
     private static String moor(LocalCluster cluster, String... arguments) throws Exception {

@@ -1,21 +1,22 @@
 package io.moorage.endtoend;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Tag;
-import java.util.stream.Stream;
-import java.nio.file.attribute.PosixFilePermissions;
-import java.nio.file.Path;
-import org.junit.jupiter.params.ParameterizedTest;
+
+import io.moorage.testing.Await;
 import io.moorage.testing.LocalCluster;
-import java.util.List;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
-import org.junit.jupiter.params.provider.CsvSource;
+import java.util.List;
 import java.util.stream.Collectors;
-import io.moorage.testing.Await;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Preemption and node pools together under {@code moor up}, judged by what the tasks themselves record. */
 @Tag("full")
@@ -134,10 +135,13 @@ class PlannerScenariosTest {
 
         service("fixed", "'cpus': 0.5, 'requirePorts': true, 'portDefinitions': [{'port': 31501}]");
 
-        Await.atMost(Duration.ofMinutes(3)).until("explain gives the cause", () -> cluster.api()
-                .get("/moorage/v1/explain/workloads/service/fixed")
-                .toString()
-                .contains("could not take it"));
+        Await.atMost(Duration.ofMinutes(3))
+                .until(
+                        "explain gives the cause",
+                        () -> cluster.api()
+                                .get("/moorage/v1/explain/workloads/service/fixed")
+                                .toString()
+                                .contains("could not take it"));
         assertThat(machines("type")).containsExactly("small");
     }
 
@@ -163,17 +167,24 @@ class PlannerScenariosTest {
                 .formatted(
                         program("create", read + "; touch $id; echo $id >>" + requests),
                         program("delete", read + "; rm -f $id"),
-                        program("list", "echo \"[$(ls %s | sed 's/.*/{\"id\":\"&\",\"state\":\"running\"}/' | paste -sd,)]\""
-                                .formatted(machines)));
+                        program(
+                                "list",
+                                "echo \"[$(ls %s | sed 's/.*/{\"id\":\"&\",\"state\":\"running\"}/' | paste -sd,)]\""
+                                        .formatted(machines)));
         var types = Stream.of("a:1", "b:2", "c:3")
-                .map(type -> SMALL.replace("small", type.substring(0, 1)).replace("Hour': 1", "Hour'" + type.substring(1)))
+                .map(type ->
+                        SMALL.replace("small", type.substring(0, 1)).replace("Hour': 1", "Hour'" + type.substring(1)))
                 .collect(Collectors.joining(","));
-        run("{'kind': 'pool', 'id': 'burst', 'provider': 'command', 'settings': {%s}, 'types': [%s], 'max': 1, 'joinTimeoutSeconds': 35}"
-                .formatted(settings, types));
+        run(
+                "{'kind': 'pool', 'id': 'burst', 'provider': 'command', 'settings': {%s}, 'types': [%s], 'max': 1, 'joinTimeoutSeconds': 35}"
+                        .formatted(settings, types));
 
         batch("work", "'array': 1, 'cpus': 1");
 
-        Await.atMost(Duration.ofMinutes(3)).until("three machines were requested", () -> Files.readAllLines(requests).size() >= 3);
+        Await.atMost(Duration.ofMinutes(3))
+                .until(
+                        "three machines were requested",
+                        () -> Files.readAllLines(requests).size() >= 3);
         assertThat(Files.readAllLines(requests)).map(id -> id.split("-", -1)[1]).startsWith("a", "b", "c");
     }
 
@@ -192,7 +203,10 @@ class PlannerScenariosTest {
     }
 
     private void run(String definition) throws IOException {
-        cluster.run("run", Files.writeString(cluster.home().resolve("definition.json"), definition.replace('\'', '"')).toString());
+        cluster.run(
+                "run",
+                Files.writeString(cluster.home().resolve("definition.json"), definition.replace('\'', '"'))
+                        .toString());
     }
 
     private void batch(String id, String fields) {
@@ -217,10 +231,16 @@ class PlannerScenariosTest {
         Await.atMost(Duration.ofMinutes(2))
                 .until(
                         "%d tasks of '%s' have started".formatted(count, id),
-                        () -> started.runs().stream().filter(run -> run.key().equals(id)).count() >= count);
+                        () -> started.runs().stream()
+                                        .filter(run -> run.key().equals(id))
+                                        .count()
+                                >= count);
     }
 
     private List<String> machines(String field) {
-        return cluster.api().require("/moorage/v1/pools/machines").path("machines").findValuesAsText(field);
+        return cluster.api()
+                .require("/moorage/v1/pools/machines")
+                .path("machines")
+                .findValuesAsText(field);
     }
 }

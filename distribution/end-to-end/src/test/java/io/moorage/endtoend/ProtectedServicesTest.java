@@ -70,7 +70,8 @@ class ProtectedServicesTest {
                 'portDefinitions': [{'port': 0}], 'healthChecks': [{'protocol': 'MESOS_TCP', %s}]""".formatted(CHECK));
         create(cluster.team(), "box", "node1", """
                 'mem': 32, 'labels': {'HAPROXY_1_VHOST': 'box.localhost'}, %s, 'healthChecks': [{'protocol': 'MESOS_HTTP', %s}]
-                """.formatted(bridge("{'containerPort': 8080}, {'containerPort': 8080}"), CHECK));
+                """.formatted(
+                        bridge("{'containerPort': 8080}, {'containerPort': 8080}"), CHECK));
         send(cluster.team(), "POST", "pods", """
                 {'id': '/pod', 'scheduling': {'placement': {'constraints': [{'fieldName': 'hostname', 'operator': 'IS', 'value': 'node1'}]}},
                  'containers': [{'name': 'web', 'resources': {'cpus': 0.1, 'mem': 32}, 'endpoints': [{'name': 'http', 'hostPort': 0}],
@@ -80,7 +81,8 @@ class ProtectedServicesTest {
         addTargets("box", "box", 0);
         addTargets("published", "box", 1);
         addTargets("pod", "pod", 0);
-        var container = node1.output("docker inspect -f '{{.NetworkSettings.Networks.bridge.IPAddress}}' $(docker ps -q)");
+        var container =
+                node1.output("docker inspect -f '{{.NetworkSettings.Networks.bridge.IPAddress}}' $(docker ps -q)");
         TARGETS.put("private", container.strip() + " 8080");
     }
 
@@ -145,8 +147,12 @@ class ProtectedServicesTest {
         create(blue, "checker", "node1", """
                 'mem': 32, 'cmd': 'sleep 600', 'healthChecks': [{'protocol': 'MESOS_HTTP', 'port': %s, 'gracePeriodSeconds': 0, %s}]
                 """.formatted(port, CHECK));
-        create(blue, "fetcher", "node1", "'mem': 32, 'cmd': 'sleep 600', 'uris': ['http://%s/index.html']"
-                .formatted(TARGETS.get("private").replace(' ', ':')));
+        create(
+                blue,
+                "fetcher",
+                "node1",
+                "'mem': 32, 'cmd': 'sleep 600', 'uris': ['http://%s/index.html']"
+                        .formatted(TARGETS.get("private").replace(' ', ':')));
 
         blue.await(curl("GET", "apps/checker"), "Connect timed out");
         blue.await(curl("GET", "apps/fetcher"), "private address");
@@ -204,7 +210,10 @@ class ProtectedServicesTest {
     }
 
     private static void addTargets(String name, String app, int index) {
-        JsonNode port = api.await("/v2/discovery/apps/" + app, "a healthy instance", found -> !found.at("/ports/0/backends").isEmpty())
+        JsonNode port = api.await(
+                        "/v2/discovery/apps/" + app,
+                        "a healthy instance",
+                        found -> !found.at("/ports/0/backends").isEmpty())
                 .at("/ports/" + index);
         var servicePort = port.path("servicePort").asText();
         TARGETS.put(name + "-name", app + ".moorage " + servicePort);
@@ -219,7 +228,8 @@ class ProtectedServicesTest {
         var script = TARGETS.entrySet().stream()
                 .filter(target -> client.endsWith("node1") || !target.getKey().equals("private"))
                 .map(target -> "%s %s 2>/dev/null && echo reached %s &"
-                        .formatted(target.getKey().startsWith("db-") ? "db" : "web", target.getValue(), target.getKey()))
+                        .formatted(
+                                target.getKey().startsWith("db-") ? "db" : "web", target.getValue(), target.getKey()))
                 .collect(Collectors.joining("\n", PROBE, "\nwait; echo reached nothing else"));
         var wanted = TARGETS.keySet().stream().filter(expected).toList();
         var shell = owner.with("SCRIPT", script);
@@ -241,7 +251,9 @@ class ProtectedServicesTest {
     /** The ID is ROLE-RUNTIME-HOST. */
     private static void createClient(TestHost owner, String id) {
         var parts = id.split("-", -1);
-        var program = parts[1].equals("container") ? bridge("") : "'cmd': 'sleep 3600', 'env': {'MOORAGE_SERVICE_NAMES': 'true'}";
+        var program = parts[1].equals("container")
+                ? bridge("")
+                : "'cmd': 'sleep 3600', 'env': {'MOORAGE_SERVICE_NAMES': 'true'}";
         create(owner, id, parts[2], "'role': '%s', 'mem': 64, %s".formatted(parts[0], program));
     }
 
@@ -250,7 +262,11 @@ class ProtectedServicesTest {
     }
 
     private static void create(TestHost owner, String id, String host, String fields) {
-        send(owner, "POST", "apps", "{'id': '%s', 'cpus': 0.1, 'constraints': [['hostname', 'IS', '%s']], %s}".formatted(id, host, fields));
+        send(
+                owner,
+                "POST",
+                "apps",
+                "{'id': '%s', 'cpus': 0.1, 'constraints': [['hostname', 'IS', '%s']], %s}".formatted(id, host, fields));
     }
 
     /** The body is JSON with single quotes. */

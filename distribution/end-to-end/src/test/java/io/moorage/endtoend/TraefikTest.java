@@ -108,7 +108,9 @@ class TraefikTest {
                 .replace("[ingress, IS, \"true\"]", "[hostname, IS, node1]")
                 .replace("moor ingress", "moor ingress --service-ports 7000 --traefik " + TOOLS.resolve("traefik"))
                 .replace("-Xmx256m", "-Xmx256m -XX:TieredStopAtLevel=1")
-                .replace("\nenv:", "\nenv:\n  LEGO_CA_CERTIFICATES: " + team.home().resolve("pebble.pem"));
+                .replace(
+                        "\nenv:",
+                        "\nenv:\n  LEGO_CA_CERTIFICATES: " + team.home().resolve("pebble.pem"));
         assertThat(example).contains(GATEWAY + ":14000").doesNotContain("letsencrypt.org");
         Files.writeString(cluster.operator().home().resolve("ingress.yaml"), example);
         cluster.operator().output("""
@@ -152,8 +154,7 @@ class TraefikTest {
         get("https://shop.localhost/logged");
         operator.await("moor logs /ingress", "\"RequestPath\":\"/logged\"");
         assertThat(operator.output("""
-                moor exec /ingress -- sh -c 'grep -c shop.localhost certificates/acme.json && curl -sS $MOORAGE_HOST_IP:$PORT_METRICS/metrics'"""))
-                .contains("traefik_service_requests_total{", "shop_site:0@http");
+                moor exec /ingress -- sh -c 'grep -c shop.localhost certificates/acme.json && curl -sS $MOORAGE_HOST_IP:$PORT_METRICS/metrics'""")).contains("traefik_service_requests_total{", "shop_site:0@http");
     }
 
     private String get(String arguments) {

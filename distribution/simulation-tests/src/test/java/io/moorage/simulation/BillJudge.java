@@ -38,7 +38,9 @@ final class BillJudge {
             return;
         }
         var users = seen.loads.values().stream()
-                .filter(load -> (load.regular() || evictedThrice(load)) && load.waitedAt > recently && seen.places(load, machine.type) > 0)
+                .filter(load -> (load.regular() || evictedThrice(load))
+                        && load.waitedAt > recently
+                        && seen.places(load, machine.type) > 0)
                 .filter(load -> spurnedAt.getOrDefault(load, Observed.NEVER) <= seen.poolChangedAt + LAUNCH)
                 .toList();
         seen.require(!users.isEmpty(), "I31: %s was rented, but no waiting work can use it.", machine);
@@ -66,7 +68,9 @@ final class BillJudge {
         }
         var machines = seen.machines();
         var open = machines.stream().filter(Host::open).toList();
-        long defined = open.stream().filter(host -> seen.pool.types().contains(host.type)).count();
+        long defined = open.stream()
+                .filter(host -> seen.pool.types().contains(host.type))
+                .count();
         belowMinAt = defined < seen.pool.min() || seen.overLimits() ? now : belowMinAt;
         for (var load : seen.loads.values()) {
             if (load.kind == Kind.GANG
@@ -96,8 +100,7 @@ final class BillJudge {
         var working = open.stream()
                 .filter(host -> host.startedAt > seen.poolChangedAt + REACTION)
                 .toList();
-        seen.require(
-                seen.pool.allows(working, 0, 0), "I31: %s take new tasks beyond the lowered limits.", working);
+        seen.require(seen.pool.allows(working, 0, 0), "I31: %s take new tasks beyond the lowered limits.", working);
         if (seen.overLimits() && now > seen.poolChangedAt + REACTION) {
             seen.world.reach("busy machine beyond the limits");
         }

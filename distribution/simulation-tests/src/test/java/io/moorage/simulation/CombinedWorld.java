@@ -1,23 +1,23 @@
 package io.moorage.simulation;
 
 import io.moorage.api.AgentInfo;
+import io.moorage.api.DrainConfig;
 import io.moorage.api.PluginId;
 import io.moorage.api.Quota;
 import io.moorage.api.Resources;
 import io.moorage.api.Role;
 import io.moorage.api.RolePriority;
 import io.moorage.api.Value;
+import io.moorage.api.scheduler.ReleaseDefaults;
 import io.moorage.api.scheduler.Scheduler;
 import io.moorage.api.scheduler.SchedulerDescription;
 import io.moorage.api.scheduler.SchedulerFactory;
 import io.moorage.api.scheduler.Start;
-import io.moorage.api.scheduler.ReleaseDefaults;
 import io.moorage.batch.BatchSchedulerFactory;
 import io.moorage.binpacking.BinPackingAllocator;
 import io.moorage.engine.EngineConfig;
 import io.moorage.engine.command.Command;
 import io.moorage.link.Capabilities;
-import io.moorage.api.DrainConfig;
 import io.moorage.pools.PoolsSchedulerFactory;
 import io.moorage.service.ServiceSchedulerFactory;
 import io.moorage.simulation.Load.Kind;
@@ -110,11 +110,13 @@ final class CombinedWorld {
         if (world.chance(crowded ? 0.5 : 0.8)) {
             at(3, this::drawPool);
         }
-        at(3, () -> cluster.master()
-                .setPriorities(Map.of(
-                        new Role("low"), Optional.of(new RolePriority(-1, true)),
-                        new Role("engine"), Optional.of(new RolePriority(-1, false)),
-                        new Role("mid"), Optional.of(new RolePriority(0, world.chance(0.3))))));
+        at(
+                3,
+                () -> cluster.master()
+                        .setPriorities(Map.of(
+                                new Role("low"), Optional.of(new RolePriority(-1, true)),
+                                new Role("engine"), Optional.of(new RolePriority(-1, false)),
+                                new Role("mid"), Optional.of(new RolePriority(0, world.chance(0.3))))));
         for (int i = world.below(6); i > 0; i--) {
             at(60 + world.below(CHANGES_END - 60), this::change);
         }
@@ -154,7 +156,8 @@ final class CombinedWorld {
         machinesSeen = all.size();
         for (var host : seen.hosts) {
             if (reclaim && host.agent.filter(SimAgent::up).isPresent()) {
-                reclaims.computeIfAbsent(host, key -> new ReclaimingHost(seen, host)).sample(host.agent.get());
+                reclaims.computeIfAbsent(host, key -> new ReclaimingHost(seen, host))
+                        .sample(host.agent.get());
             }
         }
         kills.look();
@@ -178,8 +181,20 @@ final class CombinedWorld {
         draw(0.3, "api", Kind.SERVICE, SERVICES, size(pick(0.5, 1.5, 3.0)), 1);
         draw(0.08, "port", Kind.SERVICE, "odd", size(0.5), 1);
         draw(0.3, "engine", Kind.ENGINE, "engine", new Size(500, 64, 0), 2 + world.below(12));
-        draw(crowded ? 1 : 0.6, "array", Kind.ARRAY, "low", size(pick(0.5, 1.0)), crowded ? pick(2, 2, 4) : pick(2, 6, 30));
-        draw(crowded ? 0.8 : 0.3, "train", Kind.GANG, pick("low", "low", "mid"), size(pick(0.5, 1.0)), 2 + world.below(4));
+        draw(
+                crowded ? 1 : 0.6,
+                "array",
+                Kind.ARRAY,
+                "low",
+                size(pick(0.5, 1.0)),
+                crowded ? pick(2, 2, 4) : pick(2, 6, 30));
+        draw(
+                crowded ? 0.8 : 0.3,
+                "train",
+                Kind.GANG,
+                pick("low", "low", "mid"),
+                size(pick(0.5, 1.0)),
+                2 + world.below(4));
         draw(0.5, "other", Kind.ARRAY, "mid", size(pick(0.5, 1.0, 1.75, 3.0)), pick(1, 2, 10));
         draw(0.25, "gpu", Kind.ARRAY, pick("low", "mid"), new Size(250, 250, 1), 1 + world.below(5));
         draw(reclaim ? 1 : 0, "spare", Kind.REVOCABLE, "low", size(0.5), pick(2, 8, 40));
@@ -268,17 +283,20 @@ final class CombinedWorld {
         seen.pool = pool;
         seen.poolChangedAt = seen.now();
         var listed = pool.types().stream()
-                .map(type -> "{'name':'%s','pricePerHour':%d,'interruptible':%s,'resources':{'cpus':%d,'mem':%d,'disk':10000%s}}"
-                        .formatted(
-                                type.name(),
-                                type.price(),
-                                type.interruptible(),
-                                type.size().cpus() / 1000,
-                                type.size().mem(),
-                                type.size().gpus() > 0 ? ",'gpus':2" : ""))
+                .map(type ->
+                        "{'name':'%s','pricePerHour':%d,'interruptible':%s,'resources':{'cpus':%d,'mem':%d,'disk':10000%s}}"
+                                .formatted(
+                                        type.name(),
+                                        type.price(),
+                                        type.interruptible(),
+                                        type.size().cpus() / 1000,
+                                        type.size().mem(),
+                                        type.size().gpus() > 0 ? ",'gpus':2" : ""))
                 .collect(Collectors.joining(","));
-        var json = "{'id':'%s','provider':'sim','min':%d,'max':%d,'budgetPerHour':%d,'idleSeconds':%d,'joinTimeoutSeconds':%d,'types':[%s]}"
-                .formatted(POOL, pool.min(), pool.max(), pool.budget(), pool.idleSeconds(), JOIN_SECONDS, listed);
+        var json =
+                "{'id':'%s','provider':'sim','min':%d,'max':%d,'budgetPerHour':%d,'idleSeconds':%d,'joinTimeoutSeconds':%d,'types':[%s]}"
+                        .formatted(
+                                POOL, pool.min(), pool.max(), pool.budget(), pool.idleSeconds(), JOIN_SECONDS, listed);
         send(PoolWorld.POOLS, "POST", "/moorage/v1/workloads/pool", json);
     }
 
@@ -291,7 +309,9 @@ final class CombinedWorld {
                             .toList())
                     .ifPresent(load -> scale(load, load.finite() ? 0 : 1 + world.below(load.count + 2)));
         } else if (choice < 5) {
-            var open = seen.hosts.stream().filter(host -> host.open() && !host.idle()).toList();
+            var open = seen.hosts.stream()
+                    .filter(host -> host.open() && !host.idle())
+                    .toList();
             any(open.stream().filter(host -> host.type.interruptible()).toList())
                     .or(() -> any(open))
                     .ifPresent(this::takeAway);

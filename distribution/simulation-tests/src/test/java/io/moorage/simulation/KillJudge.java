@@ -110,7 +110,10 @@ record KillJudge(Observed seen) {
         }
         seen.world.reach(load.kind == Kind.ENGINE ? "hand-over" : "preempted " + load.kind);
         seen.require(
-                load.kind != Kind.GANG || lost.stream().anyMatch(victim -> overfull(victim, lost, at, singles(victim, at).limit(lost.size() - 1L))),
+                load.kind != Kind.GANG
+                        || lost.stream()
+                                .anyMatch(victim -> overfull(
+                                        victim, lost, at, singles(victim, at).limit(lost.size() - 1L))),
                 "I30: the gang %s was killed where fewer single tasks would have done.",
                 lost);
         seen.require(

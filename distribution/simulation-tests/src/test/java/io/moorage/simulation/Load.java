@@ -72,7 +72,12 @@ final class Load {
     /** An instance of a service on a leaving host needs a replacement. */
     int missing() {
         if (kind == Kind.SERVICE) {
-            return Math.max(0, count - (int) running.stream().filter(run -> run.host.open()).count());
+            return Math.max(
+                    0,
+                    count
+                            - (int) running.stream()
+                                    .filter(run -> run.host.open())
+                                    .count());
         }
         return kind == Kind.GANG && !running.isEmpty() ? 0 : Math.max(0, count - finished.size() - running.size());
     }
@@ -84,7 +89,8 @@ final class Load {
 
     /** The engine is not offered agents with GPUs. */
     boolean accepts(Observed.Type type) {
-        return (interruptible || !type.interruptible()) && (kind != Kind.ENGINE || type.size().gpus() == 0);
+        return (interruptible || !type.interruptible())
+                && (kind != Kind.ENGINE || type.size().gpus() == 0);
     }
 
     @Override

@@ -3,9 +3,9 @@ package io.moorage.simulation;
 import io.moorage.agent.engine.AgentInput;
 import io.moorage.agent.engine.LendingPause;
 import io.moorage.api.Resources;
-import io.moorage.api.settings.Settings;
 import io.moorage.api.reclaim.ContainerSample;
 import io.moorage.api.reclaim.HostSample;
+import io.moorage.api.settings.Settings;
 import io.moorage.link.ReclaimEstimate;
 import io.moorage.plugin.reclaim.PeakEstimator;
 import io.moorage.plugin.reclaim.PressureController;
@@ -55,8 +55,8 @@ final class ReclaimingHost {
         if (paused || reclaimed.units(Resources.MEM) < host.reclaimed.mem()) {
             host.shrankAt = seen.now();
         }
-        host.reclaimed = new Load.Size(
-                (int) reclaimed.thousandths(Resources.CPUS), (int) reclaimed.units(Resources.MEM), 0);
+        host.reclaimed =
+                new Load.Size((int) reclaimed.thousandths(Resources.CPUS), (int) reclaimed.units(Resources.MEM), 0);
         for (var run : host.running) {
             if (evictions.stream().anyMatch(one -> one.containerId().equals(run.process.config.containerId()))) {
                 evicted(run);

@@ -56,7 +56,10 @@ record WaitJudge(Observed seen, boolean fairShares) {
         }
         boolean limits = seen.loads.values().stream().anyMatch(other -> other.timeLimit && other.changedAt > 0);
         seen.require(
-                waited < RENTAL + (limits ? EXPECTED_START : 0) + seen.brokenTypes() * (CombinedWorld.JOIN_SECONDS + 10),
+                waited
+                        < RENTAL
+                                + (limits ? EXPECTED_START : 0)
+                                + seen.brokenTypes() * (CombinedWorld.JOIN_SECONDS + 10),
                 "I33: %s waits, although a machine could be had.",
                 load);
 
@@ -81,7 +84,8 @@ record WaitJudge(Observed seen, boolean fairShares) {
     }
 
     private static boolean spare(Observed.Run run) {
-        return run.load.kind == Kind.ENGINE && run.load.running.size() > DemandScheduler.ELASTIC_MIN
+        return run.load.kind == Kind.ENGINE
+                && run.load.running.size() > DemandScheduler.ELASTIC_MIN
                 && !run.equals(run.load.running.getFirst());
     }
 
@@ -101,7 +105,9 @@ record WaitJudge(Observed seen, boolean fairShares) {
         long others = seen.hosts.stream()
                 .filter(host -> host.open() && load.accepts(host.type) && !seen.overLimits())
                 .flatMap(host -> host.running.stream())
-                .filter(run -> run.revocable && !run.load.equals(load) && idle(run.host).plus(load.size).holds(load.size) > 0)
+                .filter(run -> run.revocable
+                        && !run.load.equals(load)
+                        && idle(run.host).plus(load.size).holds(load.size) > 0)
                 .count();
         double shutOut = seen.heldFor(fairShares && waits && load.running.isEmpty() && others > 1, "unfair", load);
         if (shutOut > 8) {

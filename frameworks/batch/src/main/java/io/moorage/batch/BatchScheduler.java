@@ -1,6 +1,5 @@
 package io.moorage.batch;
 
-import io.moorage.workload.offer.Packing;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.moorage.api.FrameworkInfo;
 import io.moorage.api.scheduler.Batch;
@@ -17,6 +16,7 @@ import io.moorage.framework.BundledScheduler;
 import io.moorage.workload.Turn;
 import io.moorage.workload.kind.KindRoutes;
 import io.moorage.workload.kind.ListEntry;
+import io.moorage.workload.offer.Packing;
 import io.moorage.workload.offer.WaitingWork;
 import io.moorage.workload.spec.HomeRegion;
 import io.moorage.workload.spec.TaskSpec;

@@ -137,6 +137,7 @@ class AnswersTest {
                 "Existing jobs have 2000000 tasks; adding 1 would exceed the limit of 2000000.",
                 send("POST", "", "{'id':'more','command':'x','array':1}"));
         send("DELETE", "/j0", "");
-        assertThat(send("POST", "", "{'id':'more','command':'x','array':1}").status()).isEqualTo(201);
+        assertThat(send("POST", "", "{'id':'more','command':'x','array':1}").status())
+                .isEqualTo(201);
     }
 }

@@ -51,7 +51,8 @@ class SharedLimitsTest {
         batch.world().advance(Duration.ofDays(8));
         batch.submit(job("red", 4, ""));
         assertThat(IntStream.range(0, 3)
-                        .map(number -> batch.request("GET", "/red-" + number, "").status()))
+                        .map(number ->
+                                batch.request("GET", "/red-" + number, "").status()))
                 .containsExactlyInAnyOrder(404, 200, 200);
     }
 
@@ -72,8 +73,9 @@ class SharedLimitsTest {
     @Test
     void shouldCancelOverSeveralTurnsTheJobsWhoseLeasesEndTogether() {
         // The large jobs exhaust the records of a turn, and the small ones its leases.
-        IntStream.range(0, 20).forEach(number -> batch.submit(
-                "{'id':'large-%d','command':'run','array':20000,'leaseSeconds':60}".formatted(number)));
+        IntStream.range(0, 20)
+                .forEach(number -> batch.submit(
+                        "{'id':'large-%d','command':'run','array':20000,'leaseSeconds':60}".formatted(number)));
         IntStream.range(0, 300).forEach(number -> batch.submit(job("red", number, ",'leaseSeconds':60")));
         batch.world().takeCalls();
 

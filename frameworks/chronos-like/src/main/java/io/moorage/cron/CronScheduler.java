@@ -1,6 +1,5 @@
 package io.moorage.cron;
 
-import io.moorage.workload.offer.Packing;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.moorage.api.ClusterLineage;
 import io.moorage.api.FrameworkInfo;
@@ -22,6 +21,7 @@ import io.moorage.framework.BundledScheduler;
 import io.moorage.workload.Turn;
 import io.moorage.workload.kind.KindRoutes;
 import io.moorage.workload.kind.ListEntry;
+import io.moorage.workload.offer.Packing;
 import io.moorage.workload.spec.HomeRegion;
 import io.moorage.workload.spec.TaskSpec;
 import java.time.Duration;

@@ -1,6 +1,5 @@
 package io.moorage.service;
 
-import io.moorage.workload.offer.Packing;
 import io.moorage.api.Blob;
 import io.moorage.api.Devices;
 import io.moorage.api.FrameworkCapability;
@@ -27,6 +26,7 @@ import io.moorage.service.http.Api;
 import io.moorage.service.http.DefaultNetwork;
 import io.moorage.service.http.PodKind;
 import io.moorage.workload.TurnScheduler;
+import io.moorage.workload.offer.Packing;
 import io.moorage.workload.volume.DetachedVolumes;
 import java.time.Duration;
 import java.util.List;

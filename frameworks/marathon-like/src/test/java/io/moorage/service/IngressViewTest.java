@@ -21,13 +21,15 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** The catalog as {@code moor ingress} gets it. */
 class IngressViewTest {
-    private static final String TRAEFIK = "{'traefik':true,'httpPort':80,'httpsPort':8443,'problems':{'/web':['Late.']}}";
+    private static final String TRAEFIK =
+            "{'traefik':true,'httpPort':80,'httpsPort':8443,'problems':{'/web':['Late.']}}";
 
     private final SchedulerHost host = new SchedulerHost(new ServiceSchedulerFactory(), 1);
 
     @Test
     void shouldListOnlyPublishedPortsOfTheCallersAppsWithGrantedHostNames() {
-        deploy("'ports':[0,0,5432,0],'labels':{'HAPROXY_3_ENABLED':'true','HAPROXY_0_VHOST':'a.test,b.test,*.test,a.test.,x`y'}");
+        deploy(
+                "'ports':[0,0,5432,0],'labels':{'HAPROXY_3_ENABLED':'true','HAPROXY_0_VHOST':'a.test,b.test,*.test,a.test.,x`y'}");
         assertThat(ports().findValuesAsText("index")).containsExactly("0", "2", "3");
         assertThat(ports().findValuesAsText("servicePort")).containsExactly("0", "5432", "10002");
         assertThat(ports().at("/0/routes").findValuesAsText("host")).containsExactly("a.test", "b.test");
@@ -70,7 +72,8 @@ class IngressViewTest {
 
         host.request("PUT", "/v2/discovery/proxies/p", TRAEFIK);
         assertThat(described().toString()).contains("[\"https://a.test:8443\"]", "[\"Late.\"]");
-        assertThat(host.request("PUT", "/v2/discovery/proxies/p", " ".repeat(65_537)).status())
+        assertThat(host.request("PUT", "/v2/discovery/proxies/p", " ".repeat(65_537))
+                        .status())
                 .isEqualTo(413);
 
         host.restart();

@@ -53,8 +53,8 @@ final class PoolHost {
 
     PoolHost() {
         host.capacity()
-                .respondWith(
-                        templates -> new CapacitySurvey(complete, shortages(templates), List.copyOf(agents.values()), overhead));
+                .respondWith(templates ->
+                        new CapacitySurvey(complete, shortages(templates), List.copyOf(agents.values()), overhead));
     }
 
     private List<Shortage> shortages(List<MachineTemplate> templates) {

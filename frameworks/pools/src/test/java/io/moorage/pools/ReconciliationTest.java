@@ -1,11 +1,8 @@
 package io.moorage.pools;
 
-import java.util.Map;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.moorage.api.AgentId;
 import io.moorage.api.Resources;
-import io.moorage.api.Role;
 import io.moorage.api.Value;
 import io.moorage.api.machine.CapacitySurvey;
 import io.moorage.api.machine.Machine;
@@ -17,6 +14,7 @@ import io.moorage.api.machine.RentedAgent;
 import io.moorage.api.machine.Retirement;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 

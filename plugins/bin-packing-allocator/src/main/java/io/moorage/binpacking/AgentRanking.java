@@ -1,12 +1,12 @@
 package io.moorage.binpacking;
 
-import io.moorage.api.allocation.Stranding;
 import io.moorage.api.Resources;
 import io.moorage.api.Value.Scalar;
 import io.moorage.api.allocation.AllocationSnapshot;
 import io.moorage.api.allocation.Claimant;
 import io.moorage.api.allocation.OfferableAgent;
 import io.moorage.api.allocation.PlanDraft;
+import io.moorage.api.allocation.Stranding;
 import io.moorage.api.demand.Shape;
 import java.util.Comparator;
 import java.util.Optional;

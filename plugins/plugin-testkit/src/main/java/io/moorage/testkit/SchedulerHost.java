@@ -1,6 +1,5 @@
 package io.moorage.testkit;
 
-import io.moorage.api.scheduler.ReleaseDefaults;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -38,6 +37,7 @@ import io.moorage.api.scheduler.Incarnation;
 import io.moorage.api.scheduler.IoCall;
 import io.moorage.api.scheduler.IoDelivery;
 import io.moorage.api.scheduler.IoEvent;
+import io.moorage.api.scheduler.ReleaseDefaults;
 import io.moorage.api.scheduler.RequestId;
 import io.moorage.api.scheduler.Response;
 import io.moorage.api.scheduler.SchedulerCall;
@@ -123,7 +123,8 @@ public final class SchedulerHost {
     private long number;
     private boolean applying;
     private Filters lastFilters = Filters.NONE;
-    private final Map<String, String> config = new TreeMap<>(Map.of("hostname", "localhost", ReleaseDefaults.CONFIG_KEY, ReleaseDefaults.LATEST.release()));
+    private final Map<String, String> config = new TreeMap<>(
+            Map.of("hostname", "localhost", ReleaseDefaults.CONFIG_KEY, ReleaseDefaults.LATEST.release()));
 
     public SchedulerHost(SchedulerFactory factory, long seed) {
         this.factory = factory;

@@ -1,8 +1,8 @@
 package io.moorage.api.allocation;
 
-import io.moorage.api.Experimental;
 import io.moorage.api.DevicePool;
 import io.moorage.api.Devices;
+import io.moorage.api.Experimental;
 import io.moorage.api.Resources;
 import io.moorage.api.UnitPolicy;
 import io.moorage.api.demand.Shape;

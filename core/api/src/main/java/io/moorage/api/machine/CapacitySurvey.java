@@ -1,10 +1,10 @@
 package io.moorage.api.machine;
 
-import io.moorage.api.Resources;
-import java.util.Map;
-import io.moorage.api.format.Compatible;
 import io.moorage.api.Experimental;
+import io.moorage.api.Resources;
+import io.moorage.api.format.Compatible;
 import java.util.List;
+import java.util.Map;
 
 /**
  * The work that the current agents cannot serve, and the use of rented agents, at one instant. An agent that is listed as active is
@@ -18,8 +18,13 @@ import java.util.List;
  * @since 0.3
  */
 @Experimental(since = "0.3")
-public record CapacitySurvey(boolean complete, List<Shortage> shortages, List<RentedAgent> agents,
- @Compatible("Without it, a pool counts on whole machines.") Map<String, Resources> overhead) {
+public record CapacitySurvey(
+        boolean complete,
+        List<Shortage> shortages,
+        List<RentedAgent> agents,
+
+        @Compatible("Without it, a pool counts on whole machines.")
+        Map<String, Resources> overhead) {
     /** The master reports only this many shortages. */
     public static final int SHORTAGES_MAX = 10_000;
 

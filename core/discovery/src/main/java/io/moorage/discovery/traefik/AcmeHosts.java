@@ -59,10 +59,12 @@ final class AcmeHosts {
     synchronized Map<String, String> problems() {
         return wanted.stream()
                 .filter(host -> !isCertified(host))
-                .collect(Collectors.toMap(host -> host, host -> Optional.ofNullable(failures.get(host))
-                        .map(failure -> "The ACME order failed, and is repeated %d min later: %.400s"
-                                .formatted(failure.pause().toMinutes(), failure.cause()))
-                        .orElse("The ACME order is not complete yet.")));
+                .collect(Collectors.toMap(
+                        host -> host,
+                        host -> Optional.ofNullable(failures.get(host))
+                                .map(failure -> "The ACME order failed, and is repeated %d min later: %.400s"
+                                        .formatted(failure.pause().toMinutes(), failure.cause()))
+                                .orElse("The ACME order is not complete yet.")));
     }
 
     private boolean isCertified(String host) {

@@ -17,7 +17,8 @@ import java.util.stream.Collectors;
  * @param ordering the host names for which Traefik may order a certificate
  * @param httpsPort the target of redirects
  */
-record DynamicConfig(RouteTable routes, List<SecretCertificates.Pem> certificates, Set<String> ordering, int httpsPort) {
+record DynamicConfig(
+        RouteTable routes, List<SecretCertificates.Pem> certificates, Set<String> ordering, int httpsPort) {
     /** Traefik's API returns the number of the configuration that it runs in this header. */
     static final String VERSION_HEADER = "X-Moorage-Version";
 
@@ -118,7 +119,13 @@ record DynamicConfig(RouteTable routes, List<SecretCertificates.Pem> certificate
         var rule = "Host(`" + route.host() + "`)"
                 + (route.path().isEmpty() ? "" : " && (Path(`%1$s`) || PathPrefix(`%1$s/`))".formatted(route.path()));
         boolean secure = routes.tls().containsKey(route.host());
-        router(http, name, TraefikProcess.HTTP, rule, service, secure && route.redirect() ? List.of(REDIRECT) : middlewares);
+        router(
+                http,
+                name,
+                TraefikProcess.HTTP,
+                rule,
+                service,
+                secure && route.redirect() ? List.of(REDIRECT) : middlewares);
         if (secure) {
             var tls = router(http, name + ":https", TraefikProcess.HTTPS, rule, service, middlewares)
                     .putObject("tls");
@@ -165,12 +172,8 @@ record DynamicConfig(RouteTable routes, List<SecretCertificates.Pem> certificate
 
     /** Different IDs get different names, without the {@code @} with which Traefik refers to other providers. */
     private static String name(Target target) {
-        return target.app()
-                        .chars()
-                        .skip(1)
-                        .mapToObj(DynamicConfig::escape)
-                        .collect(Collectors.joining())
-                + ":" + target.port().index();
+        return target.app().chars().skip(1).mapToObj(DynamicConfig::escape).collect(Collectors.joining()) + ":"
+                + target.port().index();
     }
 
     private static String escape(int letter) {

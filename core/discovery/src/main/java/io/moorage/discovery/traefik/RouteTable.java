@@ -40,7 +40,8 @@ record RouteTable(List<Target> targets, Map<String, TlsClaim> tls) {
                     continue;
                 }
                 var routes = new ArrayList<HostRoute>();
-                for (var route : port.routes().stream().filter(RouteTable::isSafe).toList()) {
+                for (var route :
+                        port.routes().stream().filter(RouteTable::isSafe).toList()) {
                     if (taken.add(route.host() + route.path())) {
                         routes.add(route);
                     }

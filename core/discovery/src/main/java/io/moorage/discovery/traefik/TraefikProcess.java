@@ -38,7 +38,11 @@ final class TraefikProcess implements AutoCloseable {
 
     /** @param acmeFailures receives the host name and the cause of each failed order */
     TraefikProcess(
-            IngressSettings settings, String endpoint, String key, PrintStream log, BiConsumer<String, String> acmeFailures)
+            IngressSettings settings,
+            String endpoint,
+            String key,
+            PrintStream log,
+            BiConsumer<String, String> acmeFailures)
             throws IOException {
         this.settings = settings;
         this.key = key;
@@ -162,7 +166,8 @@ final class TraefikProcess implements AutoCloseable {
         try {
             var json = JSON.readTree(line);
             if (json.path("message").asText().startsWith(ACME_FAILURE)) {
-                var cause = json.path("error").asText().replaceAll("[^!-~]+", " ").replaceAll("[\"\\\\]", "'");
+                var cause =
+                        json.path("error").asText().replaceAll("[^!-~]+", " ").replaceAll("[\"\\\\]", "'");
                 json.path("domains").forEach(host -> acmeFailures.accept(host.asText(), cause));
             }
         } catch (JsonProcessingException e) {

@@ -52,7 +52,8 @@ class TraefikConfigTest {
                 if (!name.equals("api")) {
                     assertThat(name).matches("[\\w~-]+:0:0(:https)?");
                     assertThat(router.path("rule").asText())
-                            .matches("Host\\(`[\\w.-]+`\\)( && \\(Path\\(`[^` ]+`\\) \\|\\| PathPrefix\\(`[^` ]+`\\)\\))?");
+                            .matches(
+                                    "Host\\(`[\\w.-]+`\\)( && \\(Path\\(`[^` ]+`\\) \\|\\| PathPrefix\\(`[^` ]+`\\)\\))?");
                 }
             });
             routed += config.at("/http/services").size() - 1;

@@ -422,8 +422,8 @@ final class FollowedChanges {
                 agents.tasksChanged(slot);
             }
             // A gang needs its offers together, including those that it declined while they were not enough.
-            int claimant =
-                    claimants.find(kept.claimant().frameworkId(), kept.claimant().role());
+            int claimant = claimants.find(
+                    kept.claimant().frameworkId(), kept.claimant().role());
             if (kept.open() && claimant >= 0 && change.agents().contains(kept)) {
                 filters.forget(claimant, agents::due);
             }

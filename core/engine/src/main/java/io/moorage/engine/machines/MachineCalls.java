@@ -1,11 +1,11 @@
 package io.moorage.engine.machines;
 
-import io.moorage.api.Resources;
-import io.moorage.api.machine.MachineTemplate;
 import io.moorage.api.DrainConfig;
 import io.moorage.api.FrameworkId;
 import io.moorage.api.PluginId;
+import io.moorage.api.Resources;
 import io.moorage.api.machine.CapacitySurvey;
+import io.moorage.api.machine.MachineTemplate;
 import io.moorage.api.machine.RentedAgent;
 import io.moorage.api.machine.Retirement;
 import io.moorage.api.scheduler.SchedulerCall;

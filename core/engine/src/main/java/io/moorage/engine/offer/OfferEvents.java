@@ -71,9 +71,8 @@ final class OfferEvents {
         byFramework.forEach((id, own) -> view.live()
                 .framework(id)
                 .flatMap(LiveFramework::incarnation)
-                .ifPresent(incarnation ->
-                        events.add(new SendOffers(
-                                id, incarnation, new UnrenderedOffers(view.state(), own, all, view.launchPolicy())))));
+                .ifPresent(incarnation -> events.add(new SendOffers(
+                        id, incarnation, new UnrenderedOffers(view.state(), own, all, view.launchPolicy())))));
         return events;
     }
 }

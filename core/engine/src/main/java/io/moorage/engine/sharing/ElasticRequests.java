@@ -86,7 +86,8 @@ final class ElasticRequests {
                         && cluster.isElastic(task))
                 .toList();
         for (var task : mostUsefulFirst(work, candidates)) {
-            var group = Objects.requireNonNull(cluster.elastic().get(task.task.key())).group();
+            var group = Objects.requireNonNull(cluster.elastic().get(task.task.key()))
+                    .group();
             if (taken.getOrDefault(group, 0) < group.spare && quota.tryRelease(List.of(task), work.role())) {
                 taken.merge(group, 1, Integer::sum);
                 spare.add(task);

@@ -1,22 +1,22 @@
 package io.moorage.engine.sharing;
 
-import io.moorage.engine.command.View;
-import java.util.stream.Stream;
-import io.moorage.api.scheduler.SchedulerCall;
-import io.moorage.api.Resources;
-import io.moorage.engine.allocation.QuotaBounds;
-import java.util.function.Predicate;
-import io.moorage.engine.rule.OfferRules;
-import java.util.Map;
-import io.moorage.api.machine.MachineTemplate;
-import io.moorage.engine.state.LiveFramework;
-import java.util.List;
-import java.util.LinkedHashMap;
-import java.time.Instant;
-import java.util.HashMap;
-import io.moorage.api.FrameworkId;
-import java.util.ArrayList;
 import io.moorage.api.AgentInfo;
+import io.moorage.api.FrameworkId;
+import io.moorage.api.Resources;
+import io.moorage.api.machine.MachineTemplate;
+import io.moorage.api.scheduler.SchedulerCall;
+import io.moorage.engine.allocation.QuotaBounds;
+import io.moorage.engine.command.View;
+import io.moorage.engine.rule.OfferRules;
+import io.moorage.engine.state.LiveFramework;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /** The workloads that run one task on every suitable agent, and therefore need room on agents that do not exist yet. */
 final class EveryAgentWork {
@@ -70,12 +70,14 @@ final class EveryAgentWork {
         }
         var axes = new Axes(templates.stream().map(MachineTemplate::agent));
         var quota = new QuotaBounds(view.state(), axes.names(), axes.zero());
-        Predicate<Waiting> withinLimit = workload -> quota.shortLimit(workload.demand.role(), axes.plain(size(workload)))
-                .isEmpty();
+        Predicate<Waiting> withinLimit =
+                workload -> quota.shortLimit(workload.demand.role(), axes.plain(size(workload)))
+                        .isEmpty();
         var overhead = new HashMap<String, Resources>();
         for (var template : templates) {
             on(view, template.agent(), withinLimit)
-                    .forEach(workload -> overhead.merge(template.id(), size(workload).scalars(), Resources::plus));
+                    .forEach(workload ->
+                            overhead.merge(template.id(), size(workload).scalars(), Resources::plus));
         }
         return overhead;
     }

@@ -67,10 +67,7 @@ final class HoldSearch {
     /** Returns whether quota would allow the work once every finite task has ended. */
     boolean quotaAllows() {
         return Vectors.covers(
-                cluster.quota.bound(
-                        work.role(),
-                        withLeaving(allFinite().toList())),
-                work.unit);
+                cluster.quota.bound(work.role(), withLeaving(allFinite().toList())), work.unit);
     }
 
     /** Returns whether the work would fit once all finite tasks and these others have ended. */
@@ -185,7 +182,8 @@ final class HoldSearch {
     private List<Occupant> withLeaving(List<Occupant> ended) {
         return cluster.quota.isEmpty()
                 ? ended
-                : Stream.<Occupant>concat(cluster.leaving().stream(), ended.stream()).toList();
+                : Stream.<Occupant>concat(cluster.leaving().stream(), ended.stream())
+                        .toList();
     }
 
     /** Returns, by agent, what these tasks and those that are already stopping will free. */

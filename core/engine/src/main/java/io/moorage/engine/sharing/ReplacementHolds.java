@@ -1,9 +1,7 @@
 package io.moorage.engine.sharing;
 
-import io.moorage.engine.state.LiveAgent;
-import io.moorage.api.FrameworkId;
-import io.moorage.engine.sharing.status.DemandKey;
 import io.moorage.api.AgentId;
+import io.moorage.api.FrameworkId;
 import io.moorage.api.OfferId;
 import io.moorage.api.Resources;
 import io.moorage.api.Role;
@@ -13,9 +11,11 @@ import io.moorage.engine.change.Claimant;
 import io.moorage.engine.change.LiveChange;
 import io.moorage.engine.command.View;
 import io.moorage.engine.rule.OfferRules;
+import io.moorage.engine.sharing.status.DemandKey;
 import io.moorage.engine.sharing.status.Hold;
 import io.moorage.engine.state.ClusterState;
 import io.moorage.engine.state.Holdings;
+import io.moorage.engine.state.LiveAgent;
 import io.moorage.engine.state.LiveFramework;
 import io.moorage.engine.state.LiveTask;
 import io.moorage.engine.state.RoleLineage;
@@ -120,7 +120,8 @@ final class ReplacementHolds {
         var length = length(before, task);
         if (length.isZero()
                 || Holdings.counted(task.info().resources()).scalars().isEmpty()
-                || exceedsLimit(before, task.role(), Holdings.counted(task.info().resources()))) {
+                || exceedsLimit(
+                        before, task.role(), Holdings.counted(task.info().resources()))) {
             return;
         }
         var place = byTask.get(task.key());
@@ -148,7 +149,9 @@ final class ReplacementHolds {
                 .anyMatch(other -> other.workload.equals(place.workload));
         if (!exists && !exceedsLimit(state, place.owner.role(), place.resources)) {
             byAgent.computeIfAbsent(agentId, id -> new ArrayList<>()).add(place);
-            byWorkload.computeIfAbsent(everyAgent.key, key -> new LinkedHashSet<>()).add(place);
+            byWorkload
+                    .computeIfAbsent(everyAgent.key, key -> new LinkedHashSet<>())
+                    .add(place);
             wake(place, place.until);
             changed.add(place);
             withholding.recount(agentId);
@@ -354,8 +357,8 @@ final class ReplacementHolds {
         place.over = true;
         anyEnded = true;
         place.tasks.forEach(task -> byTask.remove(task, place));
-        place.workload.ifPresent(
-                key -> byWorkload.computeIfPresent(key, (same, own) -> own.remove(place) && own.isEmpty() ? null : own));
+        place.workload.ifPresent(key ->
+                byWorkload.computeIfPresent(key, (same, own) -> own.remove(place) && own.isEmpty() ? null : own));
         byAgent.computeIfPresent(place.agentId, (id, own) -> own.remove(place) && own.isEmpty() ? null : own);
         wakeUps.computeIfPresent(place.until, (at, own) -> own.remove(place) && own.isEmpty() ? null : own);
         withholding.recount(place.agentId);
@@ -382,7 +385,8 @@ final class ReplacementHolds {
         }
         var size = waiting.demand.shapes().getFirst().resources().scalars();
         return (int) Stream.concat(
-                        waiting.demand.replaces().stream().map(id -> byTask.get(new TaskKey(waiting.key.frameworkId(), id))),
+                        waiting.demand.replaces().stream()
+                                .map(id -> byTask.get(new TaskKey(waiting.key.frameworkId(), id))),
                         byWorkload.getOrDefault(waiting.key, Set.of()).stream().filter(place -> place.demanded))
                 .filter(place -> place != null && !place.offered && place.resources.contains(size))
                 .distinct()
@@ -394,7 +398,9 @@ final class ReplacementHolds {
                 place.agentId,
                 place.owner.frameworkId(),
                 place.owner.role(),
-                place.workload.map(DemandKey::id).orElseGet(() -> place.tasks.getFirst().taskId().value()),
+                place.workload
+                        .map(DemandKey::id)
+                        .orElseGet(() -> place.tasks.getFirst().taskId().value()),
                 place.workload.isEmpty(),
                 place.resources,
                 List.of()));

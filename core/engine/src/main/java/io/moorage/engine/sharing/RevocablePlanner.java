@@ -131,8 +131,8 @@ final class RevocablePlanner {
         var belowSince = new LinkedHashMap<Claimant, Instant>();
         lines.keySet().stream()
                 .filter(claimant -> shares.below(claimant) && takesIdle(claimant))
-                .forEach(claimant -> belowSince.put(
-                        claimant, state.revocable.belowSince().getOrDefault(claimant, now)));
+                .forEach(claimant ->
+                        belowSince.put(claimant, state.revocable.belowSince().getOrDefault(claimant, now)));
         var delay = view.config().fairShareAfter().orElseThrow();
         var due = belowSince.entrySet().stream()
                 .filter(entry -> !entry.getValue().plus(delay).isAfter(now) && mayEvictFor(entry.getKey()))

@@ -170,7 +170,10 @@ final class RoomPlanner {
             if (found.isEmpty() || awaitsMachine(work, search, found.get())) {
                 break;
             }
-            if (holds && !placements.isEmpty() && stopped.isEmpty() && found.get().victims().isEmpty()) {
+            if (holds
+                    && !placements.isEmpty()
+                    && stopped.isEmpty()
+                    && found.get().victims().isEmpty()) {
                 break; // A hold goes first for one unit. Roles that are further behind would preempt the others.
             }
             if (lenders.isEmpty() && !found.get().victims().isEmpty()) {
@@ -210,7 +213,8 @@ final class RoomPlanner {
             space.free = Vectors.plus(space.free, idle);
             cluster.quota.setAside(idle, -1);
         }));
-        holders.forEach(holder -> holder.heldSoon.forEach((space, soon) -> space.soon = Vectors.plus(space.soon, soon)));
+        holders.forEach(
+                holder -> holder.heldSoon.forEach((space, soon) -> space.soon = Vectors.plus(space.soon, soon)));
         return holders;
     }
 

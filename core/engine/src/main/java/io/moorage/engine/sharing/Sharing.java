@@ -1,7 +1,5 @@
 package io.moorage.engine.sharing;
 
-import java.util.Set;
-import java.util.LinkedHashSet;
 import io.moorage.api.AgentId;
 import io.moorage.api.Filters;
 import io.moorage.api.FrameworkId;
@@ -37,9 +35,11 @@ import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.Collections;
 import java.util.HashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;

@@ -5,7 +5,6 @@ import io.moorage.api.FrameworkProfile;
 import io.moorage.api.PluginId;
 import io.moorage.api.discovery.ServiceAddresses;
 import io.moorage.api.scheduler.ReleaseDefaults;
-import java.util.Optional;
 import java.util.TreeMap;
 
 /**

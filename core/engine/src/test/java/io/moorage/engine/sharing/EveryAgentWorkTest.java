@@ -1,25 +1,26 @@
 package io.moorage.engine.sharing;
 
 import static org.assertj.core.api.Assertions.assertThat;
+
+import io.moorage.api.AgentInfo;
+import io.moorage.api.OfferConstraints;
+import io.moorage.api.Resources;
+import io.moorage.api.Role;
+import io.moorage.api.demand.AgentChoice;
+import io.moorage.api.demand.Demand;
+import io.moorage.api.demand.Shape;
+import io.moorage.api.machine.MachineTemplate;
+import io.moorage.api.scheduler.SchedulerCall;
+import io.moorage.api.scheduler.SchedulerEvent;
+import io.moorage.engine.EngineConfig;
+import io.moorage.engine.scene.Pool;
+import io.moorage.engine.scene.Team;
+import java.time.Instant;
+import java.util.List;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
-import io.moorage.engine.scene.Team;
-import io.moorage.api.demand.Shape;
-import io.moorage.api.scheduler.SchedulerEvent;
-import io.moorage.api.scheduler.SchedulerCall;
-import io.moorage.api.Role;
-import io.moorage.api.Resources;
-import io.moorage.engine.scene.Pool;
 import org.junit.jupiter.params.ParameterizedTest;
-import io.moorage.api.OfferConstraints;
-import io.moorage.api.machine.MachineTemplate;
-import java.util.List;
-import java.time.Instant;
-import io.moorage.engine.EngineConfig;
-import io.moorage.api.demand.Demand;
 import org.junit.jupiter.params.provider.CsvSource;
-import io.moorage.api.AgentInfo;
-import io.moorage.api.demand.AgentChoice;
 
 class EveryAgentWorkTest {
     private static final Role LOGS = new Role("logs");
@@ -51,7 +52,8 @@ class EveryAgentWorkTest {
         pool.run(1);
 
         assertThat(logs.cpus()).isEqualTo(1);
-        assertThat(pool.scene().leadership().sharing().holds()).noneMatch(hold -> hold.role().equals(LOGS));
+        assertThat(pool.scene().leadership().sharing().holds())
+                .noneMatch(hold -> hold.role().equals(LOGS));
     }
 
     @Test
@@ -77,8 +79,12 @@ class EveryAgentWorkTest {
 
         join();
 
-        var survey = logs.framework().heard(SchedulerEvent.CapacitySurveyed.class).getLast().survey();
-        assertThat(survey.overhead().getOrDefault("type", Resources.NONE).units(Resources.CPUS)).isEqualTo(taken);
+        var survey = logs.framework()
+                .heard(SchedulerEvent.CapacitySurveyed.class)
+                .getLast()
+                .survey();
+        assertThat(survey.overhead().getOrDefault("type", Resources.NONE).units(Resources.CPUS))
+                .isEqualTo(taken);
         assertThat(batch.cpus()).isEqualTo(4 - taken);
     }
 }

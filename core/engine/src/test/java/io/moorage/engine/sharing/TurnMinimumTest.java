@@ -2,8 +2,8 @@ package io.moorage.engine.sharing;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.moorage.api.demand.AgentChoice;
 import io.moorage.api.OfferConstraints;
+import io.moorage.api.demand.AgentChoice;
 import io.moorage.engine.EngineConfig;
 import io.moorage.engine.scene.Pool;
 import java.util.List;

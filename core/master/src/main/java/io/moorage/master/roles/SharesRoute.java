@@ -112,7 +112,8 @@ public final class SharesRoute implements Feature {
         return byRole;
     }
 
-    private static RoleShare row(ClusterState state, FairShares shares, FairShares revocable, Role role, Waiting waiting) {
+    private static RoleShare row(
+            ClusterState state, FairShares shares, FairShares revocable, Role role, Waiting waiting) {
         var lent = Optional.of(revocable).filter(known -> known.used(role) + known.demanded(role) > 0);
         return new RoleShare(
                 role.value(),

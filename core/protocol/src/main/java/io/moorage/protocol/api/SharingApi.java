@@ -72,7 +72,8 @@ public final class SharingApi {
             @Field("What is held for them, including what running tasks have yet to free.")
             Map<String, Double> held,
 
-            @Field("As 'share', for revocable tasks. Absent if the role neither uses nor waits for revocable resources.")
+            @Field(
+                    "As 'share', for revocable tasks. Absent if the role neither uses nor waits for revocable resources.")
             Optional<Double> revocableShare,
 
             @Field("Its fair part of the idle resources, as a fraction of the cluster. Absent with 'revocableShare'.")

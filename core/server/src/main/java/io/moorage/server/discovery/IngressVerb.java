@@ -61,7 +61,8 @@ public final class IngressVerb extends BalancerVerb {
         var settings = settings();
         var ingress = start(
                 "Cannot start the ingress.",
-                () -> TraefikIngress.start(settings, this::masters, surroundings().out()));
+                () -> TraefikIngress.start(
+                        settings, this::masters, surroundings().out()));
         var ended = new CompletableFuture<String>();
         var exited = ingress.ended().thenAccept(ended::complete);
         var announced = ingress.serving()

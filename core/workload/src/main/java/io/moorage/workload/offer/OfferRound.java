@@ -148,9 +148,9 @@ public final class OfferRound<K, G, W> {
         }
         comparisons += owned.size();
         return packed.computeIfAbsent(
-                placement.kind(key),
-                kind -> new PackedOrder(
-                        owned, packing, placement.size(work), placement.claim(work), placement.replicas(key)))
+                        placement.kind(key),
+                        kind -> new PackedOrder(
+                                owned, packing, placement.size(work), placement.claim(work), placement.replicas(key)))
                 ::launchOnFirst;
     }
 

@@ -1,23 +1,23 @@
 package io.moorage.workload.offer;
 
-import org.jspecify.annotations.Nullable;
-import java.util.function.Supplier;
-import java.util.stream.Stream;
-import io.moorage.api.allocation.Stranding;
-import io.moorage.api.Resources;
-import java.util.function.Predicate;
-import java.util.Optional;
-import java.util.Objects;
-import java.util.Map;
-import java.util.List;
-import java.util.stream.IntStream;
-import java.util.HashMap;
-import java.util.function.Function;
-import java.util.Comparator;
-import java.util.stream.Collectors;
-import java.util.Collections;
-import java.util.ArrayList;
 import io.moorage.api.AgentId;
+import io.moorage.api.Resources;
+import io.moorage.api.allocation.Stranding;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The order in which a round tries agents for the tasks of one workload. Replicas go to the zone and then the agent with the fewest
@@ -73,7 +73,8 @@ final class PackedOrder {
 
     /** Passes offers to {@code launch} until it succeeds, and returns whether it did. Those without room come last, for the explanation. */
     boolean launchOnFirst(Predicate<AgentOffer> launch) {
-        var fits = IntStream.range(0, offers.size()).mapToObj(this::fit).collect(Collectors.toCollection(ArrayList::new));
+        var fits =
+                IntStream.range(0, offers.size()).mapToObj(this::fit).collect(Collectors.toCollection(ArrayList::new));
         if (fits.isEmpty()) {
             return false;
         }
@@ -101,7 +102,9 @@ final class PackedOrder {
     }
 
     private static List<String> zone(AgentOffer offer) {
-        return offer.domain().isEmpty() ? List.of() : zone(name -> offer.attribute(name).orElse(null));
+        return offer.domain().isEmpty()
+                ? List.of()
+                : zone(name -> offer.attribute(name).orElse(null));
     }
 
     private static List<String> zone(Function<String, @Nullable String> attributes) {
@@ -140,8 +143,10 @@ final class PackedOrder {
         boolean idle = freeCpus >= 1 && freeMem >= 1;
         if (!devices.pools().isEmpty()) {
             stranding = Objects.requireNonNullElseGet(stranding, estimate);
-            double units = devices.pools().keySet().stream().mapToDouble(free::units).sum();
-            return new Score(free, true, stranding.increase(free, devices, size), true, idle, 0, units + freeCpus / 1000);
+            double units =
+                    devices.pools().keySet().stream().mapToDouble(free::units).sum();
+            return new Score(
+                    free, true, stranding.increase(free, devices, size), true, idle, 0, units + freeCpus / 1000);
         }
         // An agent that is far from balance runs out of one resource and strands the other.
         double before = freeCpus - freeMem;

@@ -1,17 +1,17 @@
 package io.moorage.workload.offer;
 
-import java.util.stream.Stream;
-import io.moorage.api.allocation.Stranding;
-import io.moorage.api.scheduler.Start;
-import io.moorage.api.demand.Shape;
-import io.moorage.api.Resources;
-import io.moorage.api.scheduler.ReleaseDefaults;
-import java.util.Map;
-import java.util.LinkedHashMap;
-import io.moorage.api.Experimental;
-import java.util.Comparator;
-import io.moorage.api.allocation.AllocationSnapshot;
 import io.moorage.api.AgentId;
+import io.moorage.api.Experimental;
+import io.moorage.api.Resources;
+import io.moorage.api.allocation.AllocationSnapshot;
+import io.moorage.api.allocation.Stranding;
+import io.moorage.api.demand.Shape;
+import io.moorage.api.scheduler.ReleaseDefaults;
+import io.moorage.api.scheduler.Start;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.stream.Stream;
 
 /**
  * Whether the {@link OfferRound}s of one scheduler fill the agents in use before empty ones. It remembers the sizes of recent tasks
@@ -76,6 +76,7 @@ public final class Packing {
                 .sorted(Comparator.comparingInt(entry -> -entry.getValue()))
                 .limit(AllocationSnapshot.TYPICAL_MAX)
                 .map(entry -> Shape.of(entry.getKey(), entry.getValue()));
-        return new Stranding(Stream.concat(typical, Stream.of(Shape.of(waiting, 1))).toList());
+        return new Stranding(
+                Stream.concat(typical, Stream.of(Shape.of(waiting, 1))).toList());
     }
 }

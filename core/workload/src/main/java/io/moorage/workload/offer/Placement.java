@@ -1,10 +1,10 @@
 package io.moorage.workload.offer;
 
-import io.moorage.api.Resources;
-import java.util.List;
 import io.moorage.api.Experimental;
+import io.moorage.api.Resources;
 import io.moorage.api.TaskInfo;
 import io.moorage.api.scheduler.SchedulerCall;
+import java.util.List;
 import java.util.Optional;
 
 /**

@@ -1,34 +1,35 @@
 package io.moorage.workload.offer;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import io.moorage.api.Value;
-import io.moorage.api.UnitPolicy;
-import io.moorage.api.UnitLayout;
-import java.util.TreeMap;
-import org.junit.jupiter.api.Test;
-import io.moorage.api.TaskInfo;
-import io.moorage.api.scheduler.Start;
-import io.moorage.api.Role;
-import io.moorage.api.Resources;
-import io.moorage.api.scheduler.ReleaseDefaults;
-import org.junit.jupiter.params.ParameterizedTest;
-import java.util.Optional;
-import io.moorage.api.OfferId;
-import io.moorage.api.Offer;
-import java.util.Map;
-import java.util.List;
-import java.util.stream.IntStream;
-import io.moorage.api.scheduler.Incarnation;
-import io.moorage.api.FrameworkId;
-import io.moorage.api.FaultDomain;
-import io.moorage.api.Epoch;
-import io.moorage.api.Devices;
-import io.moorage.api.DevicePool;
-import io.moorage.workload.Deliveries;
-import org.junit.jupiter.params.provider.CsvSource;
-import io.moorage.api.ClusterId;
-import java.util.ArrayList;
+
 import io.moorage.api.AgentId;
+import io.moorage.api.ClusterId;
+import io.moorage.api.DevicePool;
+import io.moorage.api.Devices;
+import io.moorage.api.Epoch;
+import io.moorage.api.FaultDomain;
+import io.moorage.api.FrameworkId;
+import io.moorage.api.Offer;
+import io.moorage.api.OfferId;
+import io.moorage.api.Resources;
+import io.moorage.api.Role;
+import io.moorage.api.TaskInfo;
+import io.moorage.api.UnitLayout;
+import io.moorage.api.UnitPolicy;
+import io.moorage.api.Value;
+import io.moorage.api.scheduler.Incarnation;
+import io.moorage.api.scheduler.ReleaseDefaults;
+import io.moorage.api.scheduler.Start;
+import io.moorage.workload.Deliveries;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class PackingTest implements Placement<String, String, Sizes> {
     private static final Resources MACHINE = Resources.of(8, 8192, 0);
@@ -94,7 +95,10 @@ class PackingTest implements Placement<String, String, Sizes> {
     void shouldPlaceEveryTaskOfARoundThatIsTooLargeToPack() {
         int tasks = OfferRound.COMPARISONS_MAX / 1000 + 10;
 
-        play(1, tasks, IntStream.range(0, 1000).mapToObj(i -> offer("a" + i, 8, "")).toArray(Offer[]::new));
+        play(
+                1,
+                tasks,
+                IntStream.range(0, 1000).mapToObj(i -> offer("a" + i, 8, "")).toArray(Offer[]::new));
 
         assertThat(launched).hasSize(tasks);
     }

@@ -65,7 +65,8 @@ final class SwfReader {
         long allocated = number("the allocated processors (column 5)", values[4], PROCESSORS_MAX);
         long processors =
                 allocated > 0 ? allocated : number("the requested processors (column 8)", values[7], PROCESSORS_MAX);
-        long limit = Math.min(number("the requested time (column 9)", values[8], SUBMIT_MAX), JobLimits.SECONDS_MAX - 1);
+        long limit =
+                Math.min(number("the requested time (column 9)", values[8], SUBMIT_MAX), JobLimits.SECONDS_MAX - 1);
         records++;
         if (submit >= 0 && seconds >= 0 && processors > 0) {
             jobs.add(new Job(submit, Math.max(1, seconds), (int) processors, limit));

@@ -1,18 +1,18 @@
 package io.moorage.benchmarks.offers;
 
+import io.moorage.api.Resources;
+import io.moorage.api.Role;
+import io.moorage.api.demand.Demand;
 import io.moorage.api.demand.Shape;
 import io.moorage.api.scheduler.SchedulerCall;
-import io.moorage.api.Role;
-import io.moorage.api.Resources;
+import io.moorage.benchmarks.report.Figures;
 import io.moorage.benchmarks.report.Report;
+import io.moorage.engine.allocation.DrfAllocator;
+import io.moorage.engine.offer.Allocators;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.stream.IntStream;
-import java.time.Instant;
-import io.moorage.benchmarks.report.Figures;
-import java.time.Duration;
-import io.moorage.engine.allocation.DrfAllocator;
-import io.moorage.api.demand.Demand;
-import io.moorage.engine.offer.Allocators;
 
 /** Measures passes of the planner in which every framework has waiting work, searches for room and finds none. */
 final class PlanningBenchmark {
@@ -34,7 +34,8 @@ final class PlanningBenchmark {
         report.put("workload", load.workload().name());
         report.put("agents", load.agents());
         report.put("frameworks", load.frameworks());
-        var bench = new OfferBench(Allocators.bundled(new DrfAllocator()), OfferBench.CONFIG.sharingFairlyAfter(BETWEEN));
+        var bench =
+                new OfferBench(Allocators.bundled(new DrfAllocator()), OfferBench.CONFIG.sharingFairlyAfter(BETWEEN));
         // Only the first half of the frameworks get tasks, so the others are below their fair shares.
         int owners = (load.frameworks() + 1) / 2;
         IntStream.rangeClosed(1, owners).forEach(i -> bench.subscribe(i, role(i)));

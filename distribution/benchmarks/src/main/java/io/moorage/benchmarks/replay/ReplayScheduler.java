@@ -1,6 +1,5 @@
 package io.moorage.benchmarks.replay;
 
-import io.moorage.api.scheduler.ReleaseDefaults;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.moorage.api.Blob;
 import io.moorage.api.PluginId;
@@ -10,6 +9,7 @@ import io.moorage.api.scheduler.Incarnation;
 import io.moorage.api.scheduler.IoCall;
 import io.moorage.api.scheduler.IoDelivery;
 import io.moorage.api.scheduler.IoEvent;
+import io.moorage.api.scheduler.ReleaseDefaults;
 import io.moorage.api.scheduler.Request;
 import io.moorage.api.scheduler.Response;
 import io.moorage.api.scheduler.Scheduler;

@@ -32,8 +32,12 @@ public final class GpuBenchmark {
             var name = taskFiles.get(list).getFileName().toString();
             var field = list == 0 ? "gpus" : "gpus" + (list + 1);
             if (trace.tasksWithModel() > 0) {
-                report.say("Warning: %s: the replay ignores the column 'gpu_spec', which %d of %d tasks set. They run on any GPU model, so the result may be too high."
-                        .formatted(name, trace.tasksWithModel(), trace.tasks().size()));
+                report.say(
+                        "Warning: %s: the replay ignores the column 'gpu_spec', which %d of %d tasks set. They run on any GPU model, so the result may be too high."
+                                .formatted(
+                                        name,
+                                        trace.tasksWithModel(),
+                                        trace.tasks().size()));
                 report.put(field + "IgnoredGpuSpecs", (double) trace.tasksWithModel());
             }
             double onePercent = GpuTrace.gpus(trace.machines()) / 100.0;

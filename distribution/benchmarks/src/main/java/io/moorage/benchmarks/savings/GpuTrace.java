@@ -55,7 +55,9 @@ public record GpuTrace(List<Size> tasks, List<Size> machines, long tasksWithMode
                     "Its tasks request so few GPUs that more than %d would have to arrive.".formatted(ARRIVALS_MAX));
         }
         return new GpuTrace(
-                tasks, machines, rows.stream().filter(row -> row.has("gpu_spec")).count());
+                tasks,
+                machines,
+                rows.stream().filter(row -> row.has("gpu_spec")).count());
     }
 
     private static Size task(TraceTable.Row row) {

@@ -23,15 +23,17 @@ public final class MemoryBenchmark {
 
     /** Fills the report with the fewest machines. */
     public void measure() {
-        int guess =
-                MachineGuess.batch(workload, SavingsBenchmark.MACHINES_MAX) + MachineGuess.servicesWithReclaim(workload);
+        int guess = MachineGuess.batch(workload, SavingsBenchmark.MACHINES_MAX)
+                + MachineGuess.servicesWithReclaim(workload);
         add(new SavingsBenchmark(report, workload, allocator).fewest(TITLE, workload, true, guess));
     }
 
     /** Fills the report from one replay. */
     public void measureOn(int machines) {
         var outcome = new WorkloadReplay(workload, machines, allocator, true)
-                .run(WAIT_SECONDS_MAX, progress -> report.say("%s on %d machines: %s".formatted(TITLE, machines, progress)));
+                .run(
+                        WAIT_SECONDS_MAX,
+                        progress -> report.say("%s on %d machines: %s".formatted(TITLE, machines, progress)));
         boolean enough = outcome.filter(known -> known.waitSeconds() <= WorkloadReplay.WAIT_SECONDS_MAX)
                 .isPresent();
         report.put("memoryResult", enough ? "enough" : "too few");

@@ -109,7 +109,9 @@ public final class SavingsBenchmark {
 
     private Optional<Outcome> replay(String title, Workload part, boolean reclaim, int machines) {
         var outcome = new WorkloadReplay(part, machines, allocator, reclaim)
-                .run(WorkloadReplay.WAIT_SECONDS_MAX, progress -> report.say("%s on %d machines: %s".formatted(title, machines, progress)));
+                .run(
+                        WorkloadReplay.WAIT_SECONDS_MAX,
+                        progress -> report.say("%s on %d machines: %s".formatted(title, machines, progress)));
         var result =
                 outcome.map(met -> part.tasks().isEmpty() ? "enough" : "mean wait %.0f s".formatted(met.waitSeconds()));
         report.say("%s on %d machines: %s".formatted(title, machines, result.orElse("too few")));

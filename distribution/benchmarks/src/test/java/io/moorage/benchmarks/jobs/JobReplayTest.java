@@ -58,7 +58,9 @@ class JobReplayTest {
     void shouldPlanWithTheTimeLimitsAndStartWhenJobsEndEarly() {
         // The third job would end in time, but its limit does not promise that.
         var list = new JobList(
-                4, List.of(new Job(0, 100, 3, 500), new Job(10, 50, 4), new Job(20, 10, 1, 600), new Job(30, 10, 1, 400)), 0);
+                4,
+                List.of(new Job(0, 100, 3, 500), new Job(10, 50, 4), new Job(20, 10, 1, 600), new Job(30, 10, 1, 400)),
+                0);
 
         assertThat(EasyBackfill.starts(list)).containsExactly(0, 100, 150, 30);
         assertThat(new JobReplay(list, Optional.empty(), done -> {}).starts())

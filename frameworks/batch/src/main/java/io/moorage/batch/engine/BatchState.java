@@ -1,6 +1,5 @@
 package io.moorage.batch.engine;
 
-import io.moorage.workload.offer.Packing;
 import io.moorage.api.ClusterId;
 import io.moorage.api.ClusterLineage;
 import io.moorage.api.FrameworkId;
@@ -15,6 +14,7 @@ import io.moorage.workload.launch.Backoff;
 import io.moorage.workload.launch.Evictions;
 import io.moorage.workload.launch.RoleUse;
 import io.moorage.workload.notify.Notifier;
+import io.moorage.workload.offer.Packing;
 import io.moorage.workload.state.StateWriter;
 import io.moorage.workload.task.InstanceTracker;
 import java.time.Instant;
@@ -424,7 +424,8 @@ public final class BatchState {
                         .add(job));
         job.definition()
                 .after()
-                .forEach(id -> dependents.computeIfAbsent(id, same -> new TreeSet<>()).add(job.id()));
+                .forEach(id ->
+                        dependents.computeIfAbsent(id, same -> new TreeSet<>()).add(job.id()));
         tasks += job.tasks();
         roles.add(job.definition().claim());
     }

@@ -58,7 +58,12 @@ final class JobFilter {
 
     /** Returns all that {@link TaskPlacement#matcher} reads of a specification. */
     private static List<?> requirements(TaskSpec spec) {
-        return List.of(spec.sizes(), spec.claim(), spec.constraints(), spec.machines(), spec.image().isPresent());
+        return List.of(
+                spec.sizes(),
+                spec.claim(),
+                spec.constraints(),
+                spec.machines(),
+                spec.image().isPresent());
     }
 
     private Largest measure(RoleClaim claim) {

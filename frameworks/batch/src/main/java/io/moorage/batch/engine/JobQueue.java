@@ -189,8 +189,9 @@ final class JobQueue {
     /** Returns why the last offers did not suit a job. */
     List<String> rejections(Job job) {
         if (filtered && ledger(job).filter(ledger -> ledger.processed() == 0).isPresent()) {
-            return List.of("It is far back in the queue, and only the first %d waiting jobs record why offers do not fit."
-                    .formatted(TaskPlacement.EXPLAINED_MAX));
+            return List.of(
+                    "It is far back in the queue, and only the first %d waiting jobs record why offers do not fit."
+                            .formatted(TaskPlacement.EXPLAINED_MAX));
         }
         return gangs.placer()
                 .explain(job.id())

@@ -81,7 +81,8 @@ final class Steering implements EventDispatcher.Planner {
 
             outputs.settle(turn);
             var wakeAt = earlier(
-                    postponed.isEmpty() ? reconciliation.wakeAt(turn.now()) : turn.now(), Optional.of(queue.settle(turn)));
+                    postponed.isEmpty() ? reconciliation.wakeAt(turn.now()) : turn.now(),
+                    Optional.of(queue.settle(turn)));
             timer.wakeAt(
                     turn,
                     earlier(earlier(earlier(wakeAt, state.nextDeadline()), forgetting.first()), leases.nextDeadline()));

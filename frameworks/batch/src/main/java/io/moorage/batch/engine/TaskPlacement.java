@@ -1,7 +1,7 @@
 package io.moorage.batch.engine;
 
-import io.moorage.api.Resources;
 import io.moorage.api.Offer;
+import io.moorage.api.Resources;
 import io.moorage.api.TaskInfo;
 import io.moorage.workload.Turn;
 import io.moorage.workload.demand.DemandReporter;
@@ -88,7 +88,8 @@ final class TaskPlacement implements Placement<TaskClass, TaskClass, TaskCandida
                 place(level);
                 level.clear();
             }
-            if (!tasks.gang() && (compared < EXPLAINED_MAX || held.contains(tasks.job().id()) || filter.mayFit(tasks))) {
+            if (!tasks.gang()
+                    && (compared < EXPLAINED_MAX || held.contains(tasks.job().id()) || filter.mayFit(tasks))) {
                 level.add(tasks);
                 compared++;
             }

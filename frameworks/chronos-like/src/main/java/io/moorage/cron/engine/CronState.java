@@ -1,6 +1,5 @@
 package io.moorage.cron.engine;
 
-import io.moorage.workload.offer.Packing;
 import io.moorage.api.Role;
 import io.moorage.api.TaskId;
 import io.moorage.api.TaskStatus;
@@ -19,6 +18,7 @@ import io.moorage.workload.launch.RoleUse;
 import io.moorage.workload.notify.Notifier;
 import io.moorage.workload.notify.WebhookOutbox;
 import io.moorage.workload.offer.OfferLedgers;
+import io.moorage.workload.offer.Packing;
 import io.moorage.workload.state.StateWriter;
 import io.moorage.workload.task.InstanceTracker;
 import java.time.Instant;

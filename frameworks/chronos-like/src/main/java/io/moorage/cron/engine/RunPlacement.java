@@ -1,7 +1,7 @@
 package io.moorage.cron.engine;
 
-import io.moorage.api.Resources;
 import io.moorage.api.Offer;
+import io.moorage.api.Resources;
 import io.moorage.api.TaskInfo;
 import io.moorage.cron.model.JobDefinition;
 import io.moorage.cron.model.JobDefinition.Demand;
@@ -46,7 +46,8 @@ final class RunPlacement implements Placement<Run, Demand, TaskCandidate> {
         this.reports = reports;
         this.state = state;
         this.turn = turn;
-        round = new OfferRound<>(reports.home().matcher("attributes"), state.ledgers(), this, turn, offers, state.packing());
+        round = new OfferRound<>(
+                reports.home().matcher("attributes"), state.ledgers(), this, turn, offers, state.packing());
     }
 
     /** Launches the runs that fit, and returns whether the round reached its limit. */

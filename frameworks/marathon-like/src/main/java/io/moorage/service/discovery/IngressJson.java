@@ -101,8 +101,8 @@ final class IngressJson {
     /** Returns the labels that have no effect, and the problems that these proxies report. */
     List<String> warnings(List<Proxies.Frontend> frontends) {
         var traefiks = frontends.stream()
-                .filter(frontend -> frontend.traefik()
-                        && labels.served().anyMatch(index -> frontend.serves(labels.groups(index))))
+                .filter(frontend ->
+                        frontend.traefik() && labels.served().anyMatch(index -> frontend.serves(labels.groups(index))))
                 .toList();
         if (traefiks.isEmpty()) {
             var warnings = new ArrayList<>(new LoadBalancerLabels(options.labels()).warnings());
@@ -118,7 +118,8 @@ final class IngressJson {
         for (int index : published()) {
             options(index)
                     .problems()
-                    .forEach(problem -> warnings.add("Traefik sends no traffic to port %d. %s".formatted(index, problem)));
+                    .forEach(problem ->
+                            warnings.add("Traefik sends no traffic to port %d. %s".formatted(index, problem)));
         }
         traefiks.forEach(frontend -> warnings.addAll(frontend.problems(app.id().value())));
         return warnings.stream().distinct().toList();

@@ -1,8 +1,5 @@
 package io.moorage.service.engine;
 
-import io.moorage.api.scheduler.SchedulerCall;
-import java.util.Objects;
-import java.util.LinkedHashMap;
 import io.moorage.api.AgentId;
 import io.moorage.api.Resources;
 import io.moorage.api.TaskId;
@@ -10,6 +7,7 @@ import io.moorage.api.TaskStatus;
 import io.moorage.api.demand.Demand;
 import io.moorage.api.demand.Shape;
 import io.moorage.api.scheduler.ClusterAgent;
+import io.moorage.api.scheduler.SchedulerCall;
 import io.moorage.api.scheduler.SchedulerEvent;
 import io.moorage.service.engine.launch.PortAssignment;
 import io.moorage.service.engine.launch.RegionDecider;
@@ -23,8 +21,10 @@ import io.moorage.workload.demand.ShapeBuilder;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 
 /** Reports the waiting instances of each app to the master, with the terminated ones whose places they take. */
@@ -116,7 +116,8 @@ final class AppDemand {
                 .filter(shape -> shape.agents().only().isEmpty())
                 .map(shape -> Demand.of(id.value(), state.role(id), shape, Instant.EPOCH))
                 .orElse(null);
-        onNewAgentsChanged |= !Objects.equals(demand, demand == null ? onNewAgents.remove(id) : onNewAgents.put(id, demand));
+        onNewAgentsChanged |=
+                !Objects.equals(demand, demand == null ? onNewAgents.remove(id) : onNewAgents.put(id, demand));
     }
 
     /** Keeps the places of an app that is planned only after the status update has been acknowledged. */

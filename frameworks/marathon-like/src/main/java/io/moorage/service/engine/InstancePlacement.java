@@ -1,8 +1,7 @@
 package io.moorage.service.engine;
 
-import io.moorage.api.Resources;
-import io.moorage.workload.offer.Packing;
 import io.moorage.api.Offer;
+import io.moorage.api.Resources;
 import io.moorage.api.TaskInfo;
 import io.moorage.api.TaskSubmission;
 import io.moorage.api.scheduler.SchedulerCall;
@@ -24,6 +23,7 @@ import io.moorage.workload.offer.Decider;
 import io.moorage.workload.offer.Launchable;
 import io.moorage.workload.offer.OfferLedgers;
 import io.moorage.workload.offer.OfferRound;
+import io.moorage.workload.offer.Packing;
 import io.moorage.workload.offer.Placement;
 import io.moorage.workload.offer.RoleClaim;
 import io.moorage.workload.spec.TaskCandidate;
@@ -71,7 +71,7 @@ final class InstancePlacement implements Placement<AppId, AppId, Candidate> {
                 this,
                 turn,
                 given,
- state.defaults().packing());
+                state.defaults().packing());
     }
 
     void run(List<Launchable<AppId>> wanted) {

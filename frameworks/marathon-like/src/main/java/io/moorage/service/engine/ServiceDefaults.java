@@ -11,5 +11,6 @@ import java.time.Duration;
  * @param pathsNeedOptIn whether new apps route by path only if they opt in
  */
 public record ServiceDefaults(Duration volumeRetention, boolean deleteWipes, boolean pathsNeedOptIn, Packing packing) {
-    static final ServiceDefaults LATEST = new ServiceDefaults(DetachedVolumes.RETENTION_DEFAULT, false, false, Packing.OFF);
+    static final ServiceDefaults LATEST =
+            new ServiceDefaults(DetachedVolumes.RETENTION_DEFAULT, false, false, Packing.OFF);
 }

@@ -43,8 +43,7 @@ public record IngressLabels(Map<String, String> labels) {
      * @param allowed the networks of the clients; empty for all
      * @param problems the labels that do not parse; such a port must get no traffic, and has no other setting
      */
-    public record Port(
-            boolean http2, boolean sticky, String login, List<String> allowed, List<String> problems) {}
+    public record Port(boolean http2, boolean sticky, String login, List<String> allowed, List<String> problems) {}
 
     /** @param http whether the port's requests are routed, and not only its connections */
     public Port port(int index, boolean http) {
@@ -55,8 +54,9 @@ public record IngressLabels(Map<String, String> labels) {
         choice(ACME, index, List.of("false", "true"), problems);
         var login = value(AUTH, index);
         if (!login.isEmpty() && !LOGIN.matcher(login).matches()) {
-            problems.add(AUTH.formatted(index)
-                    + " must be REALM:USER:HASH, with a hash from 'htpasswd -nB' (cost up to 10) or 'openssl passwd -apr1'.");
+            problems.add(
+                    AUTH.formatted(index)
+                            + " must be REALM:USER:HASH, with a hash from 'htpasswd -nB' (cost up to 10) or 'openssl passwd -apr1'.");
         } else if (!login.isEmpty() && !http) {
             problems.add("%s needs HTTP. Set HAPROXY_%d_MODE to 'http'.".formatted(AUTH.formatted(index), index));
         }
@@ -68,8 +68,9 @@ public record IngressLabels(Map<String, String> labels) {
                     .formatted(ALLOWED.formatted(index), NETWORKS_MAX));
         }
         if (others().restrict(index)) {
-            problems.add("Another label restricts access in a way that only HAProxy can enforce. Replace it with %s or %s."
-                    .formatted(AUTH.formatted(index), ALLOWED.formatted(index)));
+            problems.add(
+                    "Another label restricts access in a way that only HAProxy can enforce. Replace it with %s or %s."
+                            .formatted(AUTH.formatted(index), ALLOWED.formatted(index)));
         }
         return problems.isEmpty()
                 ? new Port(!protocol.equals("http"), sticky, login, allowed, List.of())

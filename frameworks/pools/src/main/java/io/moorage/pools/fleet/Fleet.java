@@ -1,8 +1,8 @@
 package io.moorage.pools.fleet;
 
-import io.moorage.api.Resources;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.moorage.api.Blob;
+import io.moorage.api.Resources;
 import io.moorage.api.machine.ProviderCall;
 import io.moorage.api.machine.RentedAgent;
 import io.moorage.api.machine.Retirement;

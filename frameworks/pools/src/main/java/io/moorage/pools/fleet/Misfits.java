@@ -42,7 +42,8 @@ final class Misfits {
             }
             watch.unserved.entrySet().removeIf(each -> each.getValue().progressed(each.getKey(), backlogs));
             var type = rental.type().orElse("");
-            if (watch.hasBeen(RentedAgent.State.ACTIVE, Scaler.LAUNCH_TIME, now) && watch.idleFor(Scaler.LAUNCH_TIME, now)) {
+            if (watch.hasBeen(RentedAgent.State.ACTIVE, Scaler.LAUNCH_TIME, now)
+                    && watch.idleFor(Scaler.LAUNCH_TIME, now)) {
                 watch.unserved.forEach((demand, backlog) -> findings.merge(
                         demand,
                         new Finding(type, backlog, 0, now),

@@ -76,7 +76,9 @@ public record PoolSpec(
 
     /** Returns a copy whose types have only what is left after the amounts of their template IDs. */
     public PoolSpec less(Map<String, Resources> taken) {
-        var smaller = types.stream().map(type -> type.less(taken.getOrDefault(templateId(type.name()), Resources.NONE))).toList();
+        var smaller = types.stream()
+                .map(type -> type.less(taken.getOrDefault(templateId(type.name()), Resources.NONE)))
+                .toList();
         return new PoolSpec(
                 account, smaller, attributes, domain, runtimes, min, max, idle, joinTimeout, budgetPerHour, notice);
     }

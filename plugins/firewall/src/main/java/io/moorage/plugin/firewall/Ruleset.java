@@ -137,7 +137,8 @@ record Ruleset(String table, long lowestPort, Ranges ephemeral) {
         private final StringBuilder rules = new StringBuilder();
 
         Script() {
-            List.of("request", "tag").forEach(chain -> declarations.add("add chain inet %s %s\n".formatted(table, chain)));
+            List.of("request", "tag")
+                    .forEach(chain -> declarations.add("add chain inet %s %s\n".formatted(table, chain)));
         }
 
         void set(String name, String type, String timeout) {

@@ -71,7 +71,8 @@ final class ServiceRules {
     private static Stream<String> admitted(int port, Ruleset.Task task) {
         var access = task.access().orElseThrow();
         boolean published = access.publishedPorts().contains(port);
-        var tags = Stream.of(List.of(task.uid()), access.users(), published ? access.ingressUsers() : List.<Integer>of())
+        var tags = Stream.of(
+                        List.of(task.uid()), access.users(), published ? access.ingressUsers() : List.<Integer>of())
                 .flatMap(List::stream)
                 .distinct()
                 .map(uid -> Long.toString(tag(uid)))
@@ -85,7 +86,8 @@ final class ServiceRules {
 
     /** Returns the script for a container's network namespace that closes its private address, or opens it. */
     static String bridged(boolean closed) {
-        return "add table inet moorage_service\ndelete table inet moorage_service\n" + (closed ? """
+        return "add table inet moorage_service\ndelete table inet moorage_service\n"
+                + (closed ? """
                 add table inet moorage_service
                 add chain inet moorage_service input { type filter hook input priority -10; }
                 add rule inet moorage_service input %s iifname != "lo" tcp ackseq != %d drop
