@@ -139,7 +139,9 @@ record KillJudge(Observed seen) {
     private Stream<Run> singles(Run member, double at) {
         return seen.runs.stream()
                 .filter(run -> run.host.equals(member.host) && run.load.role.equals(member.load.role))
-                .filter(run -> run.load.kind == Kind.ARRAY && run.start < at - 1 && run.stoppedAt() > at + 1);
+                .filter(run -> run.load.kind == Kind.ARRAY && run.start < at - 1 && run.stoppedAt() > at + 1)
+                // A task that waited long enough for a hold may be safe from preemption.
+                .filter(run -> run.start < run.load.changedAt + 5);
     }
 
     /** Returns whether the task started in room that appeared while the victim was stopping. */

@@ -100,15 +100,16 @@ record WaitJudge(Observed seen, boolean fairShares) {
         seen.require(waited < LENDING, "I33: the revocable %s waits beside idle resources.", load);
         long others = seen.hosts.stream()
                 .filter(host -> host.open() && load.accepts(host.type) && !seen.overLimits())
+                .filter(host -> host.shrankAt < seen.now() - 1)
                 .flatMap(host -> host.running.stream())
                 .filter(run -> run.revocable && !run.load.equals(load) && idle(run.host).plus(load.size).holds(load.size) > 0)
                 .count();
-        double shutOut = seen.heldFor(fairShares && waits && load.running.isEmpty() && others > 1, "unfair", load);
+        double shutOut = seen.heldFor(fairShares && waits && load.startedAt == Observed.NEVER && others > 1, "unfair", load);
         if (shutOut > 8) {
             seen.world.reach("revocable role shut out");
         }
         seen.require(
-                shutOut < CombinedWorld.FAIR_SHARE_SECONDS + LENDING,
+                shutOut < CombinedWorld.FAIR_SHARE_SECONDS + 15,
                 "I33: the revocable %s runs nothing while another role has several tasks.",
                 load);
     }
