@@ -324,7 +324,7 @@ public sealed interface SchedulerCall {
     @Compatible("Only sent by plugins that are built for this call.")
     record ReportEveryAgent(List<Demand> workloads) implements SchedulerCall {
         /** The master ignores further workloads. */
-        public static final int WORKLOADS_MAX = 100;
+        public static final int WORKLOADS_MAX = Demand.PER_FRAMEWORK_MAX;
 
         public ReportEveryAgent {
             workloads = List.copyOf(workloads);

@@ -1,5 +1,11 @@
 package io.moorage.engine.sharing;
 
+import java.util.Set;
+import io.moorage.engine.state.RoleLineage;
+import java.util.function.Function;
+import java.util.Comparator;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 import io.moorage.api.AgentInfo;
 import io.moorage.api.FrameworkId;
 import io.moorage.api.Resources;
@@ -43,46 +49,95 @@ final class EveryAgentWork {
         return workload.demand.shapes().getFirst().resources().flattened();
     }
 
-    /** Returns the selected workloads that suit an empty agent, as far as they fit it together. */
-    List<Waiting> on(View view, AgentInfo agent, Predicate<Waiting> selected) {
-        var rules = OfferRules.of(view.config().allocation());
-        var fitting = new ArrayList<Waiting>();
-        var rest = agent;
-        for (var workload : all().filter(selected).toList()) {
-            var role = workload.demand.role();
-            boolean offered = view.live()
-                    .framework(workload.key.frameworkId())
-                    .map(LiveFramework::info)
-                    .filter(framework -> framework.roles().contains(role) && rules.mayBeOffered(framework, role, agent))
-                    .isPresent();
-            if (offered && workload.acceptsNew(0, agent) && Work.fitsEmpty(rest, role, size(workload))) {
-                fitting.add(workload);
-                rest = rest.with(rest.resources().minusUpTo(size(workload)));
-            }
-        }
-        return fitting;
+    /** Returns a function from an empty agent to the workloads that it keeps room for. It is valid until the state changes. */
+    Function<AgentInfo, List<Waiting>> on(View view, DemandTable demands) {
+        return new Choice(view, demands)::on;
     }
 
-    /** Returns what the workloads would take of each template, by its ID. A workload at its quota limit takes nothing. */
-    Map<String, Resources> overhead(View view, List<MachineTemplate> templates) {
-        if (isEmpty()) {
-            return Map.of();
-        }
-        var axes = new Axes(templates.stream().map(MachineTemplate::agent));
-        var quota = new QuotaBounds(view.state(), axes.names(), axes.zero());
-        Predicate<Waiting> withinLimit =
-                workload -> quota.shortLimit(workload.demand.role(), axes.plain(size(workload)))
-                        .isEmpty();
+    /** Returns what the workloads would take of each template, by its ID. */
+    Map<String, Resources> overhead(View view, DemandTable demands, List<MachineTemplate> templates) {
+        var choice = on(view, demands);
         var overhead = new HashMap<String, Resources>();
         for (var template : templates) {
-            on(view, template.agent(), withinLimit)
-                    .forEach(workload ->
-                            overhead.merge(template.id(), size(workload).scalars(), Resources::plus));
+            choice.apply(template.agent())
+                    .forEach(workload -> overhead.merge(template.id(), size(workload).scalars(), Resources::plus));
         }
         return overhead;
     }
 
-    private Stream<Waiting> all() {
-        return workloads.values().stream().flatMap(List::stream);
+    private final class Choice {
+        private final View view;
+        private final DemandTable demands;
+        private @Nullable QuotaBounds quota;
+        private @Nullable Set<Resources> waitingSizes;
+
+        Choice(View view, DemandTable demands) {
+            this.view = view;
+            this.demands = demands;
+        }
+
+        /** Roles without a limit go first. */
+        List<Waiting> on(AgentInfo agent) {
+            var suitable = workloads.values().stream()
+                    .flatMap(List::stream)
+                    .filter(workload -> suits(workload, agent))
+                    .sorted(Comparator.comparing(this::isLimited))
+                    .toList();
+            var kept = new ArrayList<Waiting>();
+            var rest = agent;
+            for (var workload : suitable) {
+                if (Work.fitsEmpty(rest, workload.demand.role(), size(workload))
+                        && (!isLimited(workload) || (withinLimit(workload, kept) && !excludesWork(workload, rest)))) {
+                    kept.add(workload);
+                    rest = rest.with(rest.resources().minusUpTo(size(workload)));
+                }
+            }
+            return kept;
+        }
+
+        private boolean suits(Waiting workload, AgentInfo agent) {
+            var role = workload.demand.role();
+            var rules = OfferRules.of(view.config().allocation());
+            return workload.acceptsNew(0, agent)
+                    && view.live()
+                            .framework(workload.key.frameworkId())
+                            .map(LiveFramework::info)
+                            .filter(info -> info.roles().contains(role) && rules.mayBeOffered(info, role, agent))
+                            .isPresent();
+        }
+
+        private boolean isLimited(Waiting workload) {
+            return RoleLineage.of(workload.demand.role())
+                    .anyMatch(role -> !view.decided().role(role).quota().limits().isEmpty());
+        }
+
+        private boolean withinLimit(Waiting workload, List<Waiting> kept) {
+            var role = workload.demand.role();
+            var need = kept.stream()
+                    .filter(other -> other.demand.role().equals(role))
+                    .map(EveryAgentWork::size)
+                    .reduce(size(workload), Resources::plus);
+            var names = List.of(Resources.CPUS, Resources.MEM, Resources.DISK, Resources.GPUS);
+            if (quota == null) {
+                quota = new QuotaBounds(view.state(), names, new long[names.size()]);
+            }
+            return quota.shortLimit(role, names.stream().mapToLong(need::thousandths).toArray()).isEmpty();
+        }
+
+        /** Room that is only kept uses no quota, so a tenant could otherwise stop all renting at no cost. */
+        private boolean excludesWork(Waiting workload, AgentInfo agent) {
+            if (waitingSizes == null) {
+                waitingSizes = demands.published().values().stream()
+                        .flatMap(own -> own.values().stream())
+                        .filter(demand -> !demand.revocable())
+                        .flatMap(demand -> demand.shapes().stream())
+                        .filter(shape -> shape.agents().only().isEmpty())
+                        .map(shape -> shape.resources().scalars())
+                        .collect(Collectors.toSet());
+            }
+            var with = agent.resources().nonRevocable().flattened();
+            var without = with.minusUpTo(size(workload));
+            return waitingSizes.stream().anyMatch(size -> with.contains(size) && !without.contains(size));
+        }
     }
 }

@@ -1,5 +1,6 @@
 package io.moorage.engine.sharing;
 
+import java.util.Arrays;
 import io.moorage.api.Resources;
 import io.moorage.api.Role;
 import io.moorage.api.machine.MachineTemplate;
@@ -274,7 +275,14 @@ final class Planner {
         var candidates = line.stream()
                 .filter(work -> work.units > 0 && Vectors.covers(unused, work.unit) && !plan.isPaused(work))
                 .toList();
+        long[] largest = null;
         for (var work : candidates) {
+            var bound = largest == null ? largestRoom(work) : largest;
+            largest = bound;
+            if (!work.pieces.stream().allMatch(piece -> Vectors.covers(bound, piece.size()))) {
+                continue;
+            }
+            largest = null;
             var end = work.end();
             Function<AgentSpace, long[]> gap =
                     space -> end.isBefore(Instant.MAX) && !end.isAfter(space.gapEnd) ? space.gap : cluster.axes.zero();
@@ -303,6 +311,16 @@ final class Planner {
             });
             cluster.assign(work, placement);
         }
+    }
+
+    /** Returns the most of each resource that the work's role could get on one agent, held resources included. */
+    private long[] largestRoom(Work work) {
+        var largest = cluster.axes.zero();
+        for (var space : cluster.spaces) {
+            var reserved = work.reserved(space);
+            Arrays.setAll(largest, i -> Math.max(largest[i], space.free[i] + space.gap[i] + reserved[i]));
+        }
+        return largest;
     }
 
     private boolean offer(Work work, Placement placement, boolean stoppedTasks) {

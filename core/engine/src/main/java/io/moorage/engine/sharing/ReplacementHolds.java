@@ -380,7 +380,7 @@ final class ReplacementHolds {
 
     /** Returns how many of the demand's tasks have a place that they fit and that has not been offered yet. */
     int placesFor(Waiting waiting) {
-        if (waiting.demand.replaces().isEmpty()) {
+        if (waiting.demand.replaces().isEmpty() && !byWorkload.containsKey(waiting.key)) {
             return 0;
         }
         var size = waiting.demand.shapes().getFirst().resources().scalars();

@@ -125,20 +125,22 @@ final class RevocableSearch {
 
     /** Returns whether one unit of the work fits without a further eviction. */
     boolean fits(Work work) {
-        return Placement.of(work, 1, open(), List.of(this::room), space -> space.devices(this::isGone))
+        return shares.withinLimits(work.claimant, work.unit) && Placement.of(work, 1, open(), List.of(this::room), space -> space.devices(this::isGone))
                         .units()
                 > 0;
     }
 
     /** Finds room for one unit, and counts it as taken. Changes nothing if there is none. */
     Optional<Found> next(Work work) {
-        if (!work.known() || !shares.below(work.claimant) || !shares.withinLimits(work.claimant, work.unit)) {
+        if (!work.known() || !shares.below(work.claimant)) {
             return Optional.empty();
         }
+        var forLimit = shares.withinLimits(work.claimant, work.unit) ? List.<Victim>of() : victimForLimit(work);
         for (var scope : work.scopes(open())) {
             var placement = new Placement(work, space -> space.devices(this::isGone));
-            var victims = new ArrayList<Victim>();
-            if (work.pieces.stream().allMatch(piece -> place(work, piece, scope, placement, victims))) {
+            var victims = new ArrayList<>(forLimit);
+            victims.forEach(victim -> remove(victim, 1));
+            if (shares.withinLimits(work.claimant, work.unit) && work.pieces.stream().allMatch(piece -> place(work, piece, scope, placement, victims))) {
                 placement.parts().forEach((space, part) -> addRoom(space.agent.id(), part.plain(), -1));
                 shares.move(work.claimant, work.unit, 1);
                 work.served(placement);
@@ -149,6 +151,26 @@ final class RevocableSearch {
             victims.forEach(victim -> remove(victim, -1));
         }
         return Optional.empty();
+    }
+
+    /**
+     * Returns the cheapest victim, if any, that makes room under a parent role's limit. It must suffice alone: that room cannot be
+     * kept, so several victims would restart in it one by one.
+     */
+    private List<Victim> victimForLimit(Work work) {
+        return candidates.values().stream()
+                .flatMap(List::stream)
+                .filter(victim -> mayEvict(victim, work))
+                .sorted(Comparator.comparing(List::of, CHEAPEST))
+                .filter(victim -> {
+                    remove(victim, 1);
+                    boolean enough = shares.withinLimits(work.claimant, work.unit);
+                    remove(victim, -1);
+                    return enough;
+                })
+                .findFirst()
+                .stream()
+                .toList();
     }
 
     private List<AgentSpace> open() {

@@ -123,7 +123,7 @@ public final class Sharing implements Handler<Command.Share> {
 
     /** Returns what the workloads of every agent would take of each template, by its ID. */
     public Map<String, Resources> overhead(View view, List<MachineTemplate> templates) {
-        return state.everyAgent.overhead(view, templates);
+        return state.everyAgent.overhead(view, state.demands, templates);
     }
 
     /** Returns the work that only new machines can serve, from a plan that is then discarded. It remembers only the templates. */
@@ -225,11 +225,11 @@ public final class Sharing implements Handler<Command.Share> {
     }
 
     private void keepRoomOnEmptyAgents(View view, Instant now) {
+        var choice = state.everyAgent.on(view, state.demands);
         joined.stream()
                 .flatMap(id -> view.agent(id).stream())
                 .filter(agent -> agent.tasks().isEmpty())
-                .forEach(agent -> state.everyAgent
-                        .on(view, agent.info(), workload -> true)
+                .forEach(agent -> choice.apply(agent.info())
                         .forEach(workload -> state.replacements.agentJoined(view.state(), agent.id(), workload, now)));
         joined.clear();
     }

@@ -66,6 +66,52 @@ class EveryAgentWorkTest {
         assertThat(batch.cpus()).isEqualTo(4);
     }
 
+    @Test
+    void shouldStopNoIdleWorkerForATaskThatHasItsRoom() {
+        declare(1, AgentChoice.ANY);
+        var engine = pool.team("engine");
+        var workers = engine.submit("workers", 1, 3).elasticAbove(0);
+        pool.run(1);
+        pool.agents().add(pool.scene().agent("new"));
+        pool.run(2);
+        workers.becomeIdle();
+
+        logs.submit("shipper", 1, 1);
+        pool.run(5);
+
+        assertThat(logs.cpus()).isEqualTo(1);
+        assertThat(engine.stopped()).isZero();
+    }
+
+    @Test
+    void shouldKeepNoRoomForARoleThatHasUsedUpItsLimit() {
+        pool.limit("logs", 1);
+        logs.submit("shipper", 1, 1);
+        pool.agents().add(pool.scene().agent("old"));
+        pool.run(1);
+        declare(1, AgentChoice.ANY);
+
+        join();
+
+        assertThat(batch.cpus()).isEqualTo(7);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true, 3.5", "false, 0"})
+    void shouldLetOnlyARoleWithoutALimitKeepWaitingWorkOffAnAgent(boolean limited, double started) {
+        if (limited) {
+            pool.limit("logs", 1.5);
+        }
+        declare(1, AgentChoice.ANY);
+        batch.submit("large", 3.5, 1);
+        pool.run(1);
+
+        pool.agents().add(pool.scene().agent("new"));
+        pool.run(2);
+
+        assertThat(batch.cpus()).isEqualTo(started);
+    }
+
     @ParameterizedTest
     @CsvSource({"1, 4, false, 1", "5, 8, false, 0", "1, 0.5, false, 0", "1, 4, true, 0"})
     void shouldCountOnlyAWorkloadThatCanRunThere(double cpus, double limit, boolean otherHost, double taken) {

@@ -272,4 +272,22 @@ class RevocableSharingTest {
                 .map(kill -> kill.taskId().value().replaceFirst("\\..*", ""))
                 .toList();
     }
+
+    @Test
+    void shouldEvictASiblingThatHoldsAllOfTheParentsLimit() {
+        var wide = new Pool(0, EngineConfig.DEFAULT.sharingFairlyAfter(Duration.ofSeconds(3)));
+        wide.addLending(Resources.of(8, 4096, 0));
+        wide.addLending(Resources.of(8, 4096, 0));
+        wide.limit("c", 8);
+        var first = wide.revocableTeam("c/x");
+        var second = wide.revocableTeam("c/y");
+        first.submit("x", 1, 16).revocable();
+        wide.run(1);
+
+        second.submit("y", 1, 16).revocable();
+        wide.run(30);
+
+        assertThat(List.of(first.cpus(), second.cpus())).containsOnly(4.0);
+        assertThat(first.stopped() + second.stopped()).isEqualTo(4);
+    }
 }

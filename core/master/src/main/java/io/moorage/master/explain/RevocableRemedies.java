@@ -76,11 +76,11 @@ final class RevocableRemedies {
     }
 
     private String fix(Remedy.Kind kind) {
+        if (!sight.flags()) {
+            return "Ask an operator for a larger share or more capacity.";
+        }
         if (kind == Remedy.Kind.AT_FAIR_SHARE) {
             return "Raise its weight with 'moor weight set', or add capacity.";
-        }
-        if (!sight.flags()) {
-            return "Ask an operator for more capacity or for fair-share preemption.";
         }
         return config.fairShareAfter()
                 .map(delay ->
