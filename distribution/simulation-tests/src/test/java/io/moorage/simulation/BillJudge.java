@@ -86,9 +86,11 @@ final class BillJudge {
                 seen.world.reach("machine lacks a port");
             }
         }
+        // Only a machine that stands idle beside such work shows the pool that it cannot take it.
+        boolean portAwaited = seen.loads.values().stream().anyMatch(load -> load.needsAbsentPort && load.missing() > 0);
         long staying = seen.overLimits() ? open.stream().filter(Host::idle).count() : open.size();
         for (var host : machines) {
-            boolean expired = now > host.busyAt + seen.pool.idleSeconds()
+            boolean expired = now > host.busyAt + Math.max(portAwaited ? LAUNCH : 0, seen.pool.idleSeconds())
                     && now > host.joinedAt + Math.max(LAUNCH, seen.pool.idleSeconds())
                     && now > gangAwaitedAt + LAUNCH
                     && (staying > seen.pool.min() || !seen.pool.types().contains(host.type));

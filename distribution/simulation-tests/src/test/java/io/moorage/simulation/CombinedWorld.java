@@ -24,7 +24,6 @@ import io.moorage.simulation.Load.Kind;
 import io.moorage.simulation.Load.Size;
 import io.moorage.simulation.Observed.Host;
 import io.moorage.simulation.Observed.Pool;
-import io.moorage.simulation.Observed.Type;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -44,7 +43,7 @@ final class CombinedWorld {
     private static final String POOL = "pool";
     private static final int CHANGES_END = 230;
     private static final int WORK_END = 600;
-    private static final Duration NOTICE = Duration.ofSeconds(120);
+    private static final Duration NOTICE = Duration.ofMinutes(2);
 
     private final SimCluster cluster;
     private final SimWorld world;
@@ -53,7 +52,7 @@ final class CombinedWorld {
     private final KillJudge kills;
     private final BillJudge bills;
     private final WaitJudge waits;
-    private final Map<String, Type> types = new HashMap<>();
+    private final Map<String, Observed.Type> types = new HashMap<>();
     private final Map<Host, ReclaimingHost> reclaims = new HashMap<>();
     private final double gpuShare;
     private final boolean reclaim;
@@ -165,7 +164,7 @@ final class CombinedWorld {
     }
 
     private void addOwnedHost(String name, int cpus) {
-        var host = new Host(name, new Type(name, size(cpus), 0, false), Optional.empty());
+        var host = new Host(name, new Observed.Type(name, size(cpus), 0, false), Optional.empty());
         var resources = Resources.of(cpus, cpus * 1000, 10_000).with(Resources.PORTS, Value.Ranges.of(31_000, 31_099));
         var info = new AgentInfo(
                 name, "10.0.0.1", 5051, resources, new TreeMap<>(), "sim", Optional.empty(), Capabilities.AGENT);
@@ -261,16 +260,16 @@ final class CombinedWorld {
     }
 
     private void drawPool() {
-        var drawn = new ArrayList<Type>();
+        var drawn = new ArrayList<Observed.Type>();
         if (world.chance(0.15)) {
-            drawn.add(new Type(SimProvider.BROKEN + "1", size(4), 1, false));
-            drawn.add(new Type(SimProvider.BROKEN + "2", size(4), 1, false));
+            drawn.add(new Observed.Type(SimProvider.BROKEN + "1", size(4), 1, false));
+            drawn.add(new Observed.Type(SimProvider.BROKEN + "2", size(4), 1, false));
         }
         var working = List.of(
-                new Type("small", size(1), 2, false),
-                new Type("spot", size(2), 2, true),
-                new Type("large", size(4), 7, false),
-                new Type("gpu", new Size(2000, 2000, 2 * (int) (1 / gpuShare)), 9, false));
+                new Observed.Type("small", size(1), 2, false),
+                new Observed.Type("spot", size(2), 2, true),
+                new Observed.Type("large", size(4), 7, false),
+                new Observed.Type("gpu", new Size(2000, 2000, 2 * (int) (1 / gpuShare)), 9, false));
         int certain = world.below(3);
         working.stream()
                 .filter(type -> type.equals(working.get(certain)) || world.chance(0.55))

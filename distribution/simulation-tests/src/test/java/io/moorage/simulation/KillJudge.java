@@ -125,13 +125,16 @@ record KillJudge(Observed seen) {
                 successors);
     }
 
-    /** Returns whether the victim's host would be overfull had the lost tasks stayed and the substitutes been killed. */
+    /**
+     * Returns whether the victim's host would be overfull had the lost tasks stayed and the substitutes been killed. A gang that
+     * started while the victim still ran had a hold, and did not take the victim's room.
+     */
     private boolean overfull(Run victim, List<Run> lost, double at, Stream<Run> substitutes) {
         var left = seen.runs.stream()
                 .filter(run -> run.host.equals(victim.host) && !run.revocable && run.end >= at)
                 .filter(run -> lost.contains(run)
-                        || (run.start < at
-                                ? !run.killed() || run.stoppedAt() > at + 1
+                        || (run.start < at || (run.load.kind == Kind.GANG && run.start < victim.end)
+ ? !run.killed() || run.stoppedAt() > at + 1
                                 : !run.load.role.equals(victim.load.role)))
                 .map(run -> run.load.size)
                 .reduce(victim.host.type.size(), Size::minus);
@@ -153,8 +156,8 @@ record KillJudge(Observed seen) {
                 && (started.host.joinedAt > at - 1
                         || seen.runs.stream()
                                 .anyMatch(run -> run.host.equals(started.host)
-                                        && !run.killed()
-                                        && run.end > at - 1
+                                        && (!run.killed() || run.stoppedAt() > at + 1)
+ && run.end > at - 1
                                         && run.end <= started.start));
     }
 }

@@ -13,8 +13,11 @@ record WaitJudge(Observed seen, boolean fairShares) {
     private static final int RENTAL = 50 + 60;
     /** A pool rents nothing while a task's time limit ends sooner than a boot, which it first takes to last this long. */
     private static final int EXPECTED_START = 120;
-    /** The wait for a turn, a hold's shortest time, and the longest task. */
-    private static final int TURN = 120 + 60 + CombinedWorld.TASK_SECONDS_MAX;
+    /**
+     * Three of the longest tasks. A hold on tasks without a time limit lasts as long as the work has waited, so it can expire just
+     * before the first and the second end. That is longer than the wait for a turn, a hold's shortest time and one task.
+     */
+    private static final int TURN = 3 * CombinedWorld.TASK_SECONDS_MAX + 10;
     /** The pause of lending after an eviction, and the wait for regular resources after up to five. */
     private static final int LENDING = 25 + 40;
 

@@ -46,7 +46,7 @@ final class TraefikProcess implements AutoCloseable {
             throws IOException {
         this.settings = settings;
         this.key = key;
-        try (var socket = new ServerSocket(0, 1, InetAddress.getByName("127.0.0.1"))) {
+        try (var socket = new ServerSocket(0, 1, InetAddress.getByAddress(new byte[] {127, 0, 0, 1}))) {
             apiPort = socket.getLocalPort();
         }
         var builder = new ProcessBuilder(settings.program()).redirectErrorStream(true);

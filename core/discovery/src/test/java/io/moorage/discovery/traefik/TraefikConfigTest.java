@@ -111,7 +111,7 @@ class TraefikConfigTest {
     @EnabledOnOs(OS.LINUX)
     void shouldSeeTheConnectionsOfAProcess() throws Exception {
         long pid = ProcessHandle.current().pid();
-        try (var server = new ServerSocket(0, 1, InetAddress.getByName("127.0.0.1"))) {
+        try (var server = new ServerSocket(0, 1, InetAddress.getByAddress(new byte[] {127, 0, 0, 1}))) {
             var backend = new Backend("one", "127.0.0.1", server.getLocalPort(), 1);
             try (var client = new Socket(backend.host(), backend.port())) {
                 assertThat(client.isConnected() && new OpenConnections(pid).test(backend))

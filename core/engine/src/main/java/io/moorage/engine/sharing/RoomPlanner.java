@@ -1,5 +1,6 @@
 package io.moorage.engine.sharing;
 
+import io.moorage.api.Role;
 import io.moorage.api.demand.Shape;
 import io.moorage.engine.change.Claimant;
 import io.moorage.engine.change.Preemption;
@@ -162,7 +163,8 @@ final class RoomPlanner {
         var search = new RoomSearch(cluster, work, rights);
         var limit = cluster.quota.shortLimit(work.role(), work.unit);
         var placements = new ArrayList<Placement>();
-        var stopped = new ArrayList<Running>();
+        var stops = new ArrayList<List<Stop>>();
+        boolean anyGang = false;
         List<Work> lenders = List.of();
         boolean holds = work.waiting.claim != null && !work.waiting.claim.stopsTasks();
         while (work.units > 0 && (placements.size() < promised || (work.isEntitled() && mayStopMore()))) {
@@ -172,7 +174,7 @@ final class RoomPlanner {
             }
             if (holds
                     && !placements.isEmpty()
-                    && stopped.isEmpty()
+                    && stops.stream().allMatch(List::isEmpty)
                     && found.get().victims().isEmpty()) {
                 break; // A hold goes first for one unit. Roles that are further behind would preempt the others.
             }
@@ -183,12 +185,19 @@ final class RoomPlanner {
                     continue;
                 }
             }
-            stop(work, search, found.get().victims());
-            stopped.addAll(found.get().victims());
+            victims += found.get().victims().size();
+            stops.add(found.get().victims().stream().map(task -> stop(work, search, task)).toList());
+            anyGang |= found.get().lost().stream().anyMatch(task -> task.group.size() > 1);
             cluster.assignWhenStopped(work, found.get().placement());
             placements.add(found.get().placement());
         }
         lenders.forEach(this::holdAgain);
+        if (anyGang) {
+            // A gang that is lost for a later unit may free enough for the earlier ones too.
+            stops.forEach(unit -> unit.forEach(stop -> search.spareIfUnneeded(stop.task())));
+        }
+        var stopped = new ArrayList<Running>();
+        stops.forEach(unit -> stopped.addAll(commit(work, unit)));
         if (!placements.isEmpty()) {
             limit.ifPresent(role -> plan.pause(role, Instant.MIN));
             boolean preempting = stopped.stream().anyMatch(task -> !task.asked)
@@ -256,27 +265,15 @@ final class RoomPlanner {
         return victims < VICTIMS_MAX;
     }
 
-    private void stop(Work work, RoomSearch search, List<Running> tasks) {
-        victims += tasks.size();
-        var latest = new LinkedHashMap<LiveTask, Instant>();
-        for (var task : tasks) {
-            if (!task.finite) {
-                // A job's owner would count as a lender for as long as it has a backlog, and keep large jobs from their
-                // turn.
-                plan.delays.yieldedAt.put(task.owner, cluster.now);
-            }
-            if (task.asked) {
-                latest.put(
-                        task.task,
-                        search.preemptibleAfter(task).map(cluster.now::plus).orElse(Instant.MAX));
-            } else {
-                preempt(work, search, task);
-            }
-        }
-        plan.releases.add(latest);
-    }
+    /**
+     * The terms on which a task is stopped. They depend on the unit that it makes room for.
+     *
+     * @param latest when a task that is asked to stop may be preempted
+     * @param message the reason for a preemption
+     */
+    private record Stop(Running task, Instant latest, String message) {}
 
-    private void preempt(Work work, RoomSearch search, Running victim) {
+    private Stop stop(Work work, RoomSearch search, Running victim) {
         var receiver = work.role();
         var owner = victim.role();
         var message = search.forGuarantee(victim)
@@ -284,6 +281,31 @@ final class RoomPlanner {
                         .formatted(receiver.value(), search.priority(receiver), owner.value(), search.priority(owner))
                 : "Preempted for a role that is below its fair share; role '%s' is above its own."
                         .formatted(owner.value());
+        return new Stop(victim, search.preemptibleAfter(victim).map(cluster.now::plus).orElse(Instant.MAX), message);
+    }
+
+    /** Adds the stops of one unit to the plan, and returns their tasks. It leaves out those that were spared. */
+    private List<Running> commit(Work work, List<Stop> unit) {
+        var needed = unit.stream().filter(stop -> stop.task().leaving).toList();
+        var latest = new LinkedHashMap<LiveTask, Instant>();
+        for (var stop : needed) {
+            var task = stop.task();
+            if (!task.finite) {
+                // A job's owner would count as a lender for as long as it has a backlog, and keep large jobs from their
+                // turn.
+                plan.delays.yieldedAt.put(task.owner, cluster.now);
+            }
+            if (task.asked) {
+                latest.put(task.task, stop.latest());
+            } else {
+                preempt(work.role(), task, stop.message());
+            }
+        }
+        plan.releases.add(latest);
+        return needed.stream().map(Stop::task).toList();
+    }
+
+    private void preempt(Role receiver, Running victim, String message) {
         plan.preempt(victim, new Preemption(receiver, message));
         plan.draft.effect(new Effect.Note("Task '%s' on agent '%s' makes room for role '%s': %s"
                 .formatted(

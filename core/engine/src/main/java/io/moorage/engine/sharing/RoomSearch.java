@@ -177,6 +177,19 @@ final class RoomSearch {
         leaving.subList(leaving.size() - found.lost().size(), leaving.size()).clear();
     }
 
+    /** Takes back the stop of a single task whose room is left over after all units have been assigned. */
+    void spareIfUnneeded(Running task) {
+        if (task.group.size() == 1
+                && !quotaShort
+                && work.pieces.stream().allMatch(piece -> piece.units().isEmpty())
+                && Vectors.covers(task.space.soon, task.frees)
+                && Vectors.covers(cluster.quota.bound(work.role(), leaving), task.frees)) {
+            stop(task, false);
+            task.asked = false;
+            leaving.remove(task);
+        }
+    }
+
     /** Returns the largest part of one task's resources for which one agent could make room. */
     Resources largestPart() {
         var piece = work.pieces.getFirst();

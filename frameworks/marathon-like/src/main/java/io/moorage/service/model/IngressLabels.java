@@ -45,7 +45,11 @@ public record IngressLabels(Map<String, String> labels) {
      */
     public record Port(boolean http2, boolean sticky, String login, List<String> allowed, List<String> problems) {}
 
-    /** @param http whether the port's requests are routed, and not only its connections */
+    /**
+     * Reads the labels of one port.
+     *
+     * @param http whether the port's requests are routed, and not only its connections
+     */
     public Port port(int index, boolean http) {
         var problems = new ArrayList<String>();
         var protocol = choice(PROTOCOL, index, List.of("http", "h2c", "grpc"), problems);

@@ -6,7 +6,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.SortedSet;
+import java.util.NavigableSet;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.LongSupplier;
@@ -25,7 +25,7 @@ final class HostTable {
             new ConcurrentSkipListMap<>(Comparator.comparing(ContainerId::value));
 
     /** A user stays after its last task, so that short tasks do not reload the table. */
-    private final SortedSet<Integer> users = new TreeSet<>();
+    private final NavigableSet<Integer> users = new TreeSet<>();
 
     private volatile boolean services;
     private String loaded = "";

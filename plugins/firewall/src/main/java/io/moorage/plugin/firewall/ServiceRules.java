@@ -1,5 +1,6 @@
 package io.moorage.plugin.firewall;
 
+import java.util.Map;
 import static io.moorage.plugin.firewall.Ruleset.SYN;
 
 import io.moorage.api.isolation.PortFilter;
@@ -55,7 +56,7 @@ final class ServiceRules {
     }
 
     /** The containers of a pod share their ports, and can have different users. */
-    private static TreeMap<Integer, List<Ruleset.Task>> byPort(Collection<Ruleset.Task> tasks) {
+    private static Map<Integer, List<Ruleset.Task>> byPort(Collection<Ruleset.Task> tasks) {
         var byPort = new TreeMap<Integer, List<Ruleset.Task>>();
         for (var task : tasks.stream().filter(task -> task.access().isPresent()).toList()) {
             for (var range : task.ports().ranges()) {
