@@ -63,17 +63,20 @@ final class AppAddresses {
                 ports);
     }
 
-    /**
-     * Returns whether the user has asked for ingresses to serve a port. A stored service port in the automatic range may
-     * have been assigned, and clients send it back with every update, so it proves nothing.
-     */
+    /** Returns whether the user has asked for ingresses to serve a port. */
     private static boolean isPublished(AppDefinition app, int index) {
         var labels = new ProxyLabels(app);
+        return labels.enabled(index) && (!labels.hosts(index).isEmpty() || publishesServicePort(labels, index));
+    }
+
+    /**
+     * Returns whether the user has chosen or enabled a service port. A stored one in the automatic range may have been
+     * assigned, and clients send it back with every update, so it proves nothing.
+     */
+    static boolean publishesServicePort(ProxyLabels labels, int index) {
         int port = labels.servicePort(index);
-        return labels.enabled(index)
-                && (!labels.hosts(index).isEmpty()
-                        || "true".equalsIgnoreCase(app.labels().get("HAPROXY_" + index + "_ENABLED"))
-                        || (port != 0 && (port < ServicePorts.FIRST || port > ServicePorts.LAST)));
+        return "true".equalsIgnoreCase(labels.app().labels().get("HAPROXY_" + index + "_ENABLED"))
+                || (port != 0 && (port < ServicePorts.FIRST || port > ServicePorts.LAST));
     }
 
     /** Returns the addresses that can have been published for an instance. */

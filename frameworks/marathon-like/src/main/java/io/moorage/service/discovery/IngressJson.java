@@ -4,7 +4,6 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.moorage.api.tenancy.Requester;
 import io.moorage.service.engine.HostRoutes;
 import io.moorage.service.engine.HostRoutes.Route;
-import io.moorage.service.engine.ServicePorts;
 import io.moorage.service.engine.ServiceState;
 import io.moorage.service.engine.stored.App;
 import io.moorage.service.engine.stored.Deployment;
@@ -134,9 +133,7 @@ final class IngressJson {
 
     /** Returns 0 for a service port that may have been assigned, unless a label publishes it. */
     private int explicitPort(int index) {
-        int port = labels.servicePort(index);
-        boolean enabled = "true".equalsIgnoreCase(options.labels().get("HAPROXY_" + index + "_ENABLED"));
-        return enabled || port < ServicePorts.FIRST || port > ServicePorts.LAST ? port : 0;
+        return AppAddresses.publishesServicePort(labels, index) ? labels.servicePort(index) : 0;
     }
 
     private IngressLabels.Port options(int index) {
