@@ -49,6 +49,7 @@ class IngressViewTest {
     @CsvSource(delimiter = '|', textBlock = """
             HAPROXY_0_AUTH                        | realm:ann:$6$salt$hash
             HAPROXY_0_BACKEND_NETWORK_ALLOWED_ACL | 10.0.0.0/33
+            HAPROXY_00_AUTH                       | realm:ann:{SHA}CEo1Ae3vaEXy8eQZjsOiuBz1xrw=
             HAPROXY_0_BACKEND_HEAD                | http-request deny
             MOORAGE_0_PROTOCOL                    | quic
             """)
@@ -79,6 +80,22 @@ class IngressViewTest {
         host.restart();
         assertThat(host.get("/v2/discovery?proxy=p").path("needsDescription").asBoolean())
                 .isTrue();
+    }
+
+    @Test
+    void shouldRejectATenantsAcmeLabelOnAHostNameThatItShares() {
+        deploy("'ports':[0],'labels':{'HAPROXY_0_VHOST':'a.test','HAPROXY_0_PATH':'/red'}");
+        host.request("POST", "/v2/apps", "{'id':'/b','role':'blue','cmd':'run','labels':{'HAPROXY_0_VHOST':'a.test'}}");
+        var update = "{'cmd':'%s','labels':{'HAPROXY_0_VHOST':'a.test','HAPROXY_0_PATH':'/red','MOORAGE_0_ACME':'true'}}";
+
+        actAs("red", "a.test");
+        assertThat(host.request("PUT", "/v2/apps/web?force=true", update.formatted("run")).status())
+                .isEqualTo(409);
+        host.actAs(Requester.UNRESTRICTED);
+        host.request("PUT", "/v2/apps/web?force=true", update.formatted("run"));
+        actAs("red", "a.test");
+        assertThat(host.request("PUT", "/v2/apps/web?force=true", update.formatted("new")).status())
+                .isEqualTo(200);
     }
 
     @Test

@@ -5,6 +5,7 @@ import io.moorage.api.tenancy.Requester;
 import io.moorage.framework.model.Refusal;
 import io.moorage.service.engine.HostRoutes.Route;
 import io.moorage.service.engine.stored.App;
+import io.moorage.service.model.IngressLabels;
 import io.moorage.service.model.ProxyLabels;
 import io.moorage.service.model.Refusals;
 import java.util.List;
@@ -53,7 +54,30 @@ final class RouteRules {
                                 && other.route().equals(route)))
                         .flatMap(other -> conflict(new Claim(app, route), other, kept).stream()))
                 .findFirst()
+                .or(() -> sharedAcmeHost(app, stored).map(RouteRules::inUse))
                 .map(message -> Refusal.of(Refusal.Kind.CONFLICT, message));
+    }
+
+    /** A certificate applies to all routes of its host name, and turns on their redirects. */
+    private Optional<String> sharedAcmeHost(App app, Optional<App> stored) {
+        var kept = stored.stream().flatMap(RouteRules::acmeHosts).collect(Collectors.toSet());
+        return acmeHosts(app)
+                .filter(host -> !kept.contains(host))
+                .filter(host -> claims(host).stream()
+                        .map(other -> other.app().definition().roles().role())
+                        .anyMatch(role -> !caller.owns(role)))
+                .findFirst();
+    }
+
+    private static Stream<String> acmeHosts(App app) {
+        var labels = new IngressLabels(app.definition().labels());
+        return HostRoutes.of(app).stream()
+                .filter(route -> labels.acme(route.port()))
+                .map(Route::host);
+    }
+
+    private static String inUse(String host) {
+        return "The host name '%s' is in use in another role. Ask an operator to change its routes.".formatted(host);
     }
 
     private Optional<String> conflict(Claim own, Claim other, List<Route> kept) {
@@ -64,10 +88,7 @@ final class RouteRules {
                     .anyMatch(old -> old.host().equals(route.host())
                             && old.path().equals(route.path())
                             && old.tlsSecret().equals(route.tlsSecret()));
-            return had
-                    ? Optional.empty()
-                    : Optional.of("The host name '%s' is in use in another role. Ask an operator to change its routes."
-                            .formatted(route.host()));
+            return had ? Optional.empty() : Optional.of(inUse(route.host()));
         }
         // Other load balancers read these labels too, and let the apps of a blue-green deployment share a route.
         if ((HostRoutes.optsIn(own.app()) || HostRoutes.optsIn(other.app()))

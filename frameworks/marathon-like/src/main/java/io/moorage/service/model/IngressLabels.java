@@ -21,7 +21,8 @@ public record IngressLabels(Map<String, String> labels) {
     private static final int NETWORKS_MAX = 100;
 
     private static final Pattern OWN = Pattern.compile("MOORAGE_(\\d+_(PROTOCOL|ACME)|CANARY_PERCENT)");
-    private static final Pattern APPLIED = Pattern.compile("HAPROXY_\\d+_(AUTH|BACKEND_NETWORK_ALLOWED_ACL|STICKY)");
+    private static final Pattern APPLIED =
+            Pattern.compile("HAPROXY_(0|[1-9]\\d*)_(AUTH|BACKEND_NETWORK_ALLOWED_ACL|STICKY)");
 
     /** Traefik computes the hash for each request, so a high bcrypt cost would slow down all tenants. */
     private static final Pattern LOGIN = Pattern.compile("[\\w .-]{1,64}:[\\w.@+-]{1,64}:"
