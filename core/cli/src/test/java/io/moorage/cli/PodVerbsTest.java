@@ -57,6 +57,16 @@ class PodVerbsTest {
     }
 
     @Test
+    void shouldPrintThePublicUrlOnceThePodRuns() throws IOException {
+        master.answer("POST " + KINDS + "/pod", 200, "{\"id\":\"/web\"}")
+                .answer("GET " + KINDS + "/pod/web", 200, "{\"id\":\"/web\",\"state\":\"ready\"}")
+                .answer("GET /v2/discovery/apps/web", 200, "{\"urls\":[\"https://a.test\"]}");
+        var file = Files.writeString(home.resolve("pod.yaml"), "id: /web\ncontainers: [{name: main}]\n");
+
+        assertThat(terminal.run("run", file.toString()).output()).contains("Public URL: https://a.test");
+    }
+
+    @Test
     void shouldWarnOfASharedDnsNameInADryRunASubmissionAndADescription() throws IOException {
         master.answer("POST " + KINDS + "/pod", 200, "{\"id\":\"/a-b\"}")
                 .answer("GET /v2/discovery/similar/a-b", 200, "{\"id\":\"/a-b\",\"createdAt\":{\"/b/a\":1}}");

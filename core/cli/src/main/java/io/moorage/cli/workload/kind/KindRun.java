@@ -19,15 +19,17 @@ public final class KindRun implements Submission {
     private final VolumeCommands volumes;
     private final boolean needsSibling;
     private final Consumer<String> warnings;
+    private final Consumer<String> ready;
     private String id;
 
     public KindRun(MasterClient master, RunRequest request) {
-        this(master, request, id -> {});
+        this(master, request, id -> {}, id -> {});
     }
 
-    /** Calls {@code warnings} with the workload's ID after a dry run or a submission. */
-    public KindRun(MasterClient master, RunRequest request, Consumer<String> warnings) {
+    /** Calls {@code warnings} with the workload's ID after a dry run or a submission, and {@code ready} once it runs. */
+    public KindRun(MasterClient master, RunRequest request, Consumer<String> warnings, Consumer<String> ready) {
         this.warnings = warnings;
+        this.ready = ready;
         this.request = request;
         verb = request.verb();
         definition = request.definition();
@@ -85,6 +87,7 @@ public final class KindRun implements Submission {
         }
         var workload =
                 ReportFollower.awaitReady(verb, kind, id, request.options().timeout(), () -> false);
+        ready.accept(id);
         workload.usage().forEach(verb::say);
         return workload.json();
     }
