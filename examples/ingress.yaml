@@ -8,6 +8,7 @@
 #   moor logs /ingress
 #
 # Repeat the first command before the token expires, or the routes stop following your apps. That restarts Traefik.
+# With tenants, first read "With tenants" in docs/workloads/ingress.md.
 id: /ingress
 role: ingress
 user: root # for ports 80 and 443
