@@ -37,8 +37,6 @@ class ProtectedServicesTest {
 
     private static final String PROTECTION =
             ", 'protect_services': {'ingress_roles': ['edge'], 'ingress_addresses': ['%s']}".formatted(GATEWAY);
-    private static final String BRIDGE =
-            "'networks': [{'mode': 'container/bridge'}], 'container': {'type': 'DOCKER', 'docker': {'image': '%s'}, 'portMappings': [%s]}";
     private static final String CHECK = "'intervalSeconds': 2, 'timeoutSeconds': 5, 'delaySeconds': 0";
     private static final List<String> CLIENTS =
             List.of("process-node1", "process-node2", "container-node1", "container-node2");
@@ -258,7 +256,8 @@ class ProtectedServicesTest {
     }
 
     private static String bridge(String mappings) {
-        return BRIDGE.formatted(MultiHostCluster.IMAGE, mappings);
+        return "'networks': [{'mode': 'container/bridge'}], 'container': {'type': 'DOCKER', 'docker': {'image': '%s'}, 'portMappings': [%s]}"
+                .formatted(MultiHostCluster.IMAGE, mappings);
     }
 
     private static void create(TestHost owner, String id, String host, String fields) {

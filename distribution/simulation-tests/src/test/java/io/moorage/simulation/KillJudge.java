@@ -134,7 +134,7 @@ record KillJudge(Observed seen) {
                 .filter(run -> run.host.equals(victim.host) && !run.revocable && run.end >= at)
                 .filter(run -> lost.contains(run)
                         || (run.start < at || (run.load.kind == Kind.GANG && run.start < victim.end)
- ? !run.killed() || run.stoppedAt() > at + 1
+                                ? !run.killed() || run.stoppedAt() > at + 1
                                 : !run.load.role.equals(victim.load.role)))
                 .map(run -> run.load.size)
                 .reduce(victim.host.type.size(), Size::minus);
@@ -157,7 +157,7 @@ record KillJudge(Observed seen) {
                         || seen.runs.stream()
                                 .anyMatch(run -> run.host.equals(started.host)
                                         && (!run.killed() || run.stoppedAt() > at + 1)
- && run.end > at - 1
+                                        && run.end > at - 1
                                         && run.end <= started.start));
     }
 }

@@ -113,7 +113,8 @@ record WaitJudge(Observed seen, boolean fairShares) {
                         && !run.load.equals(load)
                         && idle(run.host).plus(load.size).holds(load.size) > 0)
                 .count();
-        double shutOut = seen.heldFor(fairShares && waits && load.startedAt == Observed.NEVER && others > 1, "unfair", load);
+        double shutOut =
+                seen.heldFor(fairShares && waits && load.startedAt == Observed.NEVER && others > 1, "unfair", load);
         if (shutOut > 8) {
             seen.world.reach("revocable role shut out");
         }

@@ -86,15 +86,18 @@ class IngressViewTest {
     void shouldRejectATenantsAcmeLabelOnAHostNameThatItShares() {
         deploy("'ports':[0],'labels':{'HAPROXY_0_VHOST':'a.test','HAPROXY_0_PATH':'/red'}");
         host.request("POST", "/v2/apps", "{'id':'/b','role':'blue','cmd':'run','labels':{'HAPROXY_0_VHOST':'a.test'}}");
-        var update = "{'cmd':'%s','labels':{'HAPROXY_0_VHOST':'a.test','HAPROXY_0_PATH':'/red','MOORAGE_0_ACME':'true'}}";
+        var update =
+                "{'cmd':'%s','labels':{'HAPROXY_0_VHOST':'a.test','HAPROXY_0_PATH':'/red','MOORAGE_0_ACME':'true'}}";
 
         actAs("red", "a.test");
-        assertThat(host.request("PUT", "/v2/apps/web?force=true", update.formatted("run")).status())
+        assertThat(host.request("PUT", "/v2/apps/web?force=true", update.formatted("run"))
+                        .status())
                 .isEqualTo(409);
         host.actAs(Requester.UNRESTRICTED);
         host.request("PUT", "/v2/apps/web?force=true", update.formatted("run"));
         actAs("red", "a.test");
-        assertThat(host.request("PUT", "/v2/apps/web?force=true", update.formatted("new")).status())
+        assertThat(host.request("PUT", "/v2/apps/web?force=true", update.formatted("new"))
+                        .status())
                 .isEqualTo(200);
     }
 

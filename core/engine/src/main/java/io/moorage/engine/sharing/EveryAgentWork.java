@@ -1,11 +1,5 @@
 package io.moorage.engine.sharing;
 
-import java.util.Set;
-import io.moorage.engine.state.RoleLineage;
-import java.util.function.Function;
-import java.util.Comparator;
-import java.util.stream.Collectors;
-import org.jspecify.annotations.Nullable;
 import io.moorage.api.AgentInfo;
 import io.moorage.api.FrameworkId;
 import io.moorage.api.Resources;
@@ -15,14 +9,18 @@ import io.moorage.engine.allocation.QuotaBounds;
 import io.moorage.engine.command.View;
 import io.moorage.engine.rule.OfferRules;
 import io.moorage.engine.state.LiveFramework;
+import io.moorage.engine.state.RoleLineage;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Predicate;
-import java.util.stream.Stream;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /** The workloads that run one task on every suitable agent, and therefore need room on agents that do not exist yet. */
 final class EveryAgentWork {
@@ -60,7 +58,8 @@ final class EveryAgentWork {
         var overhead = new HashMap<String, Resources>();
         for (var template : templates) {
             choice.apply(template.agent())
-                    .forEach(workload -> overhead.merge(template.id(), size(workload).scalars(), Resources::plus));
+                    .forEach(workload ->
+                            overhead.merge(template.id(), size(workload).scalars(), Resources::plus));
         }
         return overhead;
     }
@@ -108,7 +107,8 @@ final class EveryAgentWork {
 
         private boolean isLimited(Waiting workload) {
             return RoleLineage.of(workload.demand.role())
-                    .anyMatch(role -> !view.decided().role(role).quota().limits().isEmpty());
+                    .anyMatch(
+                            role -> !view.decided().role(role).quota().limits().isEmpty());
         }
 
         private boolean withinLimit(Waiting workload, List<Waiting> kept) {
@@ -121,7 +121,9 @@ final class EveryAgentWork {
             if (quota == null) {
                 quota = new QuotaBounds(view.state(), names, new long[names.size()]);
             }
-            return quota.shortLimit(role, names.stream().mapToLong(need::thousandths).toArray()).isEmpty();
+            return quota.shortLimit(
+                            role, names.stream().mapToLong(need::thousandths).toArray())
+                    .isEmpty();
         }
 
         /** Room that is only kept uses no quota, so a tenant could otherwise stop all renting at no cost. */

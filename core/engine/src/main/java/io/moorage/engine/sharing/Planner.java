@@ -1,6 +1,5 @@
 package io.moorage.engine.sharing;
 
-import java.util.Arrays;
 import io.moorage.api.Resources;
 import io.moorage.api.Role;
 import io.moorage.api.machine.MachineTemplate;
@@ -9,6 +8,7 @@ import io.moorage.engine.sharing.status.Remedy;
 import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;

@@ -117,7 +117,8 @@ final class RevocablePlanner {
         return agents.stream()
                 .flatMap(id -> view.agent(id).stream())
                 .flatMap(agent -> agent.tasks().values().stream())
-                .filter(task -> task.info().resources().anyRevocable() && RevocableSearch.owner(task).equals(claimant))
+                .filter(task -> task.info().resources().anyRevocable()
+                        && RevocableSearch.owner(task).equals(claimant))
                 .map(LiveTask::key)
                 .collect(Collectors.toUnmodifiableSet());
     }

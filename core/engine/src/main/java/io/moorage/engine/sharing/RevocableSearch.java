@@ -125,9 +125,10 @@ final class RevocableSearch {
 
     /** Returns whether one unit of the work fits without a further eviction. */
     boolean fits(Work work) {
-        return shares.withinLimits(work.claimant, work.unit) && Placement.of(work, 1, open(), List.of(this::room), space -> space.devices(this::isGone))
-                        .units()
-                > 0;
+        return shares.withinLimits(work.claimant, work.unit)
+                && Placement.of(work, 1, open(), List.of(this::room), space -> space.devices(this::isGone))
+                                .units()
+                        > 0;
     }
 
     /** Finds room for one unit, and counts it as taken. Changes nothing if there is none. */
@@ -140,7 +141,8 @@ final class RevocableSearch {
             var placement = new Placement(work, space -> space.devices(this::isGone));
             var victims = new ArrayList<>(forLimit);
             victims.forEach(victim -> remove(victim, 1));
-            if (shares.withinLimits(work.claimant, work.unit) && work.pieces.stream().allMatch(piece -> place(work, piece, scope, placement, victims))) {
+            if (shares.withinLimits(work.claimant, work.unit)
+                    && work.pieces.stream().allMatch(piece -> place(work, piece, scope, placement, victims))) {
                 placement.parts().forEach((space, part) -> addRoom(space.agent.id(), part.plain(), -1));
                 shares.move(work.claimant, work.unit, 1);
                 work.served(placement);

@@ -186,7 +186,9 @@ final class RoomPlanner {
                 }
             }
             victims += found.get().victims().size();
-            stops.add(found.get().victims().stream().map(task -> stop(work, search, task)).toList());
+            stops.add(found.get().victims().stream()
+                    .map(task -> stop(work, search, task))
+                    .toList());
             anyGang |= found.get().lost().stream().anyMatch(task -> task.group.size() > 1);
             cluster.assignWhenStopped(work, found.get().placement());
             placements.add(found.get().placement());
@@ -281,7 +283,8 @@ final class RoomPlanner {
                         .formatted(receiver.value(), search.priority(receiver), owner.value(), search.priority(owner))
                 : "Preempted for a role that is below its fair share; role '%s' is above its own."
                         .formatted(owner.value());
-        return new Stop(victim, search.preemptibleAfter(victim).map(cluster.now::plus).orElse(Instant.MAX), message);
+        return new Stop(
+                victim, search.preemptibleAfter(victim).map(cluster.now::plus).orElse(Instant.MAX), message);
     }
 
     /** Adds the stops of one unit to the plan, and returns their tasks. It leaves out those that were spared. */

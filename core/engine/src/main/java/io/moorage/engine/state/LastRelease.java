@@ -1,12 +1,12 @@
 package io.moorage.engine.state;
 
-import java.util.Optional;
-import java.util.List;
 import io.moorage.api.FrameworkInfo;
 import io.moorage.api.FrameworkProfile;
 import io.moorage.api.PluginId;
 import io.moorage.api.discovery.ServiceAddresses;
 import io.moorage.api.scheduler.ReleaseDefaults;
+import java.util.List;
+import java.util.Optional;
 import java.util.TreeMap;
 
 /**
@@ -40,7 +40,8 @@ public final class LastRelease {
     }
 
     private static ReleaseDefaults labelled(FrameworkInfo info) {
-        return ReleaseDefaults.parse(info.profile().labels().getOrDefault(LABEL, "")).orElse(ReleaseDefaults.V0_3);
+        return ReleaseDefaults.parse(info.profile().labels().getOrDefault(LABEL, ""))
+                .orElse(ReleaseDefaults.V0_3);
     }
 
     /** Returns the description with which a plugin's framework is stored. */

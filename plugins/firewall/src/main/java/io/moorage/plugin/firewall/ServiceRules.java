@@ -1,12 +1,12 @@
 package io.moorage.plugin.firewall;
 
-import java.util.Map;
 import static io.moorage.plugin.firewall.Ruleset.SYN;
 
 import io.moorage.api.isolation.PortFilter;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
 import java.util.stream.Collectors;
