@@ -18,12 +18,16 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Runs {@code examples/ingress.yaml} on a {@link MultiHostCluster}, with Pebble in place of Let's Encrypt. */
+/**
+ * Runs {@code examples/ingress.yaml} on a {@link MultiHostCluster} that protects services, with Pebble in place of Let's
+ * Encrypt.
+ */
 @Tag("full")
 @Tag("scenarios")
 @Tag("root")
 @Tag("docker")
 @Tag("hosts")
+@Tag("postgres")
 @Tag("traefik")
 class TraefikTest {
     private static final Path TOOLS = AuthorShell.ROOT.resolve(".build/traefik/bin");
@@ -60,6 +64,7 @@ class TraefikTest {
     void shouldServeHttpsAndGrpcThroughAnUpdateAndAFailoverWithoutAFailedRequest() throws Exception {
         deploy();
         checkLabels();
+        checkTenants();
 
         startLoad("fast", CURL + "--fail https://shop.localhost/");
         startLoad("slow", CURL + "--fail https://shop.localhost/slow");
@@ -106,16 +111,19 @@ class TraefikTest {
                 .replace("master1.example.org:5050", endpoint(cluster.masters().getFirst()))
                 .replace("acme-v02.api.letsencrypt.org/directory", GATEWAY + ":14000/dir")
                 .replace("[ingress, IS, \"true\"]", "[hostname, IS, node1]")
-                .replace("moor ingress", "moor ingress --service-ports 7000 --traefik " + TOOLS.resolve("traefik"))
+                .replace("moor ingress", "moor ingress --service-ports 7000,15432 --traefik " + TOOLS.resolve("traefik"))
                 .replace("-Xmx256m", "-Xmx256m -XX:TieredStopAtLevel=1")
                 .replace(
                         "\nenv:",
                         "\nenv:\n  LEGO_CA_CERTIFICATES: " + team.home().resolve("pebble.pem"));
         assertThat(example).contains(GATEWAY + ":14000").doesNotContain("letsencrypt.org");
         Files.writeString(cluster.operator().home().resolve("ingress.yaml"), example);
+        cluster.agents().forEach(agent -> agent.output("moor plugin install firewall"));
         cluster.operator().output("""
+                echo '{"roles": {"shop": {"proxy_hosts": ["*.localhost"]}, "ingress": {"users": ["root"]}},
+                  "protect_services": {"ingress_roles": ["ingress"]}}' >policy.json
                 echo '{"read_certificate_keys": [{"principals": {"values": ["ingress"]}, "roles": {"type": "ANY"}}]}' >acls
-                moor rules apply --acls acls
+                moor rules apply --launch-policy policy.json --acls acls
                 moor token create ingress --ttl 90d | moor secret set token --role ingress
                 moor cluster authority | moor secret set authority --role ingress
                 moor run --timeout 200 ingress.yaml""");
@@ -155,6 +163,39 @@ class TraefikTest {
         operator.await("moor logs /ingress", "\"RequestPath\":\"/logged\"");
         assertThat(operator.output("""
                 moor exec /ingress -- sh -c 'grep -c shop.localhost certificates/acme.json && curl -sS $MOORAGE_HOST_IP:$PORT_METRICS/metrics'""")).contains("traefik_service_requests_total{", "shop_site:0@http");
+    }
+
+    /** Another tenant's task, beside Traefik, reaches the site. It reaches the database only once that is published. */
+    private void checkTenants() throws IOException {
+        var blue = cluster.tenant("blue");
+        Files.writeString(blue.home().resolve("client.yaml"), """
+                id: client
+                cpus: 0.1
+                mem: 64
+                cmd: sleep 3600
+                constraints: [[hostname, IS, node1]]
+                """);
+        Files.writeString(team.home().resolve("db.yaml"), """
+                id: /shop/db
+                cpus: 0.1
+                mem: 256
+                cmd: >
+                  PATH=$(ls -d /usr/lib/postgresql/*/bin | tail -1):$PATH; initdb -N -U postgres data &&
+                  exec postgres -D data -h $MOORAGE_HOST_IP -p $PORT0 -c unix_socket_directories=
+                ports: [15432]
+                healthChecks: [{protocol: MESOS_TCP, portIndex: 0, delaySeconds: 1, intervalSeconds: 2}]
+                """);
+        blue.output("moor run --timeout 200 client.yaml");
+        team.output("moor run --timeout 200 db.yaml");
+        var own = team.await("moor exec /shop/db -- sh -c 'pg_isready -h $MOORAGE_HOST_IP -p $PORT0'", "accepting");
+        var address = own.strip().split("[: ]", -1);
+        var probe = """
+                moor exec client -- sh -c 'curl -sS $MOORAGE_HOST_IP:7000/site; pg_isready -h %s -p %s
+                  pg_isready -h $MOORAGE_HOST_IP -p 15432; true'""".formatted(address[0], address[1]);
+
+        assertThat(blue.output(probe)).contains("one /site", address[1] + " - no response", ":15432 - no response");
+        team.output("echo 'labels: {HAPROXY_0_ENABLED: \"true\"}' >>db.yaml; moor run --timeout 200 db.yaml");
+        blue.await(probe, ":15432 - accepting connections");
     }
 
     private String get(String arguments) {
