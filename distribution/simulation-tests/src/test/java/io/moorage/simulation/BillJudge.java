@@ -94,8 +94,11 @@ final class BillJudge {
                     && now > host.joinedAt + Math.max(LAUNCH, seen.pool.idleSeconds())
                     && now > gangAwaitedAt + LAUNCH
                     && (staying > seen.pool.min() || !seen.pool.types().contains(host.type));
+            // An agent that came and went between two surveys looks like one that has not joined yet.
+            boolean unseen = !host.open() && host.leavingAt < host.joinedAt + REACTION;
             seen.require(
-                    seen.heldFor(host.idle() && (expired || !host.open()), "idle", host) < RETURN,
+                    seen.heldFor(host.idle() && (expired || !host.open()), "idle", host)
+                            < RETURN + (unseen ? CombinedWorld.JOIN_SECONDS : 0),
                     "I31: %s is still paid for, although it has no regular work.",
                     host);
         }

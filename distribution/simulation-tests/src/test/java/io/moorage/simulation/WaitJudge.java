@@ -113,8 +113,10 @@ record WaitJudge(Observed seen, boolean fairShares) {
                         && !run.load.equals(load)
                         && idle(run.host).plus(load.size).holds(load.size) > 0)
                 .count();
+        // Shares count the whole cluster, so a role can be within its share on the only hosts that this work accepts.
+        boolean acceptsAll = seen.hosts.stream().allMatch(host -> !host.open() || load.accepts(host.type));
         double shutOut =
-                seen.heldFor(fairShares && waits && load.startedAt == Observed.NEVER && others > 1, "unfair", load);
+                seen.heldFor(fairShares && acceptsAll && waits && load.startedAt == Observed.NEVER && others > 1, "unfair", load);
         if (shutOut > 8) {
             seen.world.reach("revocable role shut out");
         }

@@ -179,16 +179,17 @@ final class RevocablePlanner {
         var failed = new HashSet<List<?>>();
         for (var waiting : line) {
             var work = new Work(cluster, waiting, 0);
+            var kind = List.of(work.gang(), waiting.demand.shapes());
             while (work.units > 0
                     && evicted < RoomPlanner.VICTIMS_MAX
                     && failed.size() < FAILED_SEARCHES_MAX
-                    && !failed.contains(waiting.demand.shapes())) {
+                    && !failed.contains(kind)) {
                 // Work that fits and still waits is about to start, or needs something that it has not reported.
                 var found = victims.isEmpty() && search.fits(work)
                         ? Optional.<RevocableSearch.Found>empty()
                         : search.next(work);
                 if (found.isEmpty()) {
-                    failed.add(waiting.demand.shapes());
+                    failed.add(kind);
                     break;
                 }
                 demands.add(waiting.key);

@@ -37,8 +37,8 @@ final class RoomPlanner {
     private final Plan plan;
     private final ElasticRequests elastic;
     private final RentalChoice rental;
-    private final Map<Claimant, Set<List<Shape>>> failed = new HashMap<>();
-    private final Map<Claimant, Set<List<Shape>>> failedLater = new HashMap<>();
+    private final Map<Claimant, Set<List<?>>> failed = new HashMap<>();
+    private final Map<Claimant, Set<List<?>>> failedLater = new HashMap<>();
     private int victims;
 
     RoomPlanner(ClusterSnapshot cluster, PlannerState state, Plan plan, ElasticRequests elastic) {
@@ -95,13 +95,18 @@ final class RoomPlanner {
         }
     }
 
-    private static boolean hasFailed(Map<Claimant, Set<List<Shape>>> failures, Work work) {
+    private static boolean hasFailed(Map<Claimant, Set<List<?>>> failures, Work work) {
         var own = failures.getOrDefault(work.claimant, Set.of());
-        return own.size() >= FAILED_SEARCHES_MAX || own.contains(work.waiting.demand.shapes());
+        return own.size() >= FAILED_SEARCHES_MAX || own.contains(kind(work));
     }
 
-    private static void fail(Map<Claimant, Set<List<Shape>>> failures, Work work) {
-        failures.computeIfAbsent(work.claimant, key -> new HashSet<>()).add(work.waiting.demand.shapes());
+    private static void fail(Map<Claimant, Set<List<?>>> failures, Work work) {
+        failures.computeIfAbsent(work.claimant, key -> new HashSet<>()).add(kind(work));
+    }
+
+    /** A search that fails for some work fails for all work of its claimant and kind. */
+    private static List<?> kind(Work work) {
+        return List.of(work.gang(), work.overdue, work.waiting.demand.shapes());
     }
 
     /** From when the work may ask for tasks, and preempt for each reason; empty if it has no such right. */
@@ -211,12 +216,12 @@ final class RoomPlanner {
     }
 
     /**
-     * Makes what other roles' holds keep available to the search, and returns the holders. Work for which tasks are stopped goes before
+     * Makes what other work's holds keep available to the search, and returns the holders. Work for which tasks are stopped goes before
      * every hold. It would take those resources in the next pass, and leave the victims' room unused.
      */
     private List<Work> lendHeld(Work work) {
         var holders = plan.works.stream()
-                .filter(other -> !other.role().equals(work.role())
+                .filter(other -> !other.equals(work)
                         && Stream.concat(other.held.values().stream(), other.heldSoon.values().stream())
                                 .anyMatch(amounts -> Vectors.overlap(amounts, work.unit)))
                 .toList();
