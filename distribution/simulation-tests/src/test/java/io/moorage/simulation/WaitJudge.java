@@ -92,13 +92,16 @@ record WaitJudge(Observed seen, boolean fairShares) {
                 && !run.equals(run.load.running.getFirst());
     }
 
-    /** Returns whether other work waits that would fit once jobs have ended and workers have left. */
+    /**
+     * Returns whether other work waits that would fit once jobs have ended and workers have left. While the pool exceeds its limits,
+     * that may be on any machine.
+     */
     private boolean mayBeHeld(Load load) {
         return seen.loads.values().stream()
                 .anyMatch(other -> !other.equals(load)
                         && other.regular()
                         && other.missing() > 0
-                        && seen.fits(other, host -> host.without(run -> !run.load.finite() && !spare(run))));
+                        && (seen.overLimits() || seen.fits(other, host -> host.without(run -> !run.load.finite() && !spare(run)))));
     }
 
     private void judgeRevocable(Load load, boolean waits) {

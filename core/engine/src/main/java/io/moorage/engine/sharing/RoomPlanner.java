@@ -169,7 +169,6 @@ final class RoomPlanner {
         var limit = cluster.quota.shortLimit(work.role(), work.unit);
         var placements = new ArrayList<Placement>();
         var stops = new ArrayList<List<Stop>>();
-        boolean anyGang = false;
         List<Work> lenders = List.of();
         boolean holds = work.waiting.claim != null && !work.waiting.claim.stopsTasks();
         while (work.units > 0 && (placements.size() < promised || (work.isEntitled() && mayStopMore()))) {
@@ -194,13 +193,12 @@ final class RoomPlanner {
             stops.add(found.get().victims().stream()
                     .map(task -> stop(work, search, task))
                     .toList());
-            anyGang |= found.get().lost().stream().anyMatch(task -> task.group.size() > 1);
             cluster.assignWhenStopped(work, found.get().placement());
             placements.add(found.get().placement());
         }
         lenders.forEach(this::holdAgain);
-        if (anyGang) {
-            // A gang that is lost for a later unit may free enough for the earlier ones too.
+        if (stops.size() > 1) {
+            // A gang or a larger task that is stopped for a later unit may free enough for the earlier ones too.
             stops.forEach(unit -> unit.forEach(stop -> search.spareIfUnneeded(stop.task())));
         }
         var stopped = new ArrayList<Running>();

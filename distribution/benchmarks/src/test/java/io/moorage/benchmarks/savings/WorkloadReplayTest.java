@@ -99,7 +99,8 @@ class WorkloadReplayTest {
         assertThat(new WorkloadReplay(workload, 2, Optional.of(new BinPackingAllocator()), false).run())
                 .isPresent();
         assertThat(new WorkloadReplay(workload, 2, Optional.empty(), false).run())
-                .isEmpty();
+                .isPresent();
+        assertThat(new WorkloadReplay(workload, 1, Optional.empty(), false).run()).isEmpty();
     }
 
     @Test

@@ -44,9 +44,18 @@ final class Packing {
     int place(Catalog.Item item, int wanted) {
         int placed = 0;
         for (int i = 0; i < bins.size() && placed < wanted; i++) {
-            placed += fill(i, item, wanted - placed);
+            placed += hasBetterType(item, bins.get(i).entry) ? 0 : fill(i, item, wanted - placed);
         }
         return placed;
+    }
+
+    /** Work does not wait for a machine of a type that has failed to start while its pool has a more reliable one. */
+    private boolean hasBetterType(Catalog.Item item, Catalog.Entry entry) {
+        return entry.setbacks() > 0
+                && item.entries.stream()
+                        .anyMatch(other -> other.supply.spec().id().equals(entry.supply.spec().id())
+                                && other.setbacks() < entry.setbacks()
+                                && obstacle(other).isEmpty());
     }
 
     /** Plans a machine, places tasks on it, and returns how many fit. */
