@@ -133,7 +133,7 @@ record KillJudge(Observed seen) {
         var left = seen.runs.stream()
                 .filter(run -> run.host.equals(victim.host) && !run.revocable && run.end >= at)
                 .filter(run -> lost.contains(run)
-                        || (run.start < at || (run.load.kind == Kind.GANG && run.start < victim.end)
+                        || ((run.start < at || (run.load.kind == Kind.GANG && run.start < victim.end))
                                 ? !run.killed() || run.stoppedAt() > at + 1
                                 : !run.load.role.equals(victim.load.role)))
                 .map(run -> run.load.size)

@@ -53,7 +53,9 @@ record WaitJudge(Observed seen, boolean fairShares) {
                 && !fits
                 && seen.hosts.stream().noneMatch(host -> host.joinedAt > seen.now() - 1)
                 && seen.rentable(load, host -> host.type.broken() ? brokenIsNeeded() : !(host.open() && host.idle()));
-        double waited = seen.heldFor(rentable, "rentable while waiting", load);
+        // Running a pool again asks it to retry the types that have failed.
+        boolean retries = seen.brokenTypes() > 0 && seen.poolChangedAt > seen.now() - 1;
+        double waited = seen.heldFor(rentable && !retries, "rentable while waiting", load);
         if (waited > 5 && seen.brokenTypes() == 0 && !seen.rentable(load, host -> true)) {
             seen.world.reach("idle machine in the way");
         }
