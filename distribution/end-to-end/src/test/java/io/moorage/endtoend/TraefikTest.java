@@ -111,7 +111,8 @@ class TraefikTest {
                 .replace("master1.example.org:5050", endpoint(cluster.masters().getFirst()))
                 .replace("acme-v02.api.letsencrypt.org/directory", GATEWAY + ":14000/dir")
                 .replace("[ingress, IS, \"true\"]", "[hostname, IS, node1]")
-                .replace("moor ingress", "moor ingress --service-ports 7000,15432 --traefik " + TOOLS.resolve("traefik"))
+                .replace(
+                        "moor ingress", "moor ingress --service-ports 7000,15432 --traefik " + TOOLS.resolve("traefik"))
                 .replace("-Xmx256m", "-Xmx256m -XX:TieredStopAtLevel=1")
                 .replace(
                         "\nenv:",

@@ -103,7 +103,8 @@ record WaitJudge(Observed seen, boolean fairShares) {
                 .anyMatch(other -> !other.equals(load)
                         && other.regular()
                         && other.missing() > 0
-                        && (seen.overLimits() || seen.fits(other, host -> host.without(run -> !run.load.finite() && !spare(run)))));
+                        && (seen.overLimits()
+                                || seen.fits(other, host -> host.without(run -> !run.load.finite() && !spare(run)))));
     }
 
     private void judgeRevocable(Load load, boolean waits) {
@@ -120,8 +121,8 @@ record WaitJudge(Observed seen, boolean fairShares) {
                 .count();
         // Shares count the whole cluster, so a role can be within its share on the only hosts that this work accepts.
         boolean acceptsAll = seen.hosts.stream().allMatch(host -> !host.open() || load.accepts(host.type));
-        double shutOut =
-                seen.heldFor(fairShares && acceptsAll && waits && load.startedAt == Observed.NEVER && others > 1, "unfair", load);
+        double shutOut = seen.heldFor(
+                fairShares && acceptsAll && waits && load.startedAt == Observed.NEVER && others > 1, "unfair", load);
         if (shutOut > 8) {
             seen.world.reach("revocable role shut out");
         }

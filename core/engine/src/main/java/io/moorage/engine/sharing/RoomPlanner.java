@@ -1,7 +1,6 @@
 package io.moorage.engine.sharing;
 
 import io.moorage.api.Role;
-import io.moorage.api.demand.Shape;
 import io.moorage.engine.change.Claimant;
 import io.moorage.engine.change.Preemption;
 import io.moorage.engine.effect.Effect;

@@ -100,7 +100,8 @@ class WorkloadReplayTest {
                 .isPresent();
         assertThat(new WorkloadReplay(workload, 2, Optional.empty(), false).run())
                 .isPresent();
-        assertThat(new WorkloadReplay(workload, 1, Optional.empty(), false).run()).isEmpty();
+        assertThat(new WorkloadReplay(workload, 1, Optional.empty(), false).run())
+                .isEmpty();
     }
 
     @Test

@@ -53,7 +53,10 @@ final class Packing {
     private boolean hasBetterType(Catalog.Item item, Catalog.Entry entry) {
         return entry.setbacks() > 0
                 && item.entries.stream()
-                        .anyMatch(other -> other.supply.spec().id().equals(entry.supply.spec().id())
+                        .anyMatch(other -> other.supply
+                                        .spec()
+                                        .id()
+                                        .equals(entry.supply.spec().id())
                                 && other.setbacks() < entry.setbacks()
                                 && obstacle(other).isEmpty());
     }
