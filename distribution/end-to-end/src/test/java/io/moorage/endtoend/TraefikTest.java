@@ -90,8 +90,8 @@ class TraefikTest {
     private void startPebble() throws IOException {
         team.output("""
                 for name in pebble closed; do
-                  openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -days 2 -subj /CN=$name \\
-                    -addext subjectAltName=IP:%1$s,DNS:$name.localhost -keyout $name.key -out $name.pem
+                  openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -days 2 -subj /CN=$name.localhost \\
+                    -addext subjectAltName=$([ $name = closed ] || echo IP:%1$s,)DNS:$name.localhost -keyout $name.key -out $name.pem
                 done
                 echo '{"pebble": {"listenAddress": "%1$s:14000", "managementListenAddress": "%1$s:15000",
                   "certificate": "pebble.pem", "privateKey": "pebble.key", "httpPort": 80, "tlsPort": 443}}' >pebble.json
@@ -195,8 +195,31 @@ class TraefikTest {
                   pg_isready -h $MOORAGE_HOST_IP -p 15432; true'""".formatted(address[0], address[1]);
 
         assertThat(blue.output(probe)).contains("one /site", address[1] + " - no response", ":15432 - no response");
+        checkDownload(blue);
         team.output("echo 'labels: {HAPROXY_0_ENABLED: \"true\"}' >>db.yaml; moor run --timeout 200 db.yaml");
         blue.await(probe, ":15432 - accepting connections");
+    }
+
+    /** The agent downloads as root, as Traefik connects. It must not pass by the password of the port. */
+    private void checkDownload(TestHost blue) throws IOException {
+        var admin = new ClusterApi(cluster)
+                .await(
+                        "/v2/discovery/apps/shop/site",
+                        "an instance",
+                        app -> !app.at("/ports/1/backends").isEmpty())
+                .at("/ports/1/backends/0");
+        Files.writeString(blue.home().resolve("fetch.yaml"), """
+                id: fetch
+                cpus: 0.1
+                mem: 32
+                cmd: sleep 3600
+                uris: ["http://%s:%s/page"]
+                constraints: [[hostname, IS, node1]]
+                """.formatted(
+                        admin.path("host").asText(), admin.path("port").asText()));
+        blue.output("moor run --detach fetch.yaml");
+        blue.await("moor describe fetch", "Connect timed out");
+        blue.output("moor rm fetch");
     }
 
     private String get(String arguments) {

@@ -19,6 +19,12 @@ public interface PortFilter extends Isolator {
      */
     int AGENT_DSCP = 3;
 
+    /**
+     * The DSCP value with which the agent marks the SYN of a download. A task chooses the address, so a filter must not
+     * treat it as root's.
+     */
+    int DOWNLOAD_DSCP = 7;
+
     /** Receives the agent's rules, which the filter polls. Called once, after {@link #open}. Must not block. */
     void follow(Rules rules);
 

@@ -165,7 +165,7 @@ public final class AgentPart {
             access.connect(id -> agent.image().termsOf(id));
             agent.sendProtectionTo(protection -> {
                 access.receive(protection);
-                fetcher.protectContainers(access.enabled());
+                fetcher.protectServices(access.enabled());
             });
             agent.sendAddressesTo(addresses::replace, addresses::change);
             return agent;

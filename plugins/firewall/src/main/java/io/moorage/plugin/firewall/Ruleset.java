@@ -51,7 +51,7 @@ record Ruleset(String table, long lowestPort, Ranges ephemeral) {
         script.rule("input", SYN + " jump request");
         script.rule("output", SYN_ACK + " jump reply");
         script.rule("output", "%s tcp ackseq 0 tcp dport >= %d jump tag".formatted(SYN, lowestPort));
-        // Root gets a tag only where it has a task, because the agent's downloads for any tenant share it.
+        // Root gets a tag only where it has a task, because the host's other programs share it.
         var root = tasks.stream().map(Task::uid).filter(uid -> uid == 0 && services);
         Stream.concat(users.stream(), root.limit(1))
                 .forEach(uid -> script.rule(

@@ -22,6 +22,9 @@ final class ServiceRules {
 
     private static final long ROOT = 4_294_967_294L;
 
+    /** No port admits it. Without a tag, a download could pass as a program at an ingress' address. */
+    private static final long DOWNLOAD = 4_294_967_293L;
+
     private ServiceRules() {}
 
     static long tag(int uid) {
@@ -31,6 +34,11 @@ final class ServiceRules {
     /** Passes each rule of the host's table with its chain. */
     static void write(Collection<Ruleset.Task> tasks, long lowestPort, BiConsumer<String, String> rules) {
         rules.accept("early", SYN + " tcp ackseq 0 jump origin");
+        Stream.of("ip", "ip6")
+                .forEach(family -> rules.accept(
+                        "origin", "meta skuid 0 %s dscp %d goto download".formatted(family, PortFilter.DOWNLOAD_DSCP)));
+        rules.accept("download", "tcp dport >= %d tcp ackseq set %d".formatted(lowestPort, DOWNLOAD));
+        rules.accept("download", "accept");
         // Docker relays a published port as root if the client is on the same bridge or on loopback.
         Stream.of("ip dscp " + PortFilter.AGENT_DSCP, "ip6 dscp " + PortFilter.AGENT_DSCP, "oifname \"docker0\"")
                 .forEach(own -> rules.accept("origin", "meta skuid 0 %s goto admit".formatted(own)));

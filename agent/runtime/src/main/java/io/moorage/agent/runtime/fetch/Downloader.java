@@ -28,9 +28,9 @@ final class Downloader {
 
     private final Duration stall;
     private final ProxyVariables proxies;
-    private final BridgeGuard guard;
+    private final DownloadGuard guard;
 
-    Downloader(Duration stall, ProxyVariables proxies, BridgeGuard guard) {
+    Downloader(Duration stall, ProxyVariables proxies, DownloadGuard guard) {
         this.guard = guard;
         this.stall = stall;
         this.proxies = proxies;

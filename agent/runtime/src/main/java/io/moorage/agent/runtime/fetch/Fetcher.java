@@ -21,7 +21,7 @@ import java.util.function.Function;
 
 /** Fetches files, as Mesos' fetcher does. Blocks; an interrupt ends it, on a virtual thread also while it reads from a socket. */
 public final class Fetcher {
-    private final BridgeGuard guard = new BridgeGuard();
+    private final DownloadGuard guard = new DownloadGuard();
     private final FetchSources sources;
     private final FetchCache cache;
     private final TaskBundles bundles;
@@ -39,8 +39,8 @@ public final class Fetcher {
         bundles = new TaskBundles(cache);
     }
 
-    /** Sets whether downloads from the private addresses of containers are rejected. */
-    public void protectContainers(boolean enabled) {
+    /** Sets whether downloads are kept from protected services. */
+    public void protectServices(boolean enabled) {
         guard.enable(enabled);
     }
 

@@ -38,12 +38,13 @@ final class HttpCall implements AutoCloseable {
     private final Optional<FetchUrl> proxy;
     private final CloseableHttpClient client;
 
-    HttpCall(FetchUrl url, Optional<FetchUrl> proxy, Duration stall, BridgeGuard guard) {
+    HttpCall(FetchUrl url, Optional<FetchUrl> proxy, Duration stall, DownloadGuard guard) {
         this.url = url;
         this.proxy = proxy;
         var timeout = Timeout.of(stall);
         var connections = PoolingHttpClientConnectionManagerBuilder.create()
                 .setDnsResolver(guard)
+                .setDetachedSocketFactory(socksProxy -> guard.socket())
                 .setConnectionFactory(ManagedHttpClientConnectionFactory.builder()
                         .http1Config(HEADER_LIMITS)
                         .build())

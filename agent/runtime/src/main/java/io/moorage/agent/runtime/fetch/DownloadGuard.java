@@ -1,23 +1,44 @@
 package io.moorage.agent.runtime.fetch;
 
+import io.moorage.api.isolation.PortFilter;
+import java.io.IOException;
 import java.math.BigInteger;
 import java.net.InetAddress;
 import java.net.InterfaceAddress;
 import java.net.NetworkInterface;
+import java.net.Socket;
+import java.net.SocketAddress;
 import java.net.SocketException;
 import java.net.UnknownHostException;
 import java.util.List;
 import org.apache.hc.client5.http.SystemDefaultDnsResolver;
 
 /**
- * Rejects the addresses of containers on Docker's bridge while services are protected. The firewall must admit root
- * there, because Docker relays published ports as root, so it cannot stop a download for another tenant.
+ * Keeps downloads from using root's rights while services are protected. Their connections are marked, so that the firewall
+ * admits them to no protected port. A container's private address is rejected at once instead of after a timeout.
  */
-final class BridgeGuard extends SystemDefaultDnsResolver {
+final class DownloadGuard extends SystemDefaultDnsResolver {
     private volatile boolean enabled;
 
     void enable(boolean protect) {
         enabled = protect;
+    }
+
+    /** Returns an unconnected socket that marks its handshake. */
+    Socket socket() {
+        return new Socket() {
+            @Override
+            public void connect(SocketAddress address, int timeoutMillis) throws IOException {
+                boolean marked = enabled;
+                if (marked) {
+                    setTrafficClass(PortFilter.DOWNLOAD_DSCP << 2);
+                }
+                super.connect(address, timeoutMillis);
+                if (marked) {
+                    setTrafficClass(0);
+                }
+            }
+        };
     }
 
     @Override
