@@ -45,6 +45,17 @@ class IngressViewTest {
         assertThat(host.get("/v2/discovery?view=ingress").path("services")).isEmpty();
     }
 
+    @Test
+    void shouldListTheGrantedHostNamesOfAnAppWithACertificate() {
+        deploy("'ports':[0],'labels':{'HAPROXY_0_VHOST':'a.test','MOORAGE_0_TLS_SECRET':'tls'}");
+        assertThat(host.get("/v2/discovery?view=ingress").at("/services/0/grantedHosts"))
+                .hasToString("[\"*\"]");
+
+        actAs("red", "*.test");
+        assertThat(host.get("/v2/discovery?view=ingress").at("/services/0/grantedHosts"))
+                .hasToString("[\"*.test\"]");
+    }
+
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             HAPROXY_0_AUTH                        | realm:ann:$6$salt$hash

@@ -3,8 +3,12 @@ package io.moorage.discovery.traefik;
 import io.moorage.discovery.catalog.Service;
 import java.util.List;
 
-/** An app or pod in the catalog's view {@code ingress}: only the ports with a host name or a chosen service port. */
-record PublishedService(String id, String role, List<Port> ports) {
+/**
+ * An app or pod in the catalog's view {@code ingress}: only the ports with a host name or a chosen service port.
+ *
+ * @param grantedHosts the role's {@code proxy_hosts} if the app names a certificate, otherwise empty
+ */
+record PublishedService(String id, String role, List<String> grantedHosts, List<Port> ports) {
     /**
      * A port with its validated labels.
      *

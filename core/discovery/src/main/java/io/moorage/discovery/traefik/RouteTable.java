@@ -27,7 +27,7 @@ record RouteTable(List<Target> targets, Map<String, TlsClaim> tls) {
     /** One port, with the routes that it won. The service port is 0 unless it won that and the ingress opens it. */
     record Target(String app, PublishedService.Port port, List<HostRoute> routes, int servicePort) {}
 
-    record TlsClaim(String app, String role, boolean acme) {}
+    record TlsClaim(String app, String role, List<String> grantedHosts, boolean acme) {}
 
     static RouteTable of(List<PublishedService> services, IngressSettings settings) {
         var targets = new ArrayList<Target>();
@@ -47,7 +47,10 @@ record RouteTable(List<Target> targets, Map<String, TlsClaim> tls) {
                     }
                     if (port.acme() || !route.tlsSecret().isEmpty()) {
                         var claim = new TlsClaim(
-                                service.id(), service.role(), route.tlsSecret().isEmpty());
+                                service.id(),
+                                service.role(),
+                                service.grantedHosts(),
+                                route.tlsSecret().isEmpty());
                         tls.merge(route.host(), claim, (first, next) -> first.acme() && !next.acme() ? next : first);
                     }
                 }

@@ -8,11 +8,13 @@ import io.moorage.discovery.catalog.Registration;
 import io.moorage.discovery.proxy.HostCertificates;
 import java.io.IOException;
 import java.io.PrintStream;
+import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -39,6 +41,7 @@ public final class TraefikIngress implements AutoCloseable {
     private final Poller poller = new Poller("ingress routes");
     private final Poller certificatePoller = new Poller("certificates");
     private final Poller acmePoller = new Poller("states of ACME orders");
+    private final Map<List<X509Certificate>, Boolean> trusted = new HashMap<>();
     private final AcmeHosts acme = new AcmeHosts();
     private final CompletableFuture<Boolean> serving = new CompletableFuture<>();
     private final IngressSettings settings;
@@ -148,8 +151,12 @@ public final class TraefikIngress implements AutoCloseable {
     private void publish(boolean routesChanged) throws IOException {
         var current = secrets.loaded();
         if (routesChanged || !current.equals(loaded)) {
+            if (!current.equals(loaded)) {
+                trusted.clear();
+            }
             loaded = current;
-            certificates = SecretCertificates.of(loaded, routes);
+            certificates = SecretCertificates.of(
+                    loaded, routes, chain -> trusted.computeIfAbsent(chain, SecretCertificates::isTrusted));
             acme.want(routes.tlsHosts(true));
         }
         var next = new DynamicConfig(

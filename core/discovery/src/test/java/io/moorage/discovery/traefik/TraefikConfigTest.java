@@ -80,19 +80,32 @@ class TraefikConfigTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"other.test,1", "b.test,0", "B.Test.,0", "*.test,0"})
-    void shouldWithholdACertificateThatCoversAnotherRolesHostName(String name, int served) throws Exception {
+    @CsvSource({
+        "A.Test.,a.test,false,1",
+        "b.test,a.test,false,0",
+        "'a.test,b.test',a.test,false,0",
+        "*.test,a.test,false,0",
+        "*.test,a.test,true,1",
+        "*.test,*.test,false,1",
+        "*.test,*,false,1"
+    })
+    void shouldServeACertificateByItsIssuerOrItsGrantsWhateverOtherRolesAskFor(
+            String name, String grant, boolean trusted, int served) throws Exception {
         var own = TestCertificate.of("a.test", name);
         var context = SslContextBuilder.forServer(own.key(), own.certificate())
                 .sslProvider(SslProvider.JDK)
                 .build();
-        var routes = table(service("/a", route("a.test"), 0), service("/b", route("b.test"), 0));
+        var loaded = Map.of("a.test", new Loaded("/a", "1", List.of(own.certificate()), own.key(), context));
+        var first = new PublishedService(
+                "/a", "/a", List.of(grant), service("/a", route("a.test"), 0).ports());
 
-        var certificates = SecretCertificates.of(
-                Map.of("a.test", new Loaded("/a", "1", List.of(own.certificate()), own.key(), context)), routes);
+        for (var routes : List.of(table(first), table(first, service("/b", route("b.test"), 0)))) {
+            var certificates =
+                    SecretCertificates.of(loaded, routes, chain -> trusted || SecretCertificates.isTrusted(chain));
 
-        assertThat(certificates.served()).hasSize(served);
-        assertThat(certificates.problems()).hasSize(1 - served);
+            assertThat(certificates.served()).hasSize(served);
+            assertThat(certificates.problems()).hasSize(1 - served);
+        }
     }
 
     @Test
@@ -176,7 +189,7 @@ class TraefikConfigTest {
     private static PublishedService service(String id, HostRoute route, int servicePort, Backend... backends) {
         var port = new PublishedService.Port(
                 0, servicePort, false, false, false, true, "", List.of(), List.of(), List.of(route), List.of(backends));
-        return new PublishedService(id, id, List.of(port));
+        return new PublishedService(id, id, List.of(), List.of(port));
     }
 
     private static RouteTable table(PublishedService... services) {

@@ -27,12 +27,15 @@ final class IngressJson {
     private final IngressLabels options;
     private final List<Route> routes = new ArrayList<>();
     private final List<String> problems = new ArrayList<>();
+    private final List<String> granted;
 
     IngressJson(App app, Requester caller) {
         this.app = app;
         labels = new ProxyLabels(app.definition());
         options = new IngressLabels(app.definition().labels());
         var rules = caller.rules(app.definition().roles().role());
+        granted = rules.map(own -> own.lists().getOrDefault("proxy_hosts", List.of()))
+                .orElse(List.of("*"));
         for (var route : HostRoutes.of(app)) {
             if (!HOST.matcher(route.host()).matches()) {
                 problems.add("Traefik does not serve '%.253s'. Use a host name without a wildcard, port or final dot."
@@ -51,6 +54,10 @@ final class IngressJson {
         var json = JsonText.object()
                 .put("id", app.id().value())
                 .put("role", app.definition().roles().role().value());
+        var grants = json.putArray("grantedHosts");
+        if (routes.stream().anyMatch(route -> !route.tlsSecret().isEmpty())) {
+            granted.forEach(grants::add);
+        }
         var ports = json.putArray("ports");
         var instances = CatalogJson.backends(state, app);
         var weights = weights(state, instances);
