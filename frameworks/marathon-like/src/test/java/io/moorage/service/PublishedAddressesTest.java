@@ -67,6 +67,23 @@ class PublishedAddressesTest {
     }
 
     @Test
+    void shouldOpenTheRoutedPortOfAnOldInstanceWhenAnUpdateReordersPorts() {
+        put("/v2/apps/web", "{'cmd':'run','portDefinitions':[{'port':10080},{'port':5432}]}");
+        var variables = host.live().getFirst().info().command().environment();
+
+        host.request(
+                "PUT", "/v2/apps/web?force=true", "{'cmd':'run','portDefinitions':[{'port':5432},{'port':10080}]}");
+
+        var published = service("/web").ports().getFirst();
+        assertThat(published.ingressVariables().stream()
+                        .filter(variables::containsKey)
+                        .map(variables::get))
+                .first()
+                .isEqualTo(variables.get("PORT1"))
+                .isEqualTo(String.valueOf(published.addresses().getFirst().port()));
+    }
+
+    @Test
     void shouldOpenToIngressesOnlyThePortsThatTheUserPublished() {
         put("/v2/apps/web", """
                 {'cmd':'run','portDefinitions':[{'port':0},{'port':10080},{'port':0,'name':'www'},{'port':5432},{'port':0},{'port':80}],
@@ -75,7 +92,13 @@ class PublishedAddressesTest {
 
         assertThat(service("/web").ports())
                 .map(port -> String.join(" ", port.ingressVariables()))
-                .containsExactly("", "", "PORT_WWW PORT2", "PORT3", "PORT4", "");
+                .containsExactly(
+                        "",
+                        "",
+                        "PORT_WWW MOORAGE_SERVICE_PORT_10001 PORT2",
+                        "MOORAGE_SERVICE_PORT_5432 PORT3",
+                        "MOORAGE_SERVICE_PORT_10002 PORT4",
+                        "");
         assertThat(service("/pod").ports().getFirst().ingressVariables()).startsWith("EP_HOST_SQL");
     }
 

@@ -5,13 +5,13 @@ import io.moorage.service.engine.stored.App;
 import io.moorage.service.model.AppDefinition;
 import io.moorage.service.model.Networking;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 /** The variables that Marathon gave each task. */
 public final class TaskEnvironment {
@@ -19,6 +19,8 @@ public final class TaskEnvironment {
     private static final int LABEL_LENGTH_MAX = 512;
 
     private static final Pattern NOT_IN_NAMES = Pattern.compile("[^A-Z0-9_]");
+
+    private static final String BY_SERVICE_PORT = "MOORAGE_SERVICE_PORT_";
 
     private TaskEnvironment() {}
 
@@ -50,13 +52,16 @@ public final class TaskEnvironment {
                 .keySet();
     }
 
-    /** Returns the variables that can have a host port. The name comes first, because an update may move the port. */
+    /** Returns the variables that can have a host port. An update may move a port, so the position comes last. */
     public static List<String> hostPortNames(AppDefinition app, int index) {
-        var name = app.networking().ports().get(index).name();
-        return Stream.concat(
-                        name.map(given -> (app.isPod() ? "EP_HOST_" : "PORT_") + variable(given)).stream(),
-                        Stream.of("PORT" + index))
-                .toList();
+        var port = app.networking().ports().get(index);
+        var names = new ArrayList<String>();
+        port.name().ifPresent(name -> names.add((app.isPod() ? "EP_HOST_" : "PORT_") + variable(name)));
+        if (port.servicePort() != 0) {
+            names.add(BY_SERVICE_PORT + port.servicePort());
+        }
+        names.add("PORT" + index);
+        return List.copyOf(names);
     }
 
     /** Returns the variables that both an app's task and a pod's container get. */
@@ -113,6 +118,9 @@ public final class TaskEnvironment {
                 putShared(env, "PORT_" + requested, port);
             }
             ports.get(i).name().ifPresent(name -> putShared(env, "PORT_" + variable(name), port));
+            if (ports.size() > 1 && ports.get(i).servicePort() != 0) {
+                putShared(env, BY_SERVICE_PORT + ports.get(i).servicePort(), port);
+            }
         }
         if (!hostPorts.isEmpty()) {
             putShared(env, "PORT", String.valueOf(hostPorts.get(0)));
