@@ -14,7 +14,8 @@ import java.util.TreeMap;
 /**
  * An agent as {@link SchedulerEvent.AgentsChanged} describes it.
  *
- * @param missingRuntimes the names of the runtimes that the agent reports as unavailable
+ * @param missingRuntimes the names of the runtimes that the agent reports as unavailable, and
+ *     {@link io.moorage.api.RuntimeStatus#FIREWALL} if it cannot enforce the protection of services
  * @since 0.3
  */
 @Experimental(since = "0.3")

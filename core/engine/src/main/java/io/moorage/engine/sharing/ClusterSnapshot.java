@@ -32,6 +32,7 @@ final class ClusterSnapshot {
     final Instant now;
     final Axes axes;
     final OfferRules rules;
+    final boolean protectsServices;
     /** Owned agents come first, then rented ones in use, then idle ones. Among each, the fullest come first. */
     final List<AgentSpace> spaces = new ArrayList<>();
 
@@ -87,6 +88,7 @@ final class ClusterSnapshot {
                 .flatMap(kill -> view.task(kill.task()).flatMap(Running::groupOf).stream())
                 .collect(Collectors.toSet());
         rules = OfferRules.of(view.config().allocation());
+        protectsServices = view.launchPolicy().serviceProtection().isPresent();
         var agents = view.state().offerableAgents();
         axes = new Axes(agents);
         var free = axes.zero();

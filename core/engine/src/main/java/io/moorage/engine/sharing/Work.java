@@ -6,6 +6,7 @@ import io.moorage.api.FrameworkInfo;
 import io.moorage.api.Resources;
 import io.moorage.api.Role;
 import io.moorage.api.demand.SharingLabels;
+import io.moorage.api.tenancy.ServiceProtection;
 import io.moorage.engine.change.Claimant;
 import io.moorage.engine.state.LiveAgent;
 import java.time.Instant;
@@ -157,7 +158,23 @@ final class Work {
         var agent = space.agent;
         return guaranteeOn.isPresent()
                 ? guaranteeOn.get().test(agent)
-                : !space.maintenanceSoon && waiting.accepts(piece.shape(), agent) && mayBeOffered(agent.info());
+                : !space.maintenanceSoon
+                        && waiting.accepts(piece.shape(), agent)
+                        && mayBeOffered(agent.info())
+                        && isProtectedOn(piece, agent.info());
+    }
+
+    /** A framework that names runtimes also declines an agent that cannot enforce {@code protect_services}. */
+    private boolean isProtectedOn(Piece piece, AgentInfo agent) {
+        return !cluster.protectsServices
+                || agent.filtersPorts()
+                || !ServiceProtection.covers(role())
+                || waiting.demand
+                        .shapes()
+                        .get(piece.shape())
+                        .agents()
+                        .runtimes()
+                        .isEmpty();
     }
 
     /** Returns whether one of the tasks could run on an agent that does not exist yet. */

@@ -2,9 +2,11 @@ package io.moorage.engine.turn;
 
 import io.moorage.api.AgentId;
 import io.moorage.api.FrameworkId;
+import io.moorage.api.RuntimeStatus;
 import io.moorage.api.scheduler.ClusterAgent;
 import io.moorage.api.scheduler.SchedulerEvent.AgentsChanged;
 import io.moorage.engine.change.Change;
+import io.moorage.engine.change.ClusterRules;
 import io.moorage.engine.change.DurableChange;
 import io.moorage.engine.change.LiveChange;
 import io.moorage.engine.command.Outbox;
@@ -17,12 +19,14 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 
 /** Sends the set of agents to the frameworks that opted in. It follows changes, so only a subscription visits all agents. */
 final class AgentSetEvents {
     private final Set<AgentId> touched = new LinkedHashSet<>();
     private final Set<FrameworkId> subscribed = new HashSet<>();
+    private boolean protectionChanged;
 
     void follow(ClusterState before, Change change) {
         switch (change) {
@@ -43,12 +47,25 @@ final class AgentSetEvents {
             case DurableChange.AgentDrainStarted c -> touched.add(c.agentId());
             case DurableChange.AgentDrained c -> touched.add(c.agentId());
             case DurableChange.AgentReactivated c -> touched.add(c.agentId());
+            case DurableChange.RulesChanged c ->
+                protectionChanged |= !protection(c.rules())
+                        .equals(protection(before.decided().rules()));
             default -> {}
         }
     }
 
+    private static Optional<Boolean> protection(ClusterRules rules) {
+        return rules.launchPolicy().map(policy -> policy.serviceProtection().isPresent());
+    }
+
     /** Returns the events for the changes since the last call. */
     Result.Outcome settle(View view) {
+        if (protectionChanged) {
+            protectionChanged = false;
+            view.agents().stream()
+                    .filter(agent -> !agent.info().filtersPorts())
+                    .forEach(agent -> touched.add(agent.id()));
+        }
         if (touched.isEmpty() && subscribed.isEmpty()) {
             return Result.Outcome.NOTHING;
         }
@@ -84,8 +101,11 @@ final class AgentSetEvents {
     private static ClusterAgent describe(View view, LiveAgent agent) {
         var info = agent.info();
         var state = state(view.decided().agent(agent.id()).orElseThrow(), agent);
-        return new ClusterAgent(
-                agent.id(), info.hostname(), info.attributes(), info.domain(), info.missingRuntimes(), state);
+        var missing = new ArrayList<>(info.missingRuntimes());
+        if (view.launchPolicy().serviceProtection().isPresent() && !info.filtersPorts()) {
+            missing.add(RuntimeStatus.FIREWALL);
+        }
+        return new ClusterAgent(agent.id(), info.hostname(), info.attributes(), info.domain(), missing, state);
     }
 
     private static ClusterAgent.State state(AdmittedAgent admitted, LiveAgent agent) {

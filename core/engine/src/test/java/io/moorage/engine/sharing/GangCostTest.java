@@ -2,6 +2,8 @@ package io.moorage.engine.sharing;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.moorage.api.RuntimeStatus;
+import io.moorage.api.demand.AgentChoice;
 import io.moorage.engine.EngineConfig;
 import io.moorage.engine.scene.Pool;
 import io.moorage.engine.scene.Team;
@@ -51,5 +53,27 @@ class GangCostTest {
         pool.run(10);
 
         assertThat(preempted()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"false, 1", "true, 0"})
+    void shouldPreemptNothingOnAnAgentThatCannotProtectTheWork(boolean protect, int victims) {
+        pool.priority("ml", 0, true);
+        holder.submit("single", 1, 8);
+        pool.run(2);
+        pool.scene().protectServices(protect);
+
+        var any = AgentChoice.ANY;
+        pool.team("web")
+                .submit("web", 1, 1)
+                .on(new AgentChoice(
+                        any.constraints(),
+                        any.only(),
+                        any.except(),
+                        any.tasksPerAgentMax(),
+                        List.of(RuntimeStatus.PROCESS)));
+        pool.run(10);
+
+        assertThat(preempted()).hasSize(victims);
     }
 }

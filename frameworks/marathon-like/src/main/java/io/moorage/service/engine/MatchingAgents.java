@@ -5,6 +5,7 @@ import io.moorage.api.RuntimeStatus;
 import io.moorage.api.machine.MachineAttributes;
 import io.moorage.api.scheduler.ClusterAgent;
 import io.moorage.api.scheduler.SchedulerEvent.AgentsChanged;
+import io.moorage.api.tenancy.ServiceProtection;
 import io.moorage.service.engine.launch.RegionDecider;
 import io.moorage.service.model.AppDefinition;
 import io.moorage.workload.spec.Constraint;
@@ -61,6 +62,8 @@ final class MatchingAgents {
         var runtime = app.spec().image().isPresent() ? RuntimeStatus.DOCKER : RuntimeStatus.PROCESS;
         return known.agent.state() == ClusterAgent.State.ACTIVE
                 && !known.agent.missingRuntimes().contains(runtime)
+                && !(ServiceProtection.covers(app.roles().role())
+                        && known.agent.missingRuntimes().contains(RuntimeStatus.FIREWALL))
                 && matches(known, app.spec());
     }
 

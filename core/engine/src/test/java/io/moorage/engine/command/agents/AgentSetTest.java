@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.moorage.api.AgentId;
 import io.moorage.api.DrainConfig;
+import io.moorage.api.RuntimeStatus;
 import io.moorage.api.TaskState;
 import io.moorage.api.Value;
 import io.moorage.api.scheduler.ClusterAgent;
@@ -114,5 +115,14 @@ class AgentSetTest {
                 .extracting(AgentsChanged::complete)
                 .containsExactly(false, true);
         assertThat(known()).hasSize(AgentsChanged.AGENTS_MAX + 1);
+    }
+
+    @Test
+    void shouldReportAnAgentThatCannotProtectServicesWhileThePolicyAsksForIt() {
+        scene.protectServices(true);
+        assertThat(latest().agents().getFirst().missingRuntimes()).containsExactly(RuntimeStatus.FIREWALL);
+
+        scene.protectServices(false);
+        assertThat(latest().agents().getFirst().missingRuntimes()).isEmpty();
     }
 }
