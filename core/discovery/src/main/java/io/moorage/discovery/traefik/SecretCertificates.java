@@ -1,6 +1,5 @@
 package io.moorage.discovery.traefik;
 
-import io.moorage.api.tenancy.LaunchRules;
 import io.moorage.discovery.proxy.HostCertificates.Loaded;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
@@ -11,6 +10,7 @@ import java.util.Base64;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -55,10 +55,9 @@ record SecretCertificates(List<Pem> served, Map<String, String> problems) {
                     .filter(claim -> claim.role().equals(loaded.role()))
                     .map(RouteTable.TlsClaim::grantedHosts)
                     .orElse(List.of());
-            var rules = new LaunchRules(Optional.empty(), false, false, Map.of("proxy_hosts", granted));
             try {
                 var foreign = names(loaded.chain().getFirst())
-                        .filter(name -> !rules.allowsProxyHost(name))
+                        .filter(name -> granted.stream().noneMatch(grant -> covers(grant, name)))
                         .findFirst();
                 if (foreign.isEmpty() || trusted.test(loaded.chain())) {
                     served.put(loaded.digest(), pem(loaded));
@@ -74,6 +73,12 @@ record SecretCertificates(List<Pem> served, Map<String, String> problems) {
             }
         });
         return new SecretCertificates(List.copyOf(served.values()), problems);
+    }
+
+    /** A grant is a host name, {@code *.DOMAIN} or {@code *}. */
+    private static boolean covers(String grant, String name) {
+        var lower = grant.toLowerCase(Locale.ROOT);
+        return lower.equals(name) || (lower.matches("\\*(\\..*)?") && name.endsWith(lower.substring(1)));
     }
 
     /** Returns whether a chain leads to an authority of this JVM's trust store. */
