@@ -13,6 +13,8 @@ import java.util.Optional;
  * @param gang an ID that is equal for the tasks that had to start together
  * @param after the IDs of the workloads that the task waited for
  * @param timeLimit the time from the launch after which the scheduler kills the task
+ * @param priority the order of the task's job within its role, highest first
+ * @param concurrency how many tasks of that job may run at once, if that is fewer than it has
  * @since 0.4
  */
 @Experimental(since = "0.4")
@@ -21,9 +23,17 @@ public record TaskSubmission(
         List<String> constraints,
         Optional<String> gang,
         List<String> after,
-        Optional<Duration> timeLimit) {
-    public static final TaskSubmission EMPTY =
-            new TaskSubmission(Optional.empty(), List.of(), Optional.empty(), List.of(), Optional.empty());
+        Optional<Duration> timeLimit,
+        Optional<Integer> priority,
+        Optional<Integer> concurrency) {
+    public static final TaskSubmission EMPTY = new TaskSubmission(
+            Optional.empty(),
+            List.of(),
+            Optional.empty(),
+            List.of(),
+            Optional.empty(),
+            Optional.empty(),
+            Optional.empty());
 
     public TaskSubmission {
         constraints = List.copyOf(constraints);
@@ -36,18 +46,26 @@ public record TaskSubmission(
     }
 
     public TaskSubmission withAt(Instant time) {
-        return new TaskSubmission(Optional.of(time), constraints, gang, after, timeLimit);
+        return new TaskSubmission(Optional.of(time), constraints, gang, after, timeLimit, priority, concurrency);
     }
 
     public TaskSubmission withConstraints(List<String> others) {
-        return new TaskSubmission(at, others, gang, after, timeLimit);
+        return new TaskSubmission(at, others, gang, after, timeLimit, priority, concurrency);
     }
 
     public TaskSubmission withAfter(List<String> workloads) {
-        return new TaskSubmission(at, constraints, gang, workloads, timeLimit);
+        return new TaskSubmission(at, constraints, gang, workloads, timeLimit, priority, concurrency);
     }
 
     public TaskSubmission withTimeLimit(Optional<Duration> limit) {
-        return new TaskSubmission(at, constraints, gang, after, limit);
+        return new TaskSubmission(at, constraints, gang, after, limit, priority, concurrency);
+    }
+
+    public TaskSubmission withGang(Optional<String> id) {
+        return new TaskSubmission(at, constraints, id, after, timeLimit, priority, concurrency);
+    }
+
+    public TaskSubmission withQueueing(Optional<Integer> order, Optional<Integer> atOnce) {
+        return new TaskSubmission(at, constraints, gang, after, timeLimit, order, atOnce);
     }
 }

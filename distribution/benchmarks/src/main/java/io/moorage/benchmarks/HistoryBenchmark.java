@@ -127,6 +127,8 @@ final class HistoryBenchmark extends BenchCommand {
                         Optional.empty(),
                         List.of(),
                         List.of(),
+                        Optional.empty(),
+                        Optional.empty(),
                         Optional.empty()),
                 start,
                 Optional.of(start),

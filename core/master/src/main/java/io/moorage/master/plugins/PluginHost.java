@@ -207,6 +207,10 @@ public final class PluginHost implements AutoCloseable {
         return led.leads() && loop.offer(led.epoch(), command);
     }
 
+    public ReleaseDefaults defaults() {
+        return defaults;
+    }
+
     // ---- from the loop
 
     /** Sets the defaults of the leadership that is about to begin. */

@@ -129,7 +129,9 @@ record TrackedTask(
                 shortened(info.files().map(TaskFiles::outputs).orElse(List.of())),
                 info.executor()
                         .filter(ExecutorInfo::custom)
-                        .map(executor -> executor.executorId().value()));
+                        .map(executor -> executor.executorId().value()),
+                submission.priority(),
+                submission.concurrency());
     }
 
     /** Returns why a kill counts as a failure, if it does. The scheduler's clock for a limit starts slightly before the launch. */

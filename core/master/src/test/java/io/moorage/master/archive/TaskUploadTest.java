@@ -256,7 +256,9 @@ class TaskUploadTest {
                 Optional.empty(),
                 List.of(),
                 List.of("dist"),
-                executor);
+                executor,
+                Optional.empty(),
+                Optional.empty());
         return new TaskRun(
                 "..:a b",
                 "f",

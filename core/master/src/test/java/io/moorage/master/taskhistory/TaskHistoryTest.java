@@ -91,7 +91,9 @@ class TaskHistoryTest {
                 List.of("rack:IS:a"),
                 Optional.of("g"),
                 List.of("ci--build"),
-                Optional.empty());
+                Optional.empty(),
+                Optional.of(5),
+                Optional.of(2));
         var task = launch("t", info -> info.submission(Optional.of(submission)).resources(Resources.of(0.5, 64, 0)));
         scene.advance(Duration.ofSeconds(1));
         report(task, TASK_RUNNING);
@@ -112,7 +114,9 @@ class TaskHistoryTest {
                         submission.gang(),
                         submission.after(),
                         List.of(),
-                        Optional.empty()));
+                        Optional.empty(),
+                        Optional.of(5),
+                        Optional.of(2)));
         assertThat(run.launchedAt()).isEqualTo(Scene.BEGIN);
         assertThat(run.startedAt()).contains(Scene.BEGIN.plusSeconds(1));
         assertThat(run.end().orElseThrow().at()).isEqualTo(Scene.BEGIN.plusSeconds(3));

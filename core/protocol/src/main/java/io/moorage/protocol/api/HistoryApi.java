@@ -139,7 +139,13 @@ public final class HistoryApi {
 
             @Field("The workloads that it waited for.") List<String> after,
             @Field("The declared outputs.") List<String> outputs,
-            @Field("The custom executor that ran it.") Optional<String> executorId) {}
+            @Field("The custom executor that ran it.") Optional<String> executorId,
+
+            @Field("The priority of its batch job, unless that is 0.")
+            Optional<Integer> priority,
+
+            @Field("The concurrency of its batch job, if that has more tasks.")
+            Optional<Integer> concurrency) {}
 
     public record TaskEnd(
             Instant at,

@@ -62,7 +62,13 @@ public final class StatusApi {
             long term, long entries, long bytes, long appended, long pages, long pagesSequence, long gaps) {}
 
     public record Allocator(
-            String name, String state, @Field(inline = true) Optional<AllocatorPlugin> plugin) {}
+            String name,
+            String state,
+
+            @Field("The release whose defaults the cluster has, such as 0.4.")
+            String defaults,
+
+            @Field(inline = true) Optional<AllocatorPlugin> plugin) {}
 
     public record AllocatorPlugin(
             String version,

@@ -362,12 +362,11 @@ final class GangQueue {
                     var known = TaskSubmission.of(task);
                     var gang = Optional.of(tasks.getFirst().taskId().value()).filter(any -> tasks.size() > 1);
                     return task.toBuilder()
-                            .submission(Optional.of(new TaskSubmission(
-                                    known.at().or(() -> since),
-                                    known.constraints(),
-                                    gang,
-                                    known.after(),
-                                    known.timeLimit())))
+                            .submission(Optional.of(known.at()
+                                    .or(() -> since)
+                                    .map(known::withAt)
+                                    .orElse(known)
+                                    .withGang(gang)))
                             .build();
                 })
                 .toList();

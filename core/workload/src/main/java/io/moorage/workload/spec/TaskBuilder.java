@@ -72,6 +72,16 @@ public final class TaskBuilder {
         return this;
     }
 
+    /**
+     * Sets, for the task history, the priority of the task's job and how many of its tasks may run at once.
+     *
+     * @since 0.4
+     */
+    public TaskBuilder queued(Optional<Integer> priority, Optional<Integer> concurrency) {
+        submission = submission.withQueueing(priority, concurrency);
+        return this;
+    }
+
     /** Returns a shell command with the task's environment and user, for a health check. */
     public CommandInfo checkCommand(String line) {
         return CommandInfo.shell(line, env).as(spec.user());

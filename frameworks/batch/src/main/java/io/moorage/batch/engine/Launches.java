@@ -71,8 +71,16 @@ final class Launches {
                 .command(TaskCommand.ofShell(command(job.definition(), ordinal)))
                 .submitted(
                         job.createdAt(),
-                        job.definition().step().map(Launches::earlierSteps).orElse(List.of()),
+                        job.definition()
+                                .step()
+                                .map(Launches::earlierSteps)
+                                .orElse(job.definition().after()),
                         job.definition().timeoutSeconds().map(Duration::ofSeconds))
+                .queued(
+                        Optional.of(job.definition().priority()).filter(priority -> priority != 0),
+                        Optional.of(job.definition().concurrency())
+                                .filter(limit ->
+                                        limit < job.definition().work().range().count()))
                 .build(taskId, job.id(), agentId);
         var limit = job.definition().timeoutSeconds();
         if (limit.isEmpty() && !usesFiles(job.definition())) {

@@ -67,16 +67,17 @@ public final class PluginFeature implements Feature {
                 AgentLinkApi.CONNECT_SCHEDULER_HOST,
                 context -> WebSockets.accept(context, "scheduler host", links.open(), links::accept));
         routes.handle(WorkloadApi.LIST_WORKLOAD_KINDS, new WorkloadKindsRoute(host, master.authority())::handle);
-        var bundled = new StatusApi.Allocator("drf", "RUNNING", Optional.empty());
         routes.handle(
                 StatusApi.GET_ALLOCATOR,
-                call -> call.respond(
-                        host.allocator().map(PluginFeature::describe).orElse(bundled)));
+                call -> call.respond(host.allocator()
+                        .map(this::describe)
+                        .orElseGet(() -> new StatusApi.Allocator(
+                                "drf", "RUNNING", host.defaults().release(), Optional.empty()))));
         new PluginRoutes(host).mount(routes);
         replication.ifPresent(zips -> zips.start(routes));
     }
 
-    private static StatusApi.Allocator describe(AllocatorStatus chosen) {
+    private StatusApi.Allocator describe(AllocatorStatus chosen) {
         var dropped = new TreeMap<String, Long>();
         chosen.dropped().forEach((fault, rows) -> dropped.put(fault.name(), rows));
         var plugin = new StatusApi.AllocatorPlugin(
@@ -87,6 +88,7 @@ public final class PluginFeature implements Feature {
                 chosen.cut(),
                 dropped,
                 chosen.failures());
-        return new StatusApi.Allocator(chosen.name(), chosen.state().name(), Optional.of(plugin));
+        return new StatusApi.Allocator(
+                chosen.name(), chosen.state().name(), host.defaults().release(), Optional.of(plugin));
     }
 }

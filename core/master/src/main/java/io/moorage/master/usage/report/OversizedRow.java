@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.moorage.master.server.Csv;
 import io.moorage.master.usage.Quantities;
 import io.moorage.master.usage.Usage;
+import io.moorage.protocol.RightSize;
 import io.moorage.workload.list.Listing;
 import java.util.Optional;
 
@@ -35,24 +36,15 @@ record OversizedRow(RowName name, Usage usage, Quantities suggested, Optional<Pr
             .column("cost_saved", "/savedCost")
             .column("currency", "/prices/currency");
 
-    private static final double MEASURED_SECONDS_MIN = 60;
-    private static final double COVERAGE_MIN = 0.5;
-    private static final double HEADROOM = 1.25;
-    private static final double REDUCTION_MIN = 0.25;
-    private static final double CPUS_STEP = 0.05;
-    private static final double MEM_STEP = 32;
-
     /** Returns the row if the workload was measured for long enough and is oversized. */
     static Optional<OversizedRow> of(RowName name, Usage usage, Optional<Prices> prices) {
-        if (name.kind().isEmpty()
-                || usage.measuredSeconds() < MEASURED_SECONDS_MIN
-                || usage.coverage() < COVERAGE_MIN) {
+        if (name.kind().isEmpty() || !RightSize.isKnown(usage.measuredSeconds(), usage.coverage())) {
             return Optional.empty();
         }
         var request = usage.request();
         var suggested = new Quantities(
-                suggest(request.cpus(), usage.peak().cpus(), CPUS_STEP),
-                suggest(request.mem(), usage.peak().mem(), MEM_STEP),
+                RightSize.cpus(request.cpus(), usage.peak().cpus()),
+                RightSize.mem(request.mem(), usage.peak().mem()),
                 request.disk(),
                 request.gpus());
         return suggested.equals(request)
@@ -75,10 +67,5 @@ record OversizedRow(RowName name, Usage usage, Quantities suggested, Optional<Pr
 
     private Quantities saved() {
         return usage.request().plus(suggested.times(-1)).times(usage.taskSeconds());
-    }
-
-    private static double suggest(double request, double peak, double step) {
-        double enough = Math.max(1, Math.ceil(peak * HEADROOM / step)) * step;
-        return enough <= request * (1 - REDUCTION_MIN) ? enough : request;
     }
 }
