@@ -60,6 +60,7 @@
     <module>core/master</module>
     <module>core/cli</module>
     <module>core/server</module>
+    <module>core/replay</module>
     <module>distribution/benchmarks</module>
     <module>distribution/end-to-end</module>
     <module>distribution/compatibility-tests</module>

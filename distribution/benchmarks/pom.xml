@@ -32,28 +32,12 @@
     </dependency>
     <dependency>
       <groupId>io.moorage</groupId>
-      <artifactId>moorage-service</artifactId>
-      <version>${project.version}</version>
-    </dependency>
-    <!-- moor bench savings and moor bench pools replay traces through these plugins. -->
-    <dependency>
-      <groupId>io.moorage</groupId>
-      <artifactId>moorage-batch</artifactId>
-      <version>${project.version}</version>
-    </dependency>
-    <dependency>
-      <groupId>io.moorage</groupId>
-      <artifactId>moorage-pools</artifactId>
+      <artifactId>moorage-replay</artifactId>
       <version>${project.version}</version>
     </dependency>
     <dependency>
       <groupId>io.moorage</groupId>
       <artifactId>moorage-bin-packing-allocator</artifactId>
-      <version>${project.version}</version>
-    </dependency>
-    <dependency>
-      <groupId>io.moorage</groupId>
-      <artifactId>moorage-reclaim</artifactId>
       <version>${project.version}</version>
     </dependency>
     <dependency>

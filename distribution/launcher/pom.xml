@@ -29,6 +29,11 @@
       <artifactId>moorage-server</artifactId>
       <version>${project.version}</version>
     </dependency>
+    <dependency>
+      <groupId>io.moorage</groupId>
+      <artifactId>moorage-replay</artifactId>
+      <version>${project.version}</version>
+    </dependency>
     <!-- Not on the class path: with what it needs of ours it goes into target/maven, against which plugins are built. -->
     <dependency>
       <groupId>io.moorage</groupId>
@@ -119,13 +124,6 @@
     </dependency>
     <dependency>
       <groupId>io.moorage</groupId>
-      <artifactId>moorage-reclaim</artifactId>
-      <version>${project.version}</version>
-      <type>pom</type>
-      <scope>provided</scope>
-    </dependency>
-    <dependency>
-      <groupId>io.moorage</groupId>
       <artifactId>moorage-cni</artifactId>
       <version>${project.version}</version>
       <type>pom</type>
@@ -196,7 +194,7 @@
             </configuration>
           </execution>
           <execution>
-            <!-- The parent of their POMs. -->
+            <!-- The parents of their POMs. -->
             <id>copy-parent-pom</id>
             <phase>package</phase>
             <goals>
@@ -209,6 +207,13 @@
                   <artifactId>moorage</artifactId>
                   <version>${project.version}</version>
                   <type>pom</type>
+                </artifactItem>
+                <artifactItem>
+                  <groupId>io.moorage</groupId>
+                  <artifactId>moorage-agent-plugin-parent</artifactId>
+                  <version>${project.version}</version>
+                  <type>pom</type>
+                  <outputDirectory>${project.build.directory}/maven/io/moorage/moorage-agent-plugin-parent/${project.version}</outputDirectory>
                 </artifactItem>
               </artifactItems>
               <outputDirectory>${project.build.directory}/maven/io/moorage/moorage/${project.version}</outputDirectory>
@@ -223,7 +228,7 @@
             </goals>
             <configuration>
               <!-- A Maven repository of these alone: what "moor publish" copies. All of it is needed to run the test kit. -->
-              <includeArtifactIds>moorage-api,moorage-workload,moorage-codec,moorage-wire,moorage-link,moorage-engine,moorage-grid,moorage-agent-engine,moorage-simulation,moorage-plugin-testkit</includeArtifactIds>
+              <includeArtifactIds>moorage-api,moorage-workload,moorage-codec,moorage-wire,moorage-link,moorage-engine,moorage-grid,moorage-agent-engine,moorage-simulation,moorage-plugin-testkit,moorage-replay,moorage-protocol,moorage-framework-common,moorage-batch,moorage-service,moorage-pools,moorage-reclaim</includeArtifactIds>
               <useRepositoryLayout>true</useRepositoryLayout>
               <copyPom>true</copyPom>
               <outputDirectory>${project.build.directory}/maven</outputDirectory>

@@ -12,7 +12,7 @@
 #          The heap starts small, because a large one fills up before its first collection, which costs 55 MB.
 #          With C1's small default code cache, up would run a full collection during its first launch.
 # small    A master with one or two CPUs. There, C2 and its profiling double the CPU time of a burst on a new leader.
-# cli      Every other command but bench. It compiles only hot methods, chiefly the arithmetic of TLS. At exit, it does
+# cli      Every other command but bench and rehearse. It compiles only hot methods, chiefly the arithmetic of TLS. At exit, it does
 #          not wait 300 ms for a thread that reads events.
 JVM_FLAG_TABLE='
 all      21   -Djava.util.concurrent.ForkJoinPool.common.parallelism=4
@@ -39,7 +39,7 @@ cli      22   -XX:UserThreadWaitAttemptsAtExit=0
 # Appends the flags of command $1 to the caller's array flags.
 add_jvm_flags() {
   local command=$1 kind=cli group=all size=all selector from rest flag
-  [ "$command" != ingress ] || command=proxy
+  case $command in ingress) command=proxy ;; rehearse) command=bench ;; esac
   case $command in up | agent | master | proxy | bench) kind=$command ;; esac
   case $command in up | agent | master | proxy) group=server ;; esac
   if [ "$command" = master ]; then

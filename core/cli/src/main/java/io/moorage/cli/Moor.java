@@ -235,6 +235,7 @@ public final class Moor {
         verbs.put("ps", PsVerb::new);
         verbs.put("top", TopVerb::new);
         verbs.put("usage", UsageVerb::new);
+        verbs.put("rehearse", new ExternalCommand("io.moorage.replay.cli.RehearseVerb"));
         verbs.put("describe", DescribeVerb::new);
         verbs.put("logs", LogsVerb::new);
         verbs.put("files", FilesVerb::new);

@@ -30,6 +30,7 @@ import picocli.CommandLine.Spec;
             PeerCommand.class,
             PluginsCommand.class,
             PoolsCommand.class,
+            RehearseCommand.class,
             RestartCommand.class,
             SavingsCommand.class,
             ServicesCommand.class,

@@ -2,8 +2,8 @@ package io.moorage.benchmarks;
 
 import io.moorage.benchmarks.report.Report;
 import io.moorage.benchmarks.savings.RentalBenchmark;
-import io.moorage.benchmarks.savings.TraceFiles;
 import io.moorage.benchmarks.savings.WorkloadGenerator;
+import io.moorage.replay.trace.TraceFiles;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;

@@ -4,13 +4,12 @@ import io.moorage.api.allocation.SnapshotAllocator;
 import io.moorage.benchmarks.jobs.JobsBenchmark;
 import io.moorage.benchmarks.report.Report;
 import io.moorage.benchmarks.savings.GpuBenchmark;
-import io.moorage.benchmarks.savings.GpuTrace;
 import io.moorage.benchmarks.savings.MemoryBenchmark;
 import io.moorage.benchmarks.savings.SavingsBenchmark;
-import io.moorage.benchmarks.savings.TraceFiles;
-import io.moorage.benchmarks.savings.Workload;
 import io.moorage.benchmarks.savings.WorkloadGenerator;
 import io.moorage.binpacking.BinPackingAllocator;
+import io.moorage.replay.trace.TraceFiles;
+import io.moorage.replay.trace.Workload;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -176,7 +175,7 @@ final class SavingsCommand extends BenchCommand {
         MACHINES("{services,batch}.csv{,.gz}"),
         MEMORY(MACHINES.files),
         JOBS("*.swf{,.gz}"),
-        GPUS(GpuTrace.TASK_FILES);
+        GPUS(TraceFiles.POD_LISTS);
 
         private final String files;
 

@@ -19,6 +19,7 @@ public final class ClientArchive {
             "plugin",
             "proxy",
             "publish",
+            "rehearse",
             "restore",
             "rules",
             "token",

@@ -1,6 +1,7 @@
 package io.moorage.benchmarks.jobs;
 
-import io.moorage.benchmarks.jobs.JobList.Job;
+import io.moorage.replay.trace.JobList;
+import io.moorage.replay.trace.JobList.Job;
 import java.util.ArrayDeque;
 import java.util.Comparator;
 import java.util.PriorityQueue;

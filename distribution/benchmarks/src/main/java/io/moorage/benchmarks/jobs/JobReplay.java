@@ -5,13 +5,14 @@ import io.moorage.api.Value;
 import io.moorage.api.allocation.SnapshotAllocator;
 import io.moorage.batch.BatchSchedulerFactory;
 import io.moorage.batch.model.JobLimits;
-import io.moorage.benchmarks.jobs.JobList.Job;
-import io.moorage.benchmarks.replay.ReplayClock;
-import io.moorage.benchmarks.replay.ReplayCluster;
-import io.moorage.benchmarks.replay.ReplayScheduler;
-import io.moorage.benchmarks.replay.TaskProgram;
 import io.moorage.cli.client.FailedException;
 import io.moorage.cli.client.Json;
+import io.moorage.replay.cluster.ReplayClock;
+import io.moorage.replay.cluster.ReplayCluster;
+import io.moorage.replay.cluster.ReplayScheduler;
+import io.moorage.replay.cluster.TaskProgram;
+import io.moorage.replay.trace.JobList;
+import io.moorage.replay.trace.JobList.Job;
 import io.moorage.workload.gang.Gang;
 import java.time.Duration;
 import java.util.Locale;
@@ -122,11 +123,7 @@ final class JobReplay {
                     // The limit counts from the launch, which precedes the start.
                     .put("timeoutSeconds", job.limit() + 1)
                     .put("forgetAfterSeconds", 1);
-            batch.post("/moorage/v1/batch", definition, response -> {
-                if (response.status() >= 300) {
-                    throw failure("Batch rejected a job: " + response.body().toUtf8());
-                }
-            });
+            batch.post("/moorage/v1/batch", definition);
         }
     }
 

@@ -3,6 +3,7 @@ package io.moorage.benchmarks.jobs;
 import io.moorage.api.allocation.SnapshotAllocator;
 import io.moorage.batch.model.JobLimits;
 import io.moorage.benchmarks.report.Report;
+import io.moorage.replay.trace.SwfReader;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;

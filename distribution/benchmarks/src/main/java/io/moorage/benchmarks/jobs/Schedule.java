@@ -1,5 +1,7 @@
 package io.moorage.benchmarks.jobs;
 
+import io.moorage.replay.trace.JobList;
+
 /**
  * The quality of one schedule of a job list.
  *

@@ -2,6 +2,8 @@ package io.moorage.benchmarks.savings;
 
 import io.moorage.api.allocation.SnapshotAllocator;
 import io.moorage.benchmarks.report.Report;
+import io.moorage.replay.trace.TraceFiles;
+import io.moorage.replay.trace.TraceTable;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -16,8 +18,8 @@ public final class GpuBenchmark {
     /** Replays each list of tasks with that many seeds, starting with the given one. */
     public static void measure(
             Report report, Path directory, long firstSeed, int seeds, Optional<SnapshotAllocator> allocator) {
-        var machineFiles = TraceFiles.matching(directory, GpuTrace.MACHINE_FILES);
-        var taskFiles = TraceFiles.matching(directory, GpuTrace.TASK_FILES);
+        var machineFiles = TraceFiles.matching(directory, TraceFiles.NODE_LISTS);
+        var taskFiles = TraceFiles.matching(directory, TraceFiles.POD_LISTS);
         if (machineFiles.size() != 1 || taskFiles.isEmpty()) {
             throw TraceTable.invalid(
                     directory,

@@ -4,10 +4,10 @@ import io.moorage.api.Resources;
 import io.moorage.api.allocation.SnapshotAllocator;
 import io.moorage.batch.BatchSchedulerFactory;
 import io.moorage.batch.model.JobLimits;
-import io.moorage.benchmarks.replay.ReplayCluster;
-import io.moorage.benchmarks.replay.ReplayScheduler;
-import io.moorage.benchmarks.replay.TaskProgram;
 import io.moorage.cli.client.Json;
+import io.moorage.replay.cluster.ReplayCluster;
+import io.moorage.replay.cluster.ReplayScheduler;
+import io.moorage.replay.cluster.TaskProgram;
 import io.moorage.workload.launch.OfferDemand;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -78,7 +78,7 @@ final class GpuReplay {
                 .put("mem", task.mem())
                 .put("gpus", task.gpus() / 1000.0);
         submitted.add(task);
-        batch.post("/moorage/v1/batch", job, WorkloadReplay::requireSuccess);
+        batch.post("/moorage/v1/batch", job);
         long deadline = cluster.clock().millis() + PLACEMENT_MAX.toMillis();
         cluster.runUntil(() -> submitted.isEmpty() || cluster.clock().millis() > deadline);
         if (!submitted.isEmpty()) {

@@ -2,6 +2,7 @@ package io.moorage.benchmarks.savings;
 
 import io.moorage.api.Resources;
 import io.moorage.api.Value.Scalar;
+import io.moorage.replay.trace.TraceTable;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -14,9 +15,6 @@ import java.util.Random;
  * @param tasksWithModel how many tasks name GPU models in the column {@code gpu_spec}, which a replay does not apply
  */
 public record GpuTrace(List<Size> tasks, List<Size> machines, long tasksWithModel) {
-    public static final String TASK_FILES = "*pod_list*.csv{,.gz}";
-    public static final String MACHINE_FILES = "*node_list*.csv{,.gz}";
-
     /** The GPUs that the arrivals request, as a multiple of those that the machines have. */
     private static final double LOAD = 1.3;
 

@@ -1,6 +1,7 @@
 package io.moorage.benchmarks.savings;
 
-import io.moorage.benchmarks.savings.Workload.BatchTask;
+import io.moorage.replay.trace.Workload;
+import io.moorage.replay.trace.Workload.BatchTask;
 import java.util.Comparator;
 import java.util.List;
 import java.util.PriorityQueue;

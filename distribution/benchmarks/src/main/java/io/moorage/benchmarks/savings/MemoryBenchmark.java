@@ -2,6 +2,7 @@ package io.moorage.benchmarks.savings;
 
 import io.moorage.api.allocation.SnapshotAllocator;
 import io.moorage.benchmarks.report.Report;
+import io.moorage.replay.trace.Workload;
 import java.util.Optional;
 
 /** The replay of one pool with reclaim, with generated memory use, so that spikes evict tasks. */

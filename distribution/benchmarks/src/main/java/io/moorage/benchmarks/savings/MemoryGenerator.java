@@ -1,7 +1,8 @@
 package io.moorage.benchmarks.savings;
 
-import io.moorage.benchmarks.savings.Workload.BatchTask;
-import io.moorage.benchmarks.savings.Workload.Service;
+import io.moorage.replay.trace.Workload;
+import io.moorage.replay.trace.Workload.BatchTask;
+import io.moorage.replay.trace.Workload.Service;
 import java.util.ArrayList;
 import java.util.Random;
 

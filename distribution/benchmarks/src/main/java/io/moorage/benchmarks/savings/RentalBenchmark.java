@@ -1,6 +1,7 @@
 package io.moorage.benchmarks.savings;
 
 import io.moorage.benchmarks.report.Report;
+import io.moorage.replay.trace.Workload;
 import java.util.List;
 
 /** Compares a node pool with fixed machines, on the batch tasks of a workload. */

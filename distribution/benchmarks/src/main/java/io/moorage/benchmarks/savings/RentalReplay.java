@@ -1,147 +1,59 @@
 package io.moorage.benchmarks.savings;
 
-import io.moorage.api.Resources;
-import io.moorage.api.TaskInfo;
-import io.moorage.api.scheduler.SchedulerDescription;
-import io.moorage.benchmarks.replay.ReplayClock;
-import io.moorage.benchmarks.replay.ReplayCluster;
-import io.moorage.benchmarks.replay.ReplayProvider;
-import io.moorage.benchmarks.replay.TaskProgram;
-import io.moorage.benchmarks.report.Figures;
-import io.moorage.benchmarks.savings.Workload.BatchTask;
-import io.moorage.cli.client.Json;
-import io.moorage.pools.PoolsSchedulerFactory;
+import io.moorage.replay.history.History;
+import io.moorage.replay.rehearsal.Outcome.Waits;
+import io.moorage.replay.rehearsal.Scenario;
+import io.moorage.replay.trace.TraceHistory;
+import io.moorage.replay.trace.Workload;
 import java.time.Duration;
-import java.util.HashMap;
-import java.util.Locale;
+import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
-import java.util.function.BooleanSupplier;
 
-/** One replay of batch tasks, on either a node pool or fixed machines. */
-final class RentalReplay {
-    static final Duration BOOT = Duration.ofMinutes(2);
-
+/** Replays batch tasks on either a node pool or fixed machines. */
+record RentalReplay(Workload workload) {
     private static final int MACHINES_MAX = 1_000;
-    private static final int DISK_MIB = 1 << 20;
-    /** The time in which the schedulers subscribe before the trace starts. */
-    private static final long START_MILLIS = 10_000;
 
-    private final Workload workload;
-    private final ReplayCluster cluster = new ReplayCluster(Optional.empty());
-    private final ReplayClock clock = cluster.clock();
-    private final BatchClient batch = new BatchClient(cluster);
-    private final Map<String, Run> runs = new HashMap<>();
-    private final Figures waits = new Figures();
-    private double waitSeconds;
-    private int finished;
+    /** Long enough for the last task to end and its machine to be returned. */
+    private static final double RETURN_SECONDS = Duration.ofDays(1).toSeconds();
 
-    /** A wait lasts from a task's submission to its start. */
     record Result(double meanWaitSeconds, double p99WaitSeconds, double machineHours, int peak, int started) {}
 
-    RentalReplay(Workload workload) {
-        this.workload = workload;
-    }
-
-    /** Bills until the last machine has been returned. */
     Result rented(int idleSeconds) {
-        var provider = new ReplayProvider(cluster, BOOT, this::start);
-        var pools = cluster.install(new PoolsSchedulerFactory());
-        pools.rentFrom(provider);
-        var pool = Json.object()
-                .put("id", "replay")
-                .put("provider", "replay")
-                .put("max", MACHINES_MAX)
-                .put("idleSeconds", idleSeconds);
-        pool.putArray("types")
-                .addObject()
-                .put("name", "large")
-                .put("pricePerHour", 1)
-                .putObject("resources")
-                .put("cpus", Workload.MACHINE_CPUS)
-                .put("mem", Workload.MACHINE_MEM_MIB)
-                .put("disk", DISK_MIB);
-        clock.at(
-                1000,
-                () -> pools.post(SchedulerDescription.WORKLOADS_PATH + "/pool", pool, WorkloadReplay::requireSuccess));
-        replay(() -> provider.machines() == 0);
-        return result(provider.machineHours(), provider.peak(), provider.started());
+        var size = Map.of("cpus", (double) Workload.MACHINE_CPUS, "mem", (double) Workload.MACHINE_MEM_MIB);
+        var type = new History.Pool.Type("large", size, 1, Optional.empty());
+        var pool = new History.Pool(
+                "replay",
+                List.of(type),
+                Optional.empty(),
+                Optional.empty(),
+                MACHINES_MAX,
+                Optional.of(idleSeconds),
+                Optional.empty());
+        var outcome = scenario(0, workload.seconds() + idleSeconds + RETURN_SECONDS)
+                .withPool(pool)
+                .replay();
+        return result(outcome.all(), outcome.machineHours(), outcome.machines(), outcome.rented());
     }
 
     /** Bills only the length of the trace, even if waiting tasks finish later. */
     Result fixed(int machines) {
-        for (int i = 0; i < machines; i++) {
-            cluster.addAgent(Resources.of(Workload.MACHINE_CPUS, Workload.MACHINE_MEM_MIB, DISK_MIB), this::start);
-        }
-        replay(() -> true);
-        double seconds = workload.tasks().stream()
-                .mapToDouble(task -> task.submit() + task.seconds())
-                .max()
-                .orElse(0);
-        return result(machines * seconds / 3600, machines, machines);
+        return result(
+                scenario(machines, workload.seconds()).replay().all(),
+                machines * workload.seconds() / 3600,
+                machines,
+                machines);
     }
 
-    private void replay(BooleanSupplier returned) {
-        workload.tasks().forEach(task -> clock.at(START_MILLIS + Math.round(task.submit() * 1000), () -> arrive(task)));
-        cluster.runUntil(() -> finished == workload.tasks().size() && returned.getAsBoolean());
+    private Scenario scenario(int machines, double seconds) {
+        return new Scenario(TraceHistory.of(workload, machines, History.Header.plain(seconds, List.of())))
+                .withExactPlanning();
     }
 
-    private Result result(double machineHours, int peak, int started) {
-        return new Result(
-                waitSeconds / Math.max(1, finished), waits.quantile(0.99) / 1000, machineHours, peak, started);
-    }
-
-    private void arrive(BatchTask task) {
-        // IDs rise, because batch starts jobs of one priority in the order of their IDs.
-        var id = String.format(Locale.ROOT, "w%07d", runs.size());
-        runs.put(id, new Run(task, clock.millis()));
-        batch.submit(Json.object()
-                .put("id", id)
-                .put("command", "replay")
-                .put("cpus", task.cpus())
-                .put("mem", Workload.TASK_MEM_MIB)
-                .put("array", 1)
-                .put("forgetAfterSeconds", 1));
-    }
-
-    private TaskProgram start(TaskInfo task) {
-        var run = Objects.requireNonNull(runs.get(task.name()), task.name());
-        long waited = clock.millis() - run.submitMillis;
-        waits.add(Duration.ofMillis(waited).toNanos());
-        waitSeconds += waited / 1000.0;
-        return run;
-    }
-
-    private final class Run implements TaskProgram {
-        private final BatchTask task;
-        private final long submitMillis;
-
-        Run(BatchTask task, long submitMillis) {
-            this.task = task;
-            this.submitMillis = submitMillis;
+    private static Result result(Waits waits, double machineHours, int peak, int started) {
+        if (waits.neverStarted() + waits.evictions() > 0) {
+            throw new IllegalStateException("Tasks were killed or never started: " + waits);
         }
-
-        @Override
-        public double seconds() {
-            return task.seconds();
-        }
-
-        @Override
-        public double cpus() {
-            return task.cpus();
-        }
-
-        @Override
-        public void ran(double elapsed, double progress) {}
-
-        @Override
-        public void exited(boolean completed) {
-            if (!completed) {
-                throw new IllegalStateException("A task was killed, although no machine was interrupted: " + task);
-            }
-            finished++;
-            batch.finished();
-        }
+        return new Result(waits.meanSeconds(), waits.p99Seconds(), machineHours, peak, started);
     }
 }

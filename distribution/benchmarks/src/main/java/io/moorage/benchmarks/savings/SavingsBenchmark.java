@@ -3,9 +3,10 @@ package io.moorage.benchmarks.savings;
 import io.moorage.api.allocation.SnapshotAllocator;
 import io.moorage.benchmarks.report.Report;
 import io.moorage.cli.client.FailedException;
+import io.moorage.replay.rehearsal.FewestAgents;
+import io.moorage.replay.trace.Workload;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.IntFunction;
 import java.util.function.Supplier;
 
 /** The search for the fewest machines in separate clusters, in one pool, and in one pool with reclaim. */
@@ -77,34 +78,11 @@ public final class SavingsBenchmark {
     }
 
     Outcome fewest(String title, Workload part, boolean reclaim, int guess) {
-        return fewest(guess, machines -> replay(title, part, reclaim, machines))
+        return FewestAgents.search(guess, MACHINES_MAX, machines -> replay(title, part, reclaim, machines))
                 .orElseThrow(() -> FailedException.refused(
                         "Cannot find the fewest machines for %s.".formatted(title),
                         "The limit of %d machines is not enough.".formatted(MACHINES_MAX),
                         "Use a part of the traces."));
-    }
-
-    /**
-     * Returns the result for a number of machines that is enough while one fewer is not. The search leaves the guess in
-     * doubling steps, and then bisects.
-     */
-    static <T> Optional<T> fewest(int guess, IntFunction<Optional<T>> attempt) {
-        var best = Optional.<T>empty();
-        int tooFew = 0;
-        int enough = MACHINES_MAX + 1;
-        int machines = Math.clamp(guess, 1, MACHINES_MAX);
-        for (int step = 1; enough - tooFew > 1; step *= 2) {
-            var result = attempt.apply(machines);
-            if (result.isPresent()) {
-                best = result;
-                enough = machines;
-            } else {
-                tooFew = machines;
-            }
-            int middle = (tooFew + enough) / 2;
-            machines = result.isPresent() ? Math.max(middle, machines - step) : Math.min(middle, machines + step);
-        }
-        return best;
     }
 
     private Optional<Outcome> replay(String title, Workload part, boolean reclaim, int machines) {

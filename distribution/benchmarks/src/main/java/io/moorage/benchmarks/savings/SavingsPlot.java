@@ -1,5 +1,6 @@
 package io.moorage.benchmarks.savings;
 
+import io.moorage.replay.trace.Workload;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;

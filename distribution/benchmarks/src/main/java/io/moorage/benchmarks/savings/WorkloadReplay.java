@@ -4,17 +4,17 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.moorage.api.Resources;
 import io.moorage.api.Value;
 import io.moorage.api.allocation.SnapshotAllocator;
-import io.moorage.api.scheduler.Response;
-import io.moorage.benchmarks.replay.ReplayClock;
-import io.moorage.benchmarks.replay.ReplayCluster;
-import io.moorage.benchmarks.replay.ReplayScheduler;
-import io.moorage.benchmarks.replay.TaskProgram;
-import io.moorage.benchmarks.savings.Workload.BatchTask;
-import io.moorage.benchmarks.savings.Workload.Service;
-import io.moorage.cli.client.FailedException;
 import io.moorage.cli.client.Json;
 import io.moorage.plugin.reclaim.PeakEstimator;
 import io.moorage.plugin.reclaim.PressureController;
+import io.moorage.replay.cluster.BatchClient;
+import io.moorage.replay.cluster.ReplayClock;
+import io.moorage.replay.cluster.ReplayCluster;
+import io.moorage.replay.cluster.ReplayScheduler;
+import io.moorage.replay.cluster.TaskProgram;
+import io.moorage.replay.trace.Workload;
+import io.moorage.replay.trace.Workload.BatchTask;
+import io.moorage.replay.trace.Workload.Service;
 import io.moorage.service.ServiceSchedulerFactory;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -125,7 +125,7 @@ final class WorkloadReplay {
         var app = definition(service.cpus(), service.memMib(), () -> new ServiceRun(service))
                 .put("cmd", "replay");
         app.putArray("portDefinitions");
-        services.post("/v2/apps", app, WorkloadReplay::requireSuccess);
+        services.post("/v2/apps", app);
     }
 
     private void arrive(BatchTask task) {
@@ -143,15 +143,6 @@ final class WorkloadReplay {
         var id = String.format(Locale.ROOT, "w%07d", programs.size());
         programs.put(id, program);
         return Json.object().put("id", id).put("cpus", cpus).put("mem", memMib);
-    }
-
-    static void requireSuccess(Response response) {
-        if (response.status() >= 300) {
-            throw FailedException.refused(
-                    "Cannot replay the workload.",
-                    "A scheduler rejected a definition: " + response.body().toUtf8(),
-                    "Change the traces.");
-        }
     }
 
     private void endStep(int waitSecondsMax) {

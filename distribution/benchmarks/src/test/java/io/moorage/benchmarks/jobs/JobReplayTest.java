@@ -3,8 +3,9 @@ package io.moorage.benchmarks.jobs;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
-import io.moorage.benchmarks.jobs.JobList.Job;
 import io.moorage.binpacking.BinPackingAllocator;
+import io.moorage.replay.trace.JobList;
+import io.moorage.replay.trace.JobList.Job;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -3,8 +3,10 @@ package io.moorage.benchmarks.jobs;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.moorage.benchmarks.jobs.JobList.Job;
 import io.moorage.cli.client.FailedException;
+import io.moorage.replay.trace.JobList;
+import io.moorage.replay.trace.JobList.Job;
+import io.moorage.replay.trace.SwfReader;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

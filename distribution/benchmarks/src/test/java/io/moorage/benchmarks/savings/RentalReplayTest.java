@@ -2,7 +2,8 @@ package io.moorage.benchmarks.savings;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.moorage.benchmarks.savings.Workload.BatchTask;
+import io.moorage.replay.trace.Workload;
+import io.moorage.replay.trace.Workload.BatchTask;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
@@ -31,7 +32,7 @@ class RentalReplayTest {
         var rented = new RentalReplay(workload).rented(60);
         var fixed = new RentalReplay(workload).fixed(rented.peak());
 
-        assertThat(rented.meanWaitSeconds()).isLessThan(RentalReplay.BOOT.toSeconds() + 30.0);
+        assertThat(rented.meanWaitSeconds()).isLessThan(120.0 + 30);
         assertThat(rented.machineHours()).isBetween(RentalBenchmark.neededHours(workload), fixed.machineHours());
     }
 }

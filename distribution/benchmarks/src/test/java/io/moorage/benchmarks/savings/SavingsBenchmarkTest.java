@@ -7,6 +7,7 @@ import io.moorage.benchmarks.report.Report;
 import io.moorage.binpacking.BinPackingAllocator;
 import io.moorage.cli.client.Json;
 import io.moorage.cli.client.Surroundings;
+import io.moorage.replay.trace.Workload;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;

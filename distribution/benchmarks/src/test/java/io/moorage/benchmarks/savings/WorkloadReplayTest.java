@@ -3,9 +3,11 @@ package io.moorage.benchmarks.savings;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
-import io.moorage.benchmarks.savings.Workload.BatchTask;
-import io.moorage.benchmarks.savings.Workload.Service;
 import io.moorage.binpacking.BinPackingAllocator;
+import io.moorage.replay.rehearsal.FewestAgents;
+import io.moorage.replay.trace.Workload;
+import io.moorage.replay.trace.Workload.BatchTask;
+import io.moorage.replay.trace.Workload.Service;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -108,8 +110,10 @@ class WorkloadReplayTest {
     void shouldFindTheSameNumberFromAnyGuess() {
         for (int needed : List.of(1, 2, 37, SavingsBenchmark.MACHINES_MAX, SavingsBenchmark.MACHINES_MAX + 1)) {
             for (int guess : List.of(0, 1, 36, 37, 38, 900, 9000)) {
-                assertThat(SavingsBenchmark.fewest(
-                                guess, machines -> Optional.of(machines).filter(count -> count >= needed)))
+                assertThat(FewestAgents.search(
+                                guess,
+                                SavingsBenchmark.MACHINES_MAX,
+                                machines -> Optional.of(machines).filter(count -> count >= needed)))
                         .isEqualTo(Optional.of(needed).filter(count -> count <= SavingsBenchmark.MACHINES_MAX));
             }
         }

@@ -1,0 +1,5 @@
+/** The command {@code moor rehearse}. */
+@NullMarked
+package io.moorage.replay.cli;
+
+import org.jspecify.annotations.NullMarked;

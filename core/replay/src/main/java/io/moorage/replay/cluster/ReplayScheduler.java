@@ -1,0 +1,114 @@
+package io.moorage.replay.cluster;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.moorage.api.Blob;
+import io.moorage.api.PluginId;
+import io.moorage.api.scheduler.Batch;
+import io.moorage.api.scheduler.Delivery;
+import io.moorage.api.scheduler.Incarnation;
+import io.moorage.api.scheduler.IoCall;
+import io.moorage.api.scheduler.IoDelivery;
+import io.moorage.api.scheduler.IoEvent;
+import io.moorage.api.scheduler.ReleaseDefaults;
+import io.moorage.api.scheduler.Request;
+import io.moorage.api.scheduler.Response;
+import io.moorage.api.scheduler.Scheduler;
+import io.moorage.api.scheduler.SchedulerEvent;
+import io.moorage.api.scheduler.SchedulerFactory;
+import io.moorage.api.scheduler.Start;
+import io.moorage.engine.command.Command;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Random;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+
+/** The host of one real scheduler plugin in a replay. */
+public final class ReplayScheduler {
+    private final ReplayCluster cluster;
+    private final ReplayClock clock;
+    private final PluginId id;
+    private final Incarnation incarnation;
+    private final Scheduler scheduler;
+    private final Random entropy;
+    private final Map<String, Instant> timers = new HashMap<>();
+    private Optional<ReplayProvider> provider = Optional.empty();
+
+    ReplayScheduler(ReplayCluster cluster, SchedulerFactory factory, Incarnation incarnation) {
+        this.cluster = cluster;
+        this.incarnation = incarnation;
+        clock = cluster.clock();
+        entropy = new Random(incarnation.startNumber());
+        var framework = factory.describe().framework();
+        id = new PluginId(framework.name() + "-" + incarnation.startNumber());
+        var config = Map.of(ReleaseDefaults.CONFIG_KEY, cluster.defaults().release());
+        scheduler = factory.create(new Start(incarnation, new TreeMap<>(), clock.now(), entropy.nextLong(), config));
+        cluster.send(new Command.SubscribePlugin(id, incarnation, framework));
+    }
+
+    /** Creates a workload. If the scheduler rejects it, the replay fails. */
+    public void post(String path, ObjectNode body) {
+        send("POST", path, Map.of(), body);
+    }
+
+    /** Changes a workload, even during a deployment. */
+    public void put(String path, ObjectNode body) {
+        send("PUT", path, Map.of("force", List.of("true")), body);
+    }
+
+    private void send(String method, String path, Map<String, List<String>> query, ObjectNode body) {
+        var request = new Request(
+                method, path, query, Map.of("content-type", "application/json"), Blob.utf8(body.toString()));
+        Consumer<Response> onResponse = response -> {
+            if (response.status() >= 300) {
+                throw new ReplayException("A scheduler rejected %.500s: %.500s"
+                        .formatted(body, response.body().toUtf8()));
+            }
+        };
+        deliver(new SchedulerEvent.Requested(cluster.awaitResponse(onResponse), request));
+    }
+
+    void deliver(SchedulerEvent event) {
+        clock.send(() -> submit(scheduler.on(new Delivery(clock.now(), entropy.nextLong(), event))));
+    }
+
+    /** Sets the provider that answers this scheduler's calls. */
+    public void rentFrom(ReplayProvider machines) {
+        provider = Optional.of(machines);
+    }
+
+    void perform(IoCall call) {
+        if (call instanceof IoCall.CallProvider request) {
+            clock.send(() -> {
+                var event = new IoEvent.ProviderResponded(
+                        request.id(),
+                        provider.orElseThrow().answer(request.account().provider(), request.call()));
+                submit(new IoDelivery(clock.now(), entropy.nextLong(), event).deliverTo(scheduler));
+            });
+        }
+    }
+
+    private void submit(Batch batch) {
+        if (!batch.calls().isEmpty()) {
+            cluster.send(new Command.PluginBatch(id, incarnation, batch));
+        }
+    }
+
+    void setTimer(String name, Instant at) {
+        timers.put(name, at);
+        if (at.isBefore(Instant.MAX)) {
+            clock.at(ReplayClock.millisOf(at), () -> {
+                if (timers.remove(name, at)) {
+                    deliver(new SchedulerEvent.TimerFired(name));
+                }
+            });
+        }
+    }
+
+    void cancelTimer(String name) {
+        timers.remove(name);
+    }
+}

@@ -1,0 +1,5 @@
+/** Readers of public workload traces. */
+@NullMarked
+package io.moorage.replay.trace;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** A cluster without faults in simulated time, fast enough to replay weeks of work through the production code. */
-@NullMarked
-package io.moorage.benchmarks.replay;
-
-import org.jspecify.annotations.NullMarked;
