@@ -116,6 +116,28 @@ class NewPluginTest {
         }
     }
 
+    @ParameterizedTest
+    @CsvSource({"allocator, ''", "estimator, --revocable batch", "qos-controller, --revocable batch"})
+    void shouldRehearseANewPolicy(String kind, String flags) throws IOException {
+        try (var shell = new AuthorShell("mine")) {
+            install(shell, kind, "mine 1.0");
+
+            assertThat(shell.output(MOOR + "rehearse --from history.jsonl --plugin target/mine-1.0.zip " + flags))
+                    .containsPattern("Tasks never started +0 +0");
+        }
+    }
+
+    @Test
+    void shouldArchiveLogsInANewStore() throws IOException {
+        try (var shell = new AuthorShell("mine")) {
+            install(shell, "store", "mine 1.0");
+            shell.output(MOOR + "down && " + UP + " --archive mine://$PWD/archive");
+            shell.output(MOOR + "batch run -- echo kept");
+
+            shell.await("grep -r kept archive && echo found || true", "found");
+        }
+    }
+
     @Test
     void shouldBuildAProjectThatNamesTheVersionOfEarlierReleases() throws IOException {
         try (var shell = new AuthorShell("mine")) {

@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * A new Maven project for a plugin, written from the templates beside this class.
@@ -19,7 +20,15 @@ import java.util.regex.Pattern;
  * @param kind one of {@link #KINDS}
  */
 public record PluginProject(String kind, Path directory) {
-    public static final List<String> KINDS = List.of("scheduler", "isolator", "resource-type", "node-provider");
+    public static final List<String> KINDS = List.of(
+            "scheduler",
+            "isolator",
+            "resource-type",
+            "node-provider",
+            "allocator",
+            "estimator",
+            "qos-controller",
+            "store");
 
     /** Returns the plugin ID, which is the directory's name in lower case. */
     public String id() {
@@ -30,15 +39,19 @@ public record PluginProject(String kind, Path directory) {
 
     /** Returns the commands that build and try the plugin. */
     public List<String> nextSteps() {
-        return List.of(
-                "mvn package",
-                "moor plugin install target/%s-1.0.zip".formatted(id()),
-                switch (kind) {
-                    case "scheduler" -> "moor frameworks";
-                    // The pool is not ready until the author runs the machine's start script.
-                    case "node-provider" -> "moor run --detach " + definition();
-                    default -> "moor run " + definition();
-                });
+        var zip = "target/%s-1.0.zip".formatted(id());
+        var rehearse = "moor rehearse --plugin " + zip;
+        var install = "moor plugin install " + zip;
+        var steps = switch (kind) {
+            case "scheduler" -> List.of(install, "moor frameworks");
+            // The pool is not ready until the author runs the machine's start script.
+            case "node-provider" -> List.of(install, "moor run --detach " + definition());
+            case "allocator" -> List.of(rehearse, install, "moor down && moor up --allocator " + id());
+            case "estimator", "qos-controller" -> List.of(rehearse + " --revocable ROLE", install);
+            case "store" -> List.of(install, "moor down && moor up --archive %s://$PWD/archive".formatted(id()));
+            default -> List.of(install, "moor run " + definition());
+        };
+        return Stream.concat(Stream.of("mvn package"), steps.stream()).toList();
     }
 
     /** Writes the project. Overwrites nothing. */
@@ -76,6 +89,10 @@ public record PluginProject(String kind, Path directory) {
             case "scheduler" -> List.of("Scheduler", "SchedulerFactory", "SchedulerTest");
             case "isolator" -> List.of("Isolator", "IsolatorTest");
             case "node-provider" -> List.of("NodeProvider", "NodeProviderTest");
+            case "allocator" -> List.of("Allocator", "AllocatorTest");
+            case "estimator" -> List.of("Estimator", "EstimatorTest");
+            case "qos-controller" -> List.of("QosController", "QosControllerTest");
+            case "store" -> List.of("Store", "StoreTest");
             default -> List.of("ResourceType", "ResourceTypeTest");
         };
         for (var suffix : classes) {
@@ -83,10 +100,16 @@ public record PluginProject(String kind, Path directory) {
                     .formatted(suffix.endsWith("Test") ? "test" : "main", classPrefix(), suffix);
             files.put(directory.resolve(path), suffix + ".java");
         }
-        if (!kind.equals("scheduler")) {
+        if (rehearses()) {
+            files.put(directory.resolve("history.jsonl"), "history.jsonl");
+        } else if (!kind.matches("scheduler|store")) {
             files.put(directory.resolve(definition()), kind + ".json");
         }
         return files;
+    }
+
+    private boolean rehearses() {
+        return kind.matches("allocator|estimator|qos-controller");
     }
 
     private String definition() {
@@ -96,6 +119,8 @@ public record PluginProject(String kind, Path directory) {
     private String render(String template) throws IOException {
         try (var in = Objects.requireNonNull(PluginProject.class.getResourceAsStream(template + ".template"))) {
             return new String(in.readAllBytes(), StandardCharsets.UTF_8)
+                    .replace("{{replay}}", template.equals("pom.xml") && rehearses() ? render("replay.xml") : "")
+                    .replace("{{kind}}", kind.equals("allocator") ? "plugin.kind=allocator\n" : "")
                     .replace("{{id}}", id())
                     .replace("{{api}}", kind.equals("scheduler") ? "workload" : "api")
                     .replace("{{Name}}", classPrefix())
