@@ -3,8 +3,6 @@ package io.moorage.workload.offer;
 import io.moorage.api.AgentId;
 import io.moorage.api.Resources;
 import io.moorage.api.allocation.Stranding;
-import java.util.ArrayList;
-import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -14,7 +12,6 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -73,16 +70,19 @@ final class PackedOrder {
 
     /** Passes offers to {@code launch} until it succeeds, and returns whether it did. Those without room come last, for the explanation. */
     boolean launchOnFirst(Predicate<AgentOffer> launch) {
-        var fits =
-                IntStream.range(0, offers.size()).mapToObj(this::fit).collect(Collectors.toCollection(ArrayList::new));
-        if (fits.isEmpty()) {
-            return false;
+        Fit best = null;
+        for (int position = 0; position < offers.size(); position++) {
+            var fit = fit(position);
+            best = best == null || (!fit.tooSmall() && BEST_FIRST.compare(fit, best) < 0) ? fit : best;
         }
-        if (tryLaunch(Collections.min(fits, BEST_FIRST), launch)) {
-            return true;
+        if (best == null || tryLaunch(best, launch)) {
+            return best != null;
         }
-        fits.sort(BEST_FIRST);
-        return fits.stream().skip(1).anyMatch(fit -> tryLaunch(fit, launch));
+        int tried = best.position();
+        var rest = IntStream.range(0, offers.size())
+                .filter(position -> position != tried)
+                .mapToObj(this::fit);
+        return (best.tooSmall() ? rest : rest.sorted(BEST_FIRST)).anyMatch(fit -> tryLaunch(fit, launch));
     }
 
     private boolean tryLaunch(Fit fit, Predicate<AgentOffer> launch) {
