@@ -26,7 +26,7 @@ final class RehearseCommand extends BenchCommand {
             names = "--tasks",
             paramLabel = "N",
             split = ",",
-            description = "tasks of each history (default: 100000,1000000)")
+            description = "tasks of each history (default: 100000,10000)")
     private List<Integer> tasks = List.of();
 
     @Option(names = "--agents", paramLabel = "N", description = "agents of 16 CPUs (default: 100)")
@@ -40,7 +40,7 @@ final class RehearseCommand extends BenchCommand {
         if (agents < 1 || arrayMax < 1 || tasks.stream().anyMatch(count -> count < 1)) {
             throw invalid("--tasks, --agents and --array must be at least 1.");
         }
-        for (int count : tasks.isEmpty() ? List.of(100_000, 1_000_000) : tasks) {
+        for (int count : tasks.isEmpty() ? List.of(100_000, 10_000) : tasks) {
             var history = generate(count);
             long began = System.nanoTime();
             var outcome = new Scenario(history).replay();

@@ -95,9 +95,13 @@ public final class ReplayCluster {
         return sampleInterval;
     }
 
-    /** Lets each pass of the planner count as this long. The master then rests for up to 2 s, as a busy one does. */
+    /** Lets each pass of the planner count as this long. The master then rests for up to 2 s, as a busy one does, and filters last longer. */
     public void slowPlanning(Duration eachPass) {
         passTime = eachPass;
+    }
+
+    Duration passTime() {
+        return passTime;
     }
 
     ReleaseDefaults defaults() {

@@ -2,6 +2,7 @@ package io.moorage.replay.cluster;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.moorage.api.Blob;
+import io.moorage.api.Filters;
 import io.moorage.api.PluginId;
 import io.moorage.api.scheduler.Batch;
 import io.moorage.api.scheduler.Delivery;
@@ -13,10 +14,12 @@ import io.moorage.api.scheduler.ReleaseDefaults;
 import io.moorage.api.scheduler.Request;
 import io.moorage.api.scheduler.Response;
 import io.moorage.api.scheduler.Scheduler;
+import io.moorage.api.scheduler.SchedulerCall;
 import io.moorage.api.scheduler.SchedulerEvent;
 import io.moorage.api.scheduler.SchedulerFactory;
 import io.moorage.api.scheduler.Start;
 import io.moorage.engine.command.Command;
+import io.moorage.workload.offer.OfferRound;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
@@ -28,6 +31,8 @@ import java.util.function.Consumer;
 
 /** The host of one real scheduler plugin in a replay. */
 public final class ReplayScheduler {
+    private static final int FILTER_PER_PASS = 10;
+
     private final ReplayCluster cluster;
     private final ReplayClock clock;
     private final PluginId id;
@@ -93,8 +98,26 @@ public final class ReplayScheduler {
 
     private void submit(Batch batch) {
         if (!batch.calls().isEmpty()) {
-            cluster.send(new Command.PluginBatch(id, incarnation, batch));
+            cluster.send(new Command.PluginBatch(
+                    id,
+                    incarnation,
+                    new Batch(batch.calls().stream().map(this::withLongerFilter).toList())));
         }
+    }
+
+    /** While work waits, a scheduler declines every agent again each 5 s. Freed resources and new work pass a filter anyway. */
+    private SchedulerCall withLongerFilter(SchedulerCall call) {
+        var longer = new Filters(
+                OfferRound.SOMEBODY_WAITS.refuse().plus(cluster.passTime().multipliedBy(FILTER_PER_PASS)));
+        return switch (call) {
+            case SchedulerCall.Decline decline
+            when decline.filters().equals(OfferRound.SOMEBODY_WAITS) ->
+                new SchedulerCall.Decline(decline.offerIds(), longer);
+            case SchedulerCall.Accept accept
+            when accept.filters().equals(OfferRound.SOMEBODY_WAITS) ->
+                new SchedulerCall.Accept(accept.offerIds(), accept.operations(), longer);
+            default -> call;
+        };
     }
 
     void setTimer(String name, Instant at) {
