@@ -48,9 +48,14 @@ record Ruleset(String table, long lowestPort, Ranges ephemeral) {
                 .map(Task::uid)
                 .collect(Collectors.toCollection(TreeSet::new));
         var script = new Script();
-        script.rule("input", SYN + " jump request");
-        script.rule("output", SYN_ACK + " jump reply");
-        script.rule("output", "%s tcp ackseq 0 tcp dport >= %d jump tag".formatted(SYN, lowestPort));
+        // Every packet passes each hook, so there are only those that have work to do.
+        if (!owners.isEmpty()) {
+            script.rule("input", SYN + " jump request");
+            script.rule("output", SYN_ACK + " jump reply");
+        }
+        if (!services) {
+            script.rule("output", "%s tcp ackseq 0 tcp dport >= %d jump tag".formatted(SYN, lowestPort));
+        }
         // Root gets a tag only where it has a task, because the host's other programs share it.
         var root = tasks.stream().map(Task::uid).filter(uid -> uid == 0 && services);
         Stream.concat(users.stream(), root.limit(1))
