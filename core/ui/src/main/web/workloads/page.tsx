@@ -72,6 +72,7 @@ function Details({ workload, path }: { workload: WorkloadDetail; path: string })
       <Reasons tone="warn" sentences={undelivered} />
       {blocked && <Reasons tone="warn" sentences={lines} />}
       {workload.message && !repeated && !blocked && <Notice tone={workload.state === 'FAILED' ? 'bad' : 'neutral'}>{workload.message}</Notice>}
+      {workload.notes?.map((note) => <Notice key={note} tone="neutral">{note}</Notice>)}
       {workload.waiting.map((work) => work.waiting > 0 && <Waiting key={work.id} work={work} frameworkId={frameworkId} explained={blocked} />)}
       <Tabs label="Workload" tabs={tabs} />
     </>
@@ -87,7 +88,7 @@ export function WorkloadPage({ kind, id }: { kind: string; id: string }) {
       <PageHeader
         title={id}
         parent={listOfKind(kind)}
-        status={data && <StatusBadge status={data.state} />}
+        status={data && <StatusBadge status={data.scaling ? 'SCALING' : data.state} />}
         description={data && [`Kind ${kind}, role `, <RoleLink role={data.role} />]}
       >
         {data && (

@@ -17,6 +17,12 @@ public record SecretReference(
     /** The capability of masters and agents that give new values to running tasks; since 0.3. */
     public static final String UPDATES_CAPABILITY = "secret-updates";
 
+    /** The task label that, if it is {@code true}, has the master create missing secrets with random values; since 0.4. */
+    public static final String GENERATE_LABEL = "moorage.generate-secrets";
+
+    /** The start of the names of the secrets that {@link #GENERATE_LABEL} creates; since 0.4. */
+    public static final String GENERATED_PREFIX = "generated/";
+
     public SecretReference {
         onChange = onChange == null ? Optional.empty() : onChange;
     }

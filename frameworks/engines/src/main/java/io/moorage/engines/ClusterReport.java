@@ -17,6 +17,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
@@ -55,7 +56,11 @@ record ClusterReport(Clusters clusters, Controller controller, Cluster cluster, 
             var waiting = addComponent(report, component);
             progress = waiting.isPresent() ? waiting : progress;
         }
-        new FailureReport(clusters, cluster, now).addTo(report, withHandOvers(progress));
+        new FailureReport(clusters, cluster, now).addTo(report, progress);
+        addNotes(report, instances);
+        if (spec.components().values().stream().allMatch(component -> isUsable(component, instances))) {
+            report.scaling();
+        }
         var variables = new HashMap<>(Map.of(Variables.CLUSTER_ID, cluster.id()));
         for (var component : spec.components().values()) {
             clusters.first(cluster.id(), component).ifPresent(first -> {
@@ -72,13 +77,27 @@ record ClusterReport(Clusters clusters, Controller controller, Cluster cluster, 
         return report;
     }
 
-    private Optional<String> withHandOvers(Optional<String> progress) {
-        return clusters.handOvers(cluster.id())
-                .map(history -> progress.map(text -> text + (text.endsWith(".") ? " " : ". "))
-                                .orElse("")
-                        + "Workers handed over to other work: %d, the last at %s."
-                                .formatted(history.count(), history.last().truncatedTo(ChronoUnit.SECONDS)))
-                .or(() -> progress);
+    /** Returns whether a component lacks at most some workers. */
+    private boolean isUsable(Component component, List<Instance> instances) {
+        boolean needed = component.scaling().count() > 0;
+        return !needed
+                || instances.stream()
+                        .anyMatch(task ->
+                                task.ready() && task.launch().component().equals(component.name()));
+    }
+
+    private void addNotes(Workload report, List<Instance> instances) {
+        clusters.handOvers(cluster.id())
+                .ifPresent(history -> report.note("Workers handed over to other work: %d, the last at %s."
+                        .formatted(history.count(), history.last().truncatedTo(ChronoUnit.SECONDS))));
+        var pinned = instances.stream()
+                .filter(Instance::pinned)
+                .map(task -> task.launch().name())
+                .sorted()
+                .toList();
+        if (!pinned.isEmpty()) {
+            report.note("Pinned by their work, and not handed over: %s.".formatted(String.join(", ", pinned)));
+        }
     }
 
     private void addTask(Workload report, Instance task) {

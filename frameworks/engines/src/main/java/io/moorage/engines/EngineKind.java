@@ -2,6 +2,7 @@ package io.moorage.engines;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.moorage.api.Role;
+import io.moorage.api.TaskId;
 import io.moorage.api.tenancy.Requester;
 import io.moorage.engines.cluster.Cluster;
 import io.moorage.engines.cluster.Clusters;
@@ -163,6 +164,16 @@ record EngineKind(Clusters clusters, Controller controller, Notifier notifier) i
         if (change.force()) {
             controller.skipDrain(change.turn(), scaled, component);
         }
+    }
+
+    @Override
+    public void replace(Change change, TaskId taskId) {
+        var task = clusters.instances(change.id()).stream()
+                .filter(one -> one.taskId().equals(taskId))
+                .findFirst()
+                .orElseThrow(() -> new RejectedException(
+                        404, "Cluster '%s' runs no task '%s'.".formatted(change.id(), taskId.value())));
+        controller.replace(change.turn(), task, change.force());
     }
 
     @Override

@@ -134,7 +134,7 @@ class HandOverTest {
         engine.converge();
         assertThat(engine.names()).hasSize(5);
         assertThat(engine.field("/state")).isEqualTo("READY");
-        assertThat(engine.field("/message")).startsWith("Workers handed over to other work: 1,");
+        assertThat(engine.field("/notes/0")).startsWith("Workers handed over to other work: 1,");
         assertThat(host.get(EngineHost.PATH + "/c").toString()).doesNotContain("TASK_FAILED");
     }
 

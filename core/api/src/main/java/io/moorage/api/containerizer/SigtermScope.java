@@ -16,6 +16,13 @@ public final class SigtermScope {
     /** How long before SIGKILL such a task gets SIGUSR2, so that the wrapper can still stop the program cleanly. */
     public static final Duration WARNING = Duration.ofSeconds(2);
 
+    /**
+     * The variable that, if it is {@code true}, ends a kill's grace period when the first process exits.
+     *
+     * @since 0.4
+     */
+    public static final String KILL_LEFTOVERS = "MOORAGE_KILL_LEFTOVERS";
+
     private SigtermScope() {}
 
     /** Returns whether processes outside the session of the first process are spared. */

@@ -7,6 +7,7 @@ import io.moorage.cli.tasks.client.PastTasks;
 import io.moorage.cli.tasks.client.PlacedTask;
 import io.moorage.cli.tasks.client.Sandbox;
 import io.moorage.cli.tasks.client.Task;
+import io.moorage.cli.workload.kind.KindClient;
 import io.moorage.cli.workload.kind.SingleTask;
 import io.moorage.cli.workload.kind.Workload;
 import io.moorage.protocol.json.RecordWriter;
@@ -61,7 +62,20 @@ record FrameworkTask(MasterClient master, PlacedTask task) implements SingleTask
     }
 
     @Override
+    public boolean replace(Verb verb, boolean force) {
+        var resolver = new WorkloadResolver(master);
+        return KindClient.all(master, loading -> {}).stream()
+                .filter(kind -> kind.frameworkId().equals(task.frameworkId())
+                        && resolver.bundled(kind.name()).isEmpty()
+                        && !kind.plugin().equals("service"))
+                .anyMatch(kind -> kind.replace(verb, id(), force));
+    }
+
+    @Override
     public void kill(Verb verb) {
+        if (replace(verb, true)) {
+            return;
+        }
         throw FailedException.refused(
                 cannot("kill"),
                 "The task belongs to framework '%s' and can only be killed by that framework's scheduler."

@@ -10,7 +10,7 @@ import picocli.CommandLine.Parameters;
         name = "kill",
         description = "Kill a task, or all tasks of an app, pod or cron job; apps and pods replace killed tasks.")
 public final class KillVerb extends AskingVerb {
-    @Parameters(paramLabel = "ID", description = "ID or KIND:ID of a workload, or the ID of an app's task")
+    @Parameters(paramLabel = "ID", description = "ID or KIND:ID of a workload, or the ID of a task of an app or engine")
     private String id = "";
 
     public KillVerb(Surroundings surroundings) {

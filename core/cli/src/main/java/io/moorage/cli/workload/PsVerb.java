@@ -7,6 +7,7 @@ import io.moorage.cli.client.MasterClient;
 import io.moorage.cli.client.Surroundings;
 import io.moorage.cli.command.AskingVerb;
 import io.moorage.cli.explain.causes.Causes;
+import io.moorage.cli.tasks.client.PastTasks;
 import io.moorage.cli.tasks.client.PlacedTask;
 import io.moorage.cli.tasks.client.Task;
 import io.moorage.cli.text.Table;
@@ -15,8 +16,10 @@ import io.moorage.cli.workload.kind.KindClient;
 import io.moorage.cli.workload.kind.Listing;
 import io.moorage.cli.workload.kind.WorkloadReport;
 import io.moorage.cli.workload.service.Services;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
@@ -106,12 +109,24 @@ public final class PsVerb extends AskingVerb {
         var known = ofApps.stream().map(Task::id).collect(Collectors.toSet());
         var others = new ArrayList<JsonNode>();
         var otherTable = new Table("TASK", "FRAMEWORK", "STATE", "HOST", "SINCE", "EXECUTOR");
-        for (var task : PlacedTask.live(master)) {
-            if (!known.contains(task.id())) {
-                others.add(task.json());
-                var since = Words.relative(task.at(), now());
-                otherTable.row(task.id(), task.framework(), task.state(), task.host(), since, task.executorId());
-            }
+        var live = PlacedTask.live(master).stream()
+                .filter(task -> !known.contains(task.id()))
+                .toList();
+        var starts = live.isEmpty() || json() ? Map.<List<String>, Instant>of() : new PastTasks(master).starts();
+        for (var task : live) {
+            others.add(task.json());
+            // The latest update may only have the result of a check.
+            var since = Optional.ofNullable(starts.get(List.of(task.frameworkId(), task.id())))
+                    .filter(start -> task.state().equals("running"))
+                    .map(Instant::toString)
+                    .orElse(task.at());
+            otherTable.row(
+                    task.id(),
+                    task.framework(),
+                    task.state(),
+                    task.host(),
+                    Words.relative(since, now()),
+                    task.executorId());
         }
         var apps = new Listing("tasks", ofApps.stream().map(Task::json).toList(), appTable);
         Listing.print(this, List.of(apps, new Listing("otherTasks", others, otherTable)), "No tasks are running.");

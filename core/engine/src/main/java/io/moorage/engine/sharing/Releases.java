@@ -96,6 +96,15 @@ final class Releases {
         }
     }
 
+    /** Returns the tasks of the workloads that have none to spare. */
+    Set<TaskKey> pinned() {
+        var pinned = new HashSet<TaskKey>();
+        reported.forEach((frameworkId, own) -> own.values().stream()
+                .filter(workload -> workload.spare() == 0)
+                .forEach(workload -> workload.tasks().forEach(id -> pinned.add(new TaskKey(frameworkId, id)))));
+        return pinned;
+    }
+
     void forget(FrameworkId frameworkId) {
         reported.remove(frameworkId);
         requests.values().removeIf(request -> request.frameworkId.equals(frameworkId));

@@ -114,6 +114,7 @@ public final class Sharing implements Handler<Command.Share> {
 
     public void report(FrameworkId frameworkId, ElasticTasks workload, Instant now) {
         state.releases.report(frameworkId, workload);
+        status = null;
         changed(now);
     }
 
@@ -413,7 +414,8 @@ public final class Sharing implements Handler<Command.Share> {
                     new SharingStatus.Counts(
                             state.heldOffers, state.backfillOffers, state.releases.asked(), state.preempted),
                     state.supplyNotes(),
-                    state.due);
+                    state.due,
+                    state.releases.pinned());
         }
         return status;
     }

@@ -1,5 +1,6 @@
 package io.moorage.master.explain;
 
+import java.util.List;
 import io.moorage.api.AgentId;
 import io.moorage.api.FrameworkId;
 import io.moorage.api.Resources;
@@ -331,7 +332,23 @@ public final class Remedies {
                 + (tasks.isEmpty()
                         ? ""
                         : "The resources of %s are in use by %s. "
-                                .formatted(agent(tasks.getFirst().agentId()), obstacles.name(tasks)));
+                                .formatted(agent(tasks.getFirst().agentId()), obstacles.name(tasks)))
+                + pins(tasks);
+    }
+
+    private String pins(List<LiveTask> tasks) {
+        var pinned = tasks.stream()
+                .filter(task -> status.pinned().contains(task.key())
+                        && obstacles.visible(task.key().frameworkId(), task.role()))
+                .map(task -> "'" + task.info().name() + "'")
+                .sorted()
+                .toList();
+        return pinned.isEmpty()
+                ? ""
+                : "Pinned by work that a hand-over would break: %s%s. "
+                        .formatted(
+                                pinned.getFirst(),
+                                pinned.size() == 1 ? "" : " and %d more".formatted(pinned.size() - 1));
     }
 
     /** Names the setting that would let the master take resources back from the tasks in the way. */

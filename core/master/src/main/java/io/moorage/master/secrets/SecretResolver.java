@@ -3,6 +3,8 @@ package io.moorage.master.secrets;
 import io.moorage.api.AgentId;
 import io.moorage.api.Blob;
 import io.moorage.api.Role;
+import io.moorage.api.SecretReference;
+import io.moorage.api.TaskInfo;
 import io.moorage.api.TaskKey;
 import io.moorage.engine.change.SecretId;
 import io.moorage.engine.command.secrets.SecretAccess;
@@ -18,6 +20,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
@@ -29,9 +32,12 @@ public final class SecretResolver {
     private final Supplier<ClusterState> state;
     private final SecretCipher cipher;
     private final ExternalStores stores;
+    private final Consumer<SecretId> generator;
     private final Map<TaskKey, List<Wait>> waits = new ConcurrentHashMap<>();
 
-    public SecretResolver(Supplier<ClusterState> state, SecretCipher cipher, ExternalStores stores) {
+    public SecretResolver(
+            Supplier<ClusterState> state, SecretCipher cipher, ExternalStores stores, Consumer<SecretId> generator) {
+        this.generator = generator;
         this.state = state;
         this.cipher = cipher;
         this.stores = stores;
@@ -51,6 +57,7 @@ public final class SecretResolver {
         for (var reference : request.references()) {
             var id = new SecretId(task.role(), reference.name());
             try {
+                generateIfMissing(task.info(), id);
                 var value = reference.inline().isEmpty()
                         ? read(id)
                         : cipher.decryptInline(
@@ -80,6 +87,15 @@ public final class SecretResolver {
                 request.requestId(),
                 List.of(),
                 missing.stream().map(Wait::message).collect(Collectors.joining(" ")));
+    }
+
+    private void generateIfMissing(TaskInfo task, SecretId id) throws IOException {
+        if ("true".equals(task.labels().get(SecretReference.GENERATE_LABEL))
+                && id.name().startsWith(SecretReference.GENERATED_PREFIX)
+                && !state.get().decided().secrets().containsKey(id)) {
+            generator.accept(id);
+            throw new IOException("it is being generated. If that lasts, check the limit on secrets");
+        }
     }
 
     public List<Wait> waiting() {

@@ -19,10 +19,14 @@ public record Secrets(SecretCipher cipher, SecretResolver resolver, KeyExchange 
             Vertx vertx, MasterLoop loop, Keyring keys, KeyExchange exchange, ExternalStores stores) {
         var cipher =
                 new SecretCipher(keys, () -> loop.published().state().decided().secretKey());
-        var secrets =
-                new Secrets(cipher, new SecretResolver(() -> loop.published().state(), cipher, stores), exchange);
+        var generator = new SecretGenerator(loop, cipher, exchange);
+        var secrets = new Secrets(
+                cipher,
+                new SecretResolver(() -> loop.published().state(), cipher, stores, generator::create),
+                exchange);
         vertx.setPeriodic(INTERVAL_MILLIS, timer -> {
             secrets.resolver().prune();
+            generator.prune();
             exchange.shareUsed();
         });
         return secrets;

@@ -51,14 +51,17 @@ paths:
           content: {application/json: {schema: {$ref: '#/components/schemas/ScaledWorkload'}}}
     post:
       operationId: scaleWorkloadByPost
-      summary: Scale a workload, for clients that cannot send PATCH
+      summary: Scale a workload, for clients that cannot send PATCH, or replace one of its tasks
       parameters:
-        - {name: force, in: query, description: Overrides a running deployment., schema: {type: boolean}}
-      requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/ScaleRequest'}}}}
+        - {name: replace, in: query, description: 'The ID of an engine''s task to drain and replace. The body is then ignored.', schema: {type: string}}
+        - {name: force, in: query, description: 'Overrides a running deployment, or skips the drain.', schema: {type: boolean}}
+      requestBody: {content: {application/json: {schema: {$ref: '#/components/schemas/ScaleRequest'}}}}
       responses:
         '200':
-          description: The new size.
-          content: {application/json: {schema: {$ref: '#/components/schemas/ScaledWorkload'}}}
+          description: The new size, or the name with the `task` that is replaced.
+          content:
+            application/json:
+              schema: {anyOf: [{$ref: '#/components/schemas/ScaledWorkload'}, {$ref: '#/components/schemas/WorkloadName'}]}
     delete:
       operationId: removeWorkload
       summary: Remove a workload and kill its tasks
@@ -160,6 +163,8 @@ components:
         message: {type: string}
         ready: {type: integer}
         desired: {type: integer}
+        scaling: {type: boolean, description: 'Present if the state is STARTING, but the workload works and only its size changes.'}
+        notes: {type: array, items: {type: string}}
         components: {type: array, items: {$ref: '#/components/schemas/WorkloadComponent'}}
         revocable: {type: boolean, description: Present if the workload has revocable tasks.}
         evictions: {type: integer}

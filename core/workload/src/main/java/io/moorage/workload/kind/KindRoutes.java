@@ -3,6 +3,7 @@ package io.moorage.workload.kind;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.moorage.api.Experimental;
 import io.moorage.api.Role;
+import io.moorage.api.TaskId;
 import io.moorage.api.scheduler.Request;
 import io.moorage.api.scheduler.Response;
 import io.moorage.api.scheduler.SchedulerDescription;
@@ -95,7 +96,10 @@ public final class KindRoutes {
         return switch (call.method()) {
             case "GET", "HEAD" -> Answer.json(200, withNotify(id, workload.toJson(call.resource())));
             // The JDK's HttpURLConnection cannot send PATCH.
-            case "PATCH", "POST" -> scale(change, workload.scalable());
+            case "PATCH", "POST" ->
+                call.parameter("replace")
+                        .map(task -> replace(change, task))
+                        .orElseGet(() -> scale(change, workload.scalable()));
             case "DELETE" -> {
                 kind.remove(change);
                 ownNotifier().ifPresent(notifier -> notifier.forget(id));
@@ -232,6 +236,17 @@ public final class KindRoutes {
             result.put("role", kind.roleOf(change, definition).value());
         }
         return Answer.json(existing.isEmpty() && !dryRun ? 201 : 200, result);
+    }
+
+    private Response replace(Change change, String task) {
+        TaskId taskId;
+        try {
+            taskId = new TaskId(task);
+        } catch (IllegalArgumentException e) {
+            return Answer.message(400, "'replace' must be the ID of a task.");
+        }
+        kind.replace(change, taskId);
+        return Answer.json(200, result(change.id()).put("task", task));
     }
 
     private Response scale(Change change, List<String> scalable) {

@@ -63,6 +63,26 @@ public final class Workload {
         return this;
     }
 
+    /**
+     * Adds a lasting fact. Unlike the message, it is no progress and no cause of waiting.
+     *
+     * @since 0.4
+     */
+    public Workload note(String text) {
+        json.withArrayProperty("notes").add(text);
+        return this;
+    }
+
+    /**
+     * Marks a workload that works while its size changes. It is shown as scaling instead of starting.
+     *
+     * @since 0.4
+     */
+    public Workload scaling() {
+        json.put("scaling", true);
+        return this;
+    }
+
     /** Adds a named set of similar tasks whose size is fixed, such as a cluster's head. */
     public Workload component(String name, int ready, int desired) {
         readyTotal += ready;
@@ -224,6 +244,9 @@ public final class Workload {
     }
 
     ObjectNode toJson(String kind) {
+        if (state() != State.STARTING) {
+            json.remove("scaling");
+        }
         return JsonText.object()
                 .put("kind", kind)
                 .put("state", state().name())

@@ -2,6 +2,7 @@ package io.moorage.workload.kind;
 
 import io.moorage.api.Experimental;
 import io.moorage.api.Role;
+import io.moorage.api.TaskId;
 import io.moorage.workload.Turn;
 import io.moorage.workload.json.Cursor;
 import io.moorage.workload.notify.Notifier;
@@ -51,6 +52,15 @@ public interface WorkloadKind {
     /** Resizes an existing {@link Workload#scalableComponent}. The count is at most {@link KindRoutes#COUNT_MAX}. */
     default void scale(Change change, String component, int count) {
         throw new RejectedException(422, "This kind of workload cannot be scaled.");
+    }
+
+    /**
+     * Stops a task of an existing workload, and starts another in its place. With {@link Change#force}, it gets no time to finish its work.
+     *
+     * @since 0.4
+     */
+    default void replace(Change change, TaskId task) {
+        throw new RejectedException(422, "This kind of workload cannot replace one task.");
     }
 
     /** Stops an existing workload. It may stay visible as STOPPING until its tasks are terminal. */

@@ -5,6 +5,7 @@ import io.moorage.api.TaskId;
 import io.moorage.engines.model.ClusterReader;
 import io.moorage.engines.model.ClusterSpec;
 import io.moorage.engines.model.Component;
+import io.moorage.engines.model.DemandCodes;
 import io.moorage.engines.template.Supervisor;
 import io.moorage.workload.Turn;
 import io.moorage.workload.clock.StoredTime;
@@ -48,6 +49,9 @@ public final class Clusters implements VolumeOwner {
     private final InstanceTracker<String, Instance> tracker =
             new InstanceTracker<>(task -> task.launch().cluster());
     private final Map<String, ClusterSpec> specs = new HashMap<>();
+    /** The separate demands that each task has reported, by component. Not stored, because tasks repeat them. */
+    private final Map<TaskId, Map<String, Integer>> demands = new HashMap<>();
+
     private final Set<String> changed = new TreeSet<>();
 
     public Clusters(Map<String, Blob> stored) {
@@ -68,6 +72,7 @@ public final class Clusters implements VolumeOwner {
         evictions = new WorkerEvictions(store.table("evictions", WorkerEvictions.Count.class));
         all().values().forEach(cluster -> roles.add(claim(cluster)));
         tasks.all().values().forEach(tracker::put);
+        tasks.all().values().forEach(this::recordDemand);
     }
 
     public Map<String, Cluster> all() {
@@ -172,9 +177,30 @@ public final class Clusters implements VolumeOwner {
         var scaling = component.scaling();
         int demand = scaling.demandFrom()
                 .flatMap(source -> first(cluster.id(), spec(cluster).component(source)))
-                .map(source -> Supervisor.demand(source.report()))
+                .map(source -> demand(cluster, source, component))
                 .orElse(0);
         return Math.clamp(Math.max(demand, running(cluster, component)), scaling.count(), scaling.max());
+    }
+
+    private int demand(Cluster cluster, Instance source, Component component) {
+        return spec(cluster).component(source.launch().component()).scaling().separateDemands()
+                ? demands.getOrDefault(source.taskId(), Map.of()).getOrDefault(component.name(), 0)
+                : Supervisor.demand(source.report());
+    }
+
+    /** Remembers the demand in a report. */
+    private void recordDemand(Instance task) {
+        var cluster = find(task.launch().cluster());
+        var source =
+                cluster.map(known -> spec(known).components().get(task.launch().component()));
+        if (task.ready()
+                && Supervisor.isDemand(task.report())
+                && source.isPresent()
+                && source.get().scaling().separateDemands()) {
+            demands.computeIfAbsent(task.taskId(), id -> new HashMap<>())
+                    .putAll(DemandCodes.of(spec(cluster.orElseThrow()), source.get())
+                            .decode(Supervisor.demand(task.report())));
+        }
     }
 
     /** Returns the number of instances that are not being stopped. */
@@ -186,6 +212,7 @@ public final class Clusters implements VolumeOwner {
 
     void putInstance(Instance task) {
         tasks.put(task.taskId().value(), task);
+        recordDemand(task);
         if (!tracker.put(task).equals(Optional.of(task))) {
             changed.add(task.launch().cluster());
         }
@@ -194,6 +221,7 @@ public final class Clusters implements VolumeOwner {
     void removeInstance(Instance task) {
         tasks.remove(task.taskId().value());
         tracker.remove(task);
+        demands.remove(task.taskId());
         changed.add(task.launch().cluster());
     }
 

@@ -163,6 +163,21 @@ public final class Controller implements EventDispatcher.Planner, GangLauncher {
                 .forEach(new Planner(clusters, cluster, turn)::stop);
     }
 
+    /** Stops a task, which the next plan replaces. A worker drains first, unless {@code atOnce} is set. */
+    public void replace(Turn turn, Instance task, boolean atOnce) {
+        var cluster = clusters.find(task.launch().cluster()).orElseThrow();
+        var planner = new Planner(clusters, cluster, turn);
+        var component = clusters.spec(cluster).components().get(task.launch().component());
+        if (!atOnce
+                && task.ready()
+                && component != null
+                && component.program().hooks().containsKey("stop")) {
+            planner.drain(task, component.program().stopSeconds());
+        } else if (atOnce || task.goal() == Instance.Goal.RUN) {
+            planner.stop(task);
+        }
+    }
+
     /** Explains why the component's first waiting instance has no agent. */
     public Optional<WaitingWork> waiting(Cluster cluster, Component component) {
         return waiting.getOrDefault(cluster.id(), List.of()).stream()

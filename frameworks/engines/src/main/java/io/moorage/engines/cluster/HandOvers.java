@@ -18,12 +18,10 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** Reports the workers that a cluster can do without, and drains them when the master requests their resources. */
 final class HandOvers {
-    /** The longest drain. The master gives an accepted request the same time. */
-    static final Duration DRAIN_MAX = Duration.ofMinutes(10);
-
     private static final Filters ASK_AGAIN = new Filters(Duration.ofSeconds(5));
     private static final Comparator<Instance> CHEAPEST_FIRST = Comparator.comparing((Instance task) -> !task.idle())
             .thenComparing(Instance::ready)
@@ -52,8 +50,10 @@ final class HandOvers {
         var current = cluster.phase() != Cluster.Phase.ACTIVE
                 ? List.<ElasticTasks>of()
                 : clusters.spec(cluster).components().values().stream()
-                        .map(component -> elasticTasks(cluster, component))
-                        .filter(tasks -> tasks.spare() > 0)
+                        .flatMap(component -> Stream.concat(
+                                Stream.of(elasticTasks(cluster, component)).filter(tasks -> tasks.spare() > 0),
+                                Stream.of(pinnedTasks(cluster, component))
+                                        .filter(pinned -> !pinned.tasks().isEmpty())))
                         .toList();
         var before = reported.getOrDefault(cluster.id(), List.of());
         before.stream()
@@ -71,6 +71,13 @@ final class HandOvers {
                 candidates(cluster, component).stream().map(Instance::taskId).toList();
         return new ElasticTasks(
                 cluster.id() + "/" + component.name(), tasks, Math.min(tasks.size(), surplus(cluster, component)));
+    }
+
+    private ElasticTasks pinnedTasks(Cluster cluster, Component component) {
+        var tasks = clusters.instances(cluster.id(), component.name()).stream()
+                .filter(Instance::pinned)
+                .map(Instance::taskId);
+        return new ElasticTasks(cluster.id() + "/" + component.name() + "/pinned", tasks.toList(), 0);
     }
 
     void on(Turn turn, SchedulerEvent event) {
@@ -136,7 +143,11 @@ final class HandOvers {
         var component = clusters.spec(cluster).component(task.launch().component());
         var planner = new Planner(clusters, cluster, turn);
         if (task.ready()) {
-            planner.drain(task, Math.min(component.program().stopSeconds(), DRAIN_MAX.toSeconds()));
+            planner.drain(
+                    task,
+                    Math.min(
+                            component.program().stopSeconds(),
+                            component.scaling().handOverSeconds()));
         } else {
             planner.stop(task);
         }

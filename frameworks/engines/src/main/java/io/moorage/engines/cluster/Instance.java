@@ -51,6 +51,10 @@ public record Instance(
         return goal == Goal.RUN && state == TaskState.TASK_RUNNING && Supervisor.ready(report);
     }
 
+    public boolean pinned() {
+        return ready() && report == Supervisor.PINNED;
+    }
+
     boolean idle() {
         return ready() && report == Supervisor.IDLE;
     }

@@ -2,8 +2,10 @@ package io.moorage.engines.cluster;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.moorage.api.SecretReference;
 import io.moorage.api.TaskId;
 import io.moorage.api.TaskInfo;
+import io.moorage.api.TaskInfoBuilder;
 import io.moorage.api.TaskState;
 import io.moorage.engines.model.Component;
 import io.moorage.engines.model.Variables;
@@ -62,11 +64,27 @@ record TaskFactory(Clusters clusters, Cluster cluster, Component component) {
         if (!component.scaling().scalable()) {
             clusters.updateHistory(cluster.id(), component.name(), stored -> stored.withPorts(place.ports()));
         }
-        return new TaskBuilder(place.member().spec(), variables)
-                .command(command).build(taskId, name, place.agentId()).toBuilder()
-                        .check(Optional.of(Supervisor.check(place.member().spec())))
-                        .killGracePeriod(Optional.of(Supervisor.GRACE_PERIOD))
-                        .build();
+        var task = new TaskBuilder(place.member().spec(), variables)
+                .command(command)
+                .build(taskId, name, place.agentId());
+        return withGeneratedSecrets(task)
+                .check(Optional.of(Supervisor.check(
+                        place.member().spec(), component.scaling().separateDemands())))
+                .killGracePeriod(Optional.of(Supervisor.GRACE_PERIOD))
+                .build();
+    }
+
+    private TaskInfoBuilder withGeneratedSecrets(TaskInfo task) {
+        var files = new TreeMap<>(task.secretFiles());
+        var labels = new TreeMap<>(task.labels());
+        for (var name : component.generatedSecrets()) {
+            var reference =
+                    new SecretReference(SecretReference.GENERATED_PREFIX + cluster.id() + "/" + name, Optional.empty());
+            if (files.putIfAbsent(name, reference) == null) {
+                labels.put(SecretReference.GENERATE_LABEL, "true");
+            }
+        }
+        return task.toBuilder().secretFiles(files).labels(labels);
     }
 
     /** Returns digests of what a task would be given now, by component. A dependency that is down has no entry. */

@@ -73,6 +73,12 @@ record ClusterRules(ClusterSpec spec, Cursor root) {
                 && (scaling.demandFrom().isEmpty() || !scaling.scalable() || component.volumeMib() > 0)) {
             root.invalidAt(path + "/max", "Needs a scalable component that has 'demandFrom' and no volume.");
         }
+        if (DemandCodes.of(spec, component).count() > DemandCodes.CODES_MAX) {
+            root.invalidAt(
+                    path + "/separateDemands",
+                    "The 'max' of its components, plus 1 for each, must add up to at most %d.",
+                    DemandCodes.CODES_MAX);
+        }
         Stream.concat(component.uses().stream(), scaling.demandFrom().stream())
                 .filter(name -> !spec.components().containsKey(name)
                         || spec.component(name).scaling().scalable())

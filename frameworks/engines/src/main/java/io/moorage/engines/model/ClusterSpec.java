@@ -1,5 +1,6 @@
 package io.moorage.engines.model;
 
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -20,6 +21,13 @@ public record ClusterSpec(
         Optional<Boolean> protect) {
     public Component component(String componentName) {
         return Objects.requireNonNull(components.get(componentName), componentName);
+    }
+
+    /** Returns the components for which this one reports demand. */
+    public List<Component> scaledBy(Component source) {
+        return components.values().stream()
+                .filter(other -> other.scaling().demandFrom().equals(Optional.of(source.name())))
+                .toList();
     }
 
     public boolean revocable() {

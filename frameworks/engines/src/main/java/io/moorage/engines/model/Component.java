@@ -13,6 +13,7 @@ import java.util.stream.Stream;
  * @param uses the components whose address must be known before this one launches
  * @param ports the number of ports under each name
  * @param volumeMib the size of each instance's persistent volume, or 0
+ * @param generatedSecrets the sandbox paths of random secrets that all components with the same path share
  * @param digest changes with every setting that needs a restart
  */
 public record Component(
@@ -24,6 +25,7 @@ public record Component(
         SortedMap<String, Integer> ports,
         int volumeMib,
         Program program,
+        List<String> generatedSecrets,
         String digest) {
 
     /**
@@ -32,9 +34,18 @@ public record Component(
      * @param max the limit up to which the monitor of {@code demandFrom} can add instances; at least {@code count}
      * @param handOver whether the master may request the resources of added instances
      * @param workerSizes whether this component is given the sizes of those for which it reports demand
+     * @param separateDemands whether it reports a demand for each of those, instead of one for all
+     * @param handOverSeconds the longest drain in a hand-over
      */
     public record Scaling(
-            int count, int max, boolean scalable, Optional<String> demandFrom, boolean handOver, boolean workerSizes) {}
+            int count,
+            int max,
+            boolean scalable,
+            Optional<String> demandFrom,
+            boolean handOver,
+            boolean workerSizes,
+            boolean separateDemands,
+            int handOverSeconds) {}
 
     public List<String> dependencies() {
         return Stream.concat(after.stream(), uses.stream()).toList();

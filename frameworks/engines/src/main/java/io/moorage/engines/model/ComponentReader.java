@@ -22,6 +22,10 @@ import java.util.UUID;
 /** Reads the fields of one component. */
 final class ComponentReader extends SpecReader {
     static final int ENTRIES_MAX = 32;
+    /** The master expects a task to stop within this time, and then looks for other room. */
+    private static final int HAND_OVER_SECONDS = 600;
+
+    private static final int GENERATED_MAX = 8;
     private static final int PORTS_MAX = 1024;
     private static final int PROPERTIES_MAX = 1024;
     private static final int SECONDS_MAX = 7 * 24 * 3600;
@@ -34,7 +38,7 @@ final class ComponentReader extends SpecReader {
                 .forEach(variable -> json.invalidAt("env", "The variable '%s' is reserved.", variable));
         var settings = new TreeMap<String, JsonNode>();
         json.node().forEachEntry(settings::put);
-        settings.keySet().removeAll(Set.of("count", "max", "handOver", "stopSeconds", "stopHint"));
+        settings.keySet().removeAll(Set.of("count", "max", "handOver", "handOverSeconds", "stopSeconds", "stopHint"));
         var component = new Component(
                 name,
                 task,
@@ -44,6 +48,7 @@ final class ComponentReader extends SpecReader {
                 ports(json),
                 json.integer("volume", 0, 0, Integer.MAX_VALUE),
                 program(json),
+                generatedSecrets(json),
                 UUID.nameUUIDFromBytes(settings.toString().getBytes(UTF_8)).toString());
         if (component.portCount() > PORTS_MAX) {
             json.invalidAt("ports", "Too many ports (limit %d).", PORTS_MAX);
@@ -97,7 +102,17 @@ final class ComponentReader extends SpecReader {
                 json.bool("scalable", false),
                 json.text("demandFrom", NAME_LENGTH_MAX),
                 json.bool("handOver", true),
-                json.bool("workerSizes", true));
+                json.bool("workerSizes", true),
+                json.bool("separateDemands", false),
+                json.integer("handOverSeconds", HAND_OVER_SECONDS, 1, SECONDS_MAX));
+    }
+
+    private static List<String> generatedSecrets(Cursor json) {
+        var names = json.texts("generatedSecrets", GENERATED_MAX, NAME_LENGTH_MAX);
+        if (!names.stream().allMatch(name -> name.matches("(?!std(out|err)$)\\w[\\w.-]{0,62}"))) {
+            json.invalidAt("generatedSecrets", "Must be names of files in the sandbox, such as 'cluster.key'.");
+        }
+        return names;
     }
 
     private static SortedMap<String, Integer> ports(Cursor json) {

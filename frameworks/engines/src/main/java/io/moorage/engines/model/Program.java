@@ -2,6 +2,7 @@ package io.moorage.engines.model;
 
 import java.util.List;
 import java.util.SortedMap;
+import java.util.stream.Stream;
 
 /**
  * What a component's supervisor runs.
@@ -28,4 +29,11 @@ public record Program(
 
     /** A shell command that must succeed before the engine starts, and the error message if it does not. */
     public record Requirement(String check, String message) {}
+
+    /** Returns whether a hook or a file contains the text. */
+    boolean mentions(String text) {
+        return Stream.concat(Stream.of(hooks, files), config.values().stream())
+                .flatMap(texts -> texts.values().stream())
+                .anyMatch(script -> script.contains(text));
+    }
 }

@@ -4,7 +4,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Optional;
 import java.util.stream.Collectors;
 
 /** The values that hooks find in their environment, and that fill placeholders. */
@@ -38,13 +37,22 @@ public final class Variables {
         return variables;
     }
 
-    /** Returns the sizes of the components for which this one reports demand. */
+    /** Returns what a component learns of those for which it reports demand. It restarts when that changes. */
     public static Map<String, String> demandedSizes(ClusterSpec spec, Component source) {
         var variables = new HashMap<String, String>();
-        spec.components().values().stream()
-                .filter(other -> source.scaling().workerSizes())
-                .filter(other -> other.scaling().demandFrom().equals(Optional.of(source.name())))
-                .forEach(other -> variables.putAll(sizes(prefix(other), other)));
+        for (var other : spec.scaledBy(source)) {
+            if (source.scaling().workerSizes()) {
+                variables.putAll(sizes(prefix(other), other));
+            }
+            if (source.program().mentions(prefix(other) + "MAX")
+                    && !source.task().env().containsKey(prefix(other) + "MAX")) {
+                variables.put(
+                        prefix(other) + "MAX", Integer.toString(other.scaling().max()));
+            }
+        }
+        if (source.scaling().separateDemands()) {
+            variables.put("ENGINE_DEMANDS", DemandCodes.of(spec, source).toString());
+        }
         return variables;
     }
 

@@ -6,6 +6,7 @@ import io.moorage.api.CommandInfo;
 import io.moorage.api.ExitStatus;
 import io.moorage.api.HealthCheck;
 import io.moorage.api.TaskStatus;
+import io.moorage.api.containerizer.SigtermScope;
 import io.moorage.engines.model.Placeholders;
 import io.moorage.engines.model.Program;
 import io.moorage.workload.spec.TaskCommand;
@@ -35,11 +36,29 @@ public final class Supervisor {
     public static final Duration GRACE_PERIOD = Duration.ofSeconds(10);
 
     private static final int DEMAND_FIRST = 10;
-    private static final int DEMAND_LAST = 110;
+    private static final int DEMAND_LAST = 124;
     private static final int INSTALLING_FIRST = 150;
     private static final int NOT_READY = 73;
     private static final int REQUIREMENT_FIRST = 80;
     private static final String SCRIPT = Templates.resource("supervisor.sh");
+
+    /**
+     * One check can send one demand, so it takes the first that has changed, or else repeats the last. A scheduler keeps them in
+     * memory, so all are sent again every 20 s.
+     */
+    private static final String SEND_DEMAND = """
+            [ $code = 0 ] || exit $code
+            cd "${MESOS_SANDBOX:-.}/.engine"
+            round=$(($(date +%s) / 20))
+            for file in demand-*; do
+              read -r next <"$file" || continue
+              [ -e "sent-$file" ] && read -r sent <"sent-$file" && [ "$sent" = "$next $round" ] && continue
+              echo "$next $round" >"sent-$file"
+              echo "$next" >sent
+              break
+            done 2>/dev/null
+            [ ! -e sent ] || read -r code <sent
+            """;
 
     private Supervisor() {}
 
@@ -69,6 +88,10 @@ public final class Supervisor {
                 program.javaHome(),
                 "ENGINE_READY_SECONDS",
                 Integer.toString(program.readySeconds())));
+        if (program.hooks().containsKey("stop")) {
+            // The engine's daemons have not seen SIGTERM, and would hold the task until the end of its drain.
+            variables.putIfAbsent(SigtermScope.KILL_LEFTOVERS, "true");
+        }
         return TaskCommand.ofShell(script + "exec sh .engine/supervisor");
     }
 
@@ -89,15 +112,16 @@ public final class Supervisor {
     }
 
     /** Returns the check that reads the report. It runs less often in a container, where each run is a Docker exec. */
-    public static CheckInfo check(TaskSpec task) {
+    public static CheckInfo check(TaskSpec task, boolean separateDemands) {
         // While the engine starts, the check waits for a change, so that readiness is not delayed by a whole interval.
-        var command = CommandInfo.shell("""
+        var script = """
                 tries=50
                 while read -r code <"${MESOS_SANDBOX:-.}/.engine/status" || code=1; [ $code = 1 ] && [ $((tries -= 1)) != 0 ]; do
                   sleep 0.1
                 done
-                exit $code
-                """, Map.of()).as(task.user());
+                """;
+        var command = CommandInfo.shell(script + (separateDemands ? SEND_DEMAND : "") + "exit $code\n", Map.of())
+                .as(task.user());
         return new CheckInfo(
                 new HealthCheck.Command(command),
                 Duration.ofMillis(100),
@@ -113,12 +137,14 @@ public final class Supervisor {
     }
 
     public static boolean ready(int report) {
-        return report == 0
-                || (report >= IDLE && report <= RETIRING)
-                || (report >= DEMAND_FIRST && report <= DEMAND_LAST);
+        return report == 0 || (report >= IDLE && report <= RETIRING) || isDemand(report);
     }
 
-    /** Returns the number of instances that the task's monitor asks for. */
+    public static boolean isDemand(int report) {
+        return report >= DEMAND_FIRST && report <= DEMAND_LAST;
+    }
+
+    /** Returns the number of instances that the task's monitor asks for, or the code of a separate demand. */
     public static int demand(int report) {
         return ready(report) ? Math.max(0, report - DEMAND_FIRST) : 0;
     }

@@ -14,7 +14,7 @@ import java.util.Optional;
 
 /** The bundled templates, which are read on demand. Their {@code files} name further resources, as {@code @PATH}. */
 public final class Templates {
-    public static final List<String> NAMES = List.of("flink", "hadoop", "ray");
+    public static final List<String> NAMES = List.of("dask", "flink", "hadoop", "ray", "slurm");
 
     private Templates() {}
 

@@ -56,6 +56,19 @@ install_engine() {
   report 1
 }
 
+# Stores demand $2 for component $1, for the check to send. ENGINE_DEMANDS lists each component as NAME:FIRST_CODE:MAX.
+report_demand() {
+  case $2 in '' | *[!0-9]* | 0?*) return 1 ;; esac
+  for entry in $ENGINE_DEMANDS; do
+    [ "${entry%%:*}" = "$1" ] || continue
+    first=${entry#*:} max=${entry##*:}
+    [ ${#2} -gt 3 ] || [ "$2" -gt "$max" ] || max=$2
+    echo $((10 + ${first%:*} + max)) >.engine/demand.new && mv .engine/demand.new ".engine/demand-$1"
+    return
+  done
+  return 1
+}
+
 # Waits for readiness and then runs the monitor. Returns the task's exit code.
 watch_engine() {
   if [ -e .engine/ready ]; then
@@ -65,6 +78,7 @@ watch_engine() {
   report 0
   [ -e .engine/monitor ] || exit
   { sh -e .engine/monitor && touch .engine/retired; } | while read -r word count; do
+    [ "$word" != demand ] || [ -z "$ENGINE_DEMANDS" ] || { report_demand "${count% *}" "${count#* }" && continue; }
     case $word:$count:$ELASTIC in
       demand:[0-9]:* | demand:[1-9][0-9]:*) report $((10 + count)) ;;
       demand:[1-9][0-9][0-9]*) report 110 ;;
@@ -121,6 +135,9 @@ fi
 [ -z "$ENGINE_HOME" ] || ln -s "$ENGINE_HOME" .engine/home
 [ -z "$ENGINE_JAVA" ] || ln -s "$JAVA_HOME" .engine/java
 export HOME="$PWD"
+# A socket's path is limited to 108 bytes. This one leads into the sandbox for as long as the task runs.
+mkdir -m 700 .engine/sockets
+export SOCKET_DIR="${SOCKET_DIR:-/proc/$$/cwd/.engine/sockets}"
 
 number=0
 while [ -e ".engine/require-$number" ]; do

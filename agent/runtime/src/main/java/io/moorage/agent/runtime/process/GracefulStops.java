@@ -57,7 +57,11 @@ final class GracefulStops implements AutoCloseable {
         turns.post(() -> {
             tracked.computeIfAbsent(config.containerId(), id -> new TaskProcesses(config.token(), pid, false));
             awaited.put(config.containerId(), then);
-            schedule(Duration.ZERO);
+            if ("true".equals(config.task().command().environment().get(SigtermScope.KILL_LEFTOVERS))) {
+                finish(config.containerId());
+            } else {
+                schedule(Duration.ZERO);
+            }
         });
     }
 

@@ -7,7 +7,9 @@ import io.moorage.protocol.Empty;
 import io.moorage.protocol.Operation;
 import io.moorage.protocol.api.HistoryApi;
 import io.moorage.protocol.api.HistoryApi.TaskRun;
+import java.time.Instant;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -61,6 +63,15 @@ public final class PastTasks {
         var request = with("limit", limit).request(HistoryApi.LIST_TASK_HISTORY);
         var answer = master.send(request);
         return answer.ok() ? request.read(answer).tasks() : List.of();
+    }
+
+    /** Returns when the running tasks started, by framework and task ID, as far as the history knows. */
+    public Map<List<String>, Instant> starts() {
+        var starts = new HashMap<List<String>, Instant>();
+        for (var run : with("running", true).with("since", "1s").latest(HistoryApi.LIMIT_MAX)) {
+            run.startedAt().ifPresent(at -> starts.putIfAbsent(List.of(run.frameworkId(), run.id()), at));
+        }
+        return starts;
     }
 
     /** Returns the task that ended last, with the others of its pod or gang. Failed ones come first. */

@@ -5,6 +5,7 @@ import io.moorage.cli.client.Surroundings;
 import io.moorage.cli.command.AskingVerb;
 import io.moorage.cli.workload.WorkloadResolver;
 import io.moorage.cli.workload.kind.ChangeOptions;
+import io.moorage.cli.workload.kind.Workload;
 import io.moorage.cli.workload.service.Deployable;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
@@ -27,9 +28,20 @@ abstract class ChangingVerb extends AskingVerb {
     /** Sends the request and returns the line to print. */
     abstract String change(Deployable workload, boolean force);
 
+    /** Returns whether the target is one task, and the command has changed it. */
+    boolean changeTask(Workload target, boolean force) {
+        return false;
+    }
+
     @Override
     protected ExitCode run() throws InterruptedException {
-        var workload = new WorkloadResolver(master()).findDeployable(id, command);
+        var target = new WorkloadResolver(master()).find(id);
+        if (changeTask(target, options.force())) {
+            return ExitCode.OK;
+        }
+        if (!(target instanceof Deployable workload)) {
+            throw target.unsupported(command);
+        }
         workload.change(this, options, () -> change(workload, options.force()));
         return ExitCode.OK;
     }

@@ -1,10 +1,14 @@
 package io.moorage.cli.workload.deployments;
 
 import io.moorage.cli.client.Surroundings;
+import io.moorage.cli.workload.kind.Workload;
 import io.moorage.cli.workload.service.Deployable;
 import picocli.CommandLine.Command;
 
-@Command(name = "restart", description = "Replace all instances of an app or pod, following its upgrade strategy.")
+@Command(
+        name = "restart",
+        description =
+                "Replace all instances of an app or pod, following its upgrade strategy, or drain and replace an engine's task.")
 public final class RestartVerb extends ChangingVerb {
     public RestartVerb(Surroundings surroundings) {
         super(surroundings, "restart");
@@ -14,5 +18,10 @@ public final class RestartVerb extends ChangingVerb {
     String change(Deployable workload, boolean force) {
         workload.check(command, workload.restart(force));
         return "Restarting %s.".formatted(workload.id());
+    }
+
+    @Override
+    boolean changeTask(Workload target, boolean force) {
+        return target.replace(this, force);
     }
 }

@@ -9,6 +9,7 @@ import io.moorage.cli.client.Json;
 import io.moorage.cli.client.MasterClient;
 import io.moorage.cli.command.Verb;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -98,6 +99,27 @@ public record KindClient(MasterClient master, String name, String plugin, String
         var body = Json.object().put("count", count);
         component.ifPresent(value -> body.put("component", value));
         return changed(master.post(path(id) + "?force=" + force, Optional.of(body)), "scale", id);
+    }
+
+    /** Has the workload that runs a task replace it. Returns false if this kind has no such task. */
+    public boolean replace(Verb verb, String task, boolean force) {
+        // Most kinds begin a task's ID with that of its workload, which spares requests.
+        var owner = list().stream()
+                .sorted(Comparator.comparing(workload -> !task.startsWith(workload.id())))
+                .flatMap(workload -> find(workload.id()).stream())
+                .filter(workload ->
+                        workload.json().path("tasks").findValuesAsText("id").contains(task))
+                .findFirst();
+        owner.ifPresent(workload -> {
+            var query = "?replace=%s&force=%b".formatted(MasterClient.query(task), force);
+            verb.answer(changed(
+                    master.post(path(workload.id()) + query, Optional.of(Json.object())),
+                    "replace a task of",
+                    workload.id()));
+            verb.say("%s %s. %s starts another task if it still needs one."
+                    .formatted(force ? "Killing" : "Draining", task, workload.label()));
+        });
+        return owner.isPresent();
     }
 
     /** Removes a workload and prints the result. */

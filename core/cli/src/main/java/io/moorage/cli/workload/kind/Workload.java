@@ -48,6 +48,11 @@ public interface Workload {
         throw unsupported("kill");
     }
 
+    /** Has a plugin replace this task, and returns false if it is not the task of a plugin's workload. */
+    default boolean replace(Verb verb, boolean force) {
+        return false;
+    }
+
     default void remove(Verb verb, boolean purge, boolean detach) throws InterruptedException {
         throw unsupported("rm");
     }

@@ -38,7 +38,7 @@ public class WorkloadReport implements Workload {
         workloads.forEach(one -> table.row(
                 one.id(),
                 one.kind(),
-                one.state(),
+                one.shownState(),
                 one.counts(),
                 one.json.path("role").asText()));
         return new Listing(
@@ -81,6 +81,7 @@ public class WorkloadReport implements Workload {
         verb.say(label() + ": " + progress(causes));
         verb.say("  role: " + json.path("role").asText());
         Revocability.of(json).ifPresent(text -> verb.say("  resources: " + text));
+        list("notes").forEach(note -> verb.say("  " + note.asText()));
         usage().forEach(verb::say);
         var agentName = new Agents(client.master()).names();
         var tasks = new Table("TASK", "COMPONENT", "STATE", "AGENT");
@@ -181,6 +182,10 @@ public class WorkloadReport implements Workload {
         return json.path("state").asText().toLowerCase(Locale.ROOT);
     }
 
+    private String shownState() {
+        return json.path("scaling").asBoolean() ? "scaling" : state();
+    }
+
     /** Returns the summary and the message. */
     String progress() {
         return summary() + (message().isEmpty() ? "" : ": " + message());
@@ -206,7 +211,7 @@ public class WorkloadReport implements Workload {
 
     /** Returns the state and counts, such as {@code starting (head 1/1, worker 0/2)}. */
     private String summary() {
-        return state() + (counts().isEmpty() ? "" : " (" + counts() + ")");
+        return shownState() + (counts().isEmpty() ? "" : " (" + counts() + ")");
     }
 
     private String message() {
