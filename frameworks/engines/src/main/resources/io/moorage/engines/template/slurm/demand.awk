@@ -1,6 +1,6 @@
 # Prints the demand for each size of worker: the busy workers, and enough more for the pending jobs.
 # Input: the lines "COMPONENT CPUS MIB GPUS", smallest first, and then the output of squeue and sinfo in bin/hook.
-function up(number) { return number == int(number) ? number : int(number) + 1 }
+function up(number) { return int(number + 0.999999) }
 function least(one, other) { return one < other ? one : other }
 
 function gpus_in(text, parts, count) {
@@ -39,5 +39,5 @@ $1 == "PD" && $9 !~ /Dependency|BeginTime|[Hh]eld|Limit|PartitionDown|PartitionI
   if (!place(0)) place(1)
 }
 END {
-  for (i = 1; i <= sizes; i++) print "demand", name[i], busy[name[i]] + (widest[i] > load[i] ? widest[i] : up(load[i] - 0.000001))
+  for (i = 1; i <= sizes; i++) print "demand", name[i], busy[name[i]] + (widest[i] > load[i] ? widest[i] : up(load[i]))
 }
