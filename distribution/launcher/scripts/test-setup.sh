@@ -42,9 +42,14 @@ spark      | find_spark_java  | openjdk-17-jre-headless | -        | Java 17 in 
 TABLE
   [ "${suite:-engines}" != engines ] || cat <<'TABLE'
 engines    | engine_tools_there | python3-venv maven curl iproute2 openjdk-17-jdk-headless | - | Python with venv, Maven and JDK 17 (for Ray, Flink and Hadoop)
+engines    | slurm_there      | slurm-wlm python3-mpi4py openmpi-bin libpmix-dev | - | Slurm, and MPI for Python
 engines    | pip_is_there     | python3-pip        | -             | Python with pip (to install PySpark)
 engines    | find_spark_java  | openjdk-17-jre-headless | -        | Java 17 in /usr/lib/jvm or SPARK_JAVA_HOME (for Spark)
 TABLE
+}
+
+slurm_there() {
+  [ -x /usr/sbin/slurmctld ] && /usr/bin/python3 -c 'import mpi4py' 2>/dev/null
 }
 
 engine_tools_there() {

@@ -2,6 +2,7 @@ package io.moorage.benchmarks;
 
 import io.moorage.benchmarks.cluster.BenchCluster;
 import io.moorage.benchmarks.offers.SharingBenchmark;
+import io.moorage.benchmarks.offers.SharingEngine;
 import io.moorage.benchmarks.offers.SharingPlot;
 import io.moorage.benchmarks.report.Report;
 import java.io.IOException;
@@ -17,7 +18,9 @@ import picocli.CommandLine.ParentCommand;
 import picocli.CommandLine.Spec;
 
 /** The options of {@code moor bench sharing}. */
-@Command(name = "sharing", description = "Compare Ray and batch jobs on static partitions and on one shared pool.")
+@Command(
+        name = "sharing",
+        description = "Compare an engine's jobs and batch jobs on static partitions and on one shared pool.")
 @SuppressWarnings("NullAway.Init") // picocli sets the fields.
 final class SharingCommand implements Callable<Integer> {
     @ParentCommand
@@ -25,6 +28,9 @@ final class SharingCommand implements Callable<Integer> {
 
     @Spec
     private CommandSpec spec;
+
+    @Option(names = "--engine", paramLabel = "NAME", defaultValue = "ray", description = "ray or slurm (default: ray)")
+    private SharingEngine engine;
 
     @Option(names = "--slots", paramLabel = "N", defaultValue = "2", description = "CPUs, an even number (default: 2)")
     private int slots;
@@ -59,16 +65,17 @@ final class SharingCommand implements Callable<Integer> {
                     "--slots must be even. The minimums are --slots 2, --jobs 2, --tasks 1, --gap 0 and --pairs 1.");
         }
         var report = new Report(parent.surroundings(), "sharing");
+        report.put("engine", engine.name());
         report.put("slots", slots);
         report.put("jobs", jobs);
         report.put("tasks", tasks);
         report.put("gapSeconds", gap);
         report.put("pairs", pairs);
         try (var cluster = BenchCluster.in(data, parent.surroundings())) {
-            var runs = new SharingBenchmark(cluster, report, slots, jobs, tasks, gap).measure(pairs);
+            var runs = new SharingBenchmark(cluster, report, engine, slots, jobs, tasks, gap).measure(pairs);
             report.print();
             if (plot.isPresent()) {
-                Files.writeString(plot.get(), SharingPlot.of(runs));
+                Files.writeString(plot.get(), SharingPlot.of(engine, runs));
             }
         }
         return 0;

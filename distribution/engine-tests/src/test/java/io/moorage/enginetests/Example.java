@@ -2,11 +2,14 @@ package io.moorage.enginetests;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.snakeyaml.engine.v2.api.Load;
+import org.snakeyaml.engine.v2.api.LoadSettings;
 
 /** A definition from {@code examples}, with changes for a test. */
 record Example(ObjectNode json) {
@@ -14,8 +17,12 @@ record Example(ObjectNode json) {
 
     /** Loads an example. Its JVMs use only the C1 compiler, which starts faster on few cores. */
     static Example of(String name) throws IOException {
-        return new Example((ObjectNode) JSON.readTree(
-                        Shell.ROOT.resolve("examples/" + name + ".json").toFile()))
+        var json = Shell.ROOT.resolve("examples/" + name + ".json");
+        JsonNode tree = Files.exists(json)
+                ? JSON.readTree(json.toFile())
+                : JSON.valueToTree(new Load(LoadSettings.builder().build())
+                        .loadFromString(Files.readString(json.resolveSibling(name + ".yaml"))));
+        return new Example((ObjectNode) tree)
                 .with("{'env': {'JAVA_TOOL_OPTIONS': '-XX:TieredStopAtLevel=1 -XX:+UseSerialGC'}}");
     }
 

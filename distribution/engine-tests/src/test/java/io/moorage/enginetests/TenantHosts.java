@@ -52,9 +52,11 @@ final class TenantHosts implements AutoCloseable {
                 engine + "-" + example.json().path("version").asText());
         var home = directory.resolve(engine);
         outside.run("mkdir %2$s; cp -al %1$s/lib %2$s || cp -a %1$s/lib %2$s".formatted(source, home));
+        if (engine.equals("ray") || engine.equals("dask")) {
+            outside.run("/usr/bin/python3 -m venv --without-pip " + home);
+        }
         if (engine.equals("ray")) {
             outside.run("""
-                    /usr/bin/python3 -m venv --without-pip %2$s
                     sed '1s|.*|#!%2$s/bin/python3|' %1$s/bin/ray >%2$s/bin/ray
                     chmod +x %2$s/bin/ray""".formatted(source, home));
         }

@@ -13,13 +13,14 @@ import java.util.function.ToDoubleFunction;
 import java.util.stream.IntStream;
 
 /**
- * Submits Ray jobs and batch jobs in turn, to static partitions and to a shared pool on the same cores. The two layouts
- * run in pairs, and take turns to go first. Every run has a new Ray with the template's defaults, and the same warm-up.
+ * Submits an engine's jobs and batch jobs in turn, to static partitions and to a shared pool on the same cores. The two layouts
+ * run in pairs, and take turns to go first. Every run has a new engine with the template's defaults, and the same warm-up.
  *
  * @param tasks the number of tasks in a job
  * @param gap the seconds between two submissions
  */
-public record SharingBenchmark(BenchCluster cluster, Report report, int slots, int jobs, int tasks, int gap) {
+public record SharingBenchmark(
+        BenchCluster cluster, Report report, SharingEngine engine, int slots, int jobs, int tasks, int gap) {
     private static final String CORES_FIELD = "Cpus_allowed_list:";
 
     /** Returns the two runs of the pair with the median ratio. */
@@ -27,16 +28,15 @@ public record SharingBenchmark(BenchCluster cluster, Report report, int slots, i
         var cores = cores();
         var partitions = SharingLayout.partitions(cores);
         var pool = SharingLayout.pool(cores);
-        // The fraction is for Ray's head.
+        // The fraction is for the engine's head.
         cluster.startWithResources("cpus:%s.25;mem:%s".formatted(slots, 4096 + 1024 * slots));
         var staticRuns = new ArrayList<SharingRun>();
         var poolRuns = new ArrayList<SharingRun>();
         var newcomerSeconds = new ArrayList<Double>();
         for (int pair = 1; pair <= pairs; pair++) {
             for (var layout : pair % 2 == 1 ? List.of(partitions, pool) : List.of(pool, partitions)) {
-                report.say("Pair %d of %d. %s: starting Ray, which is installed on first use"
-                        .formatted(pair, pairs, layout.title()));
-                var trial = SharingTrial.start(cluster, layout, layout.name() + pair);
+                report.say("Pair %d of %d. %s: starting %s".formatted(pair, pairs, layout.title(), engine.title()));
+                var trial = SharingTrial.start(cluster, engine, layout, layout.name() + pair);
                 var run = new SharingRun(layout.title(), slots, gap, trial.runJobs(jobs, tasks, gap));
                 report.say("All jobs took %.1f s".formatted(run.makespan()));
                 if (layout.equals(pool)) {
@@ -55,7 +55,7 @@ public record SharingBenchmark(BenchCluster cluster, Report report, int slots, i
                         poolRuns.get(pair).makespan() / staticRuns.get(pair).makespan())
                 .toList();
         addWithRange("ratio", "Pool's time over static time", ratios, "ratio");
-        addWithRange("newcomerSeconds", "First task behind an idle Ray", newcomerSeconds, "s");
+        addWithRange("newcomerSeconds", "First task behind an idle " + engine.title(), newcomerSeconds, "s");
         int typical = ratios.indexOf(median(ratios));
         return List.of(staticRuns.get(typical), poolRuns.get(typical));
     }
@@ -81,14 +81,14 @@ public record SharingBenchmark(BenchCluster cluster, Report report, int slots, i
                 name + "UtilizationPercent", title + ": utilization", 100 * median(runs, SharingRun::utilization), "%");
         report.single(name + "MakespanSeconds", title + ": all jobs", median(runs, SharingRun::makespan), "s");
         report.single(
-                name + "RayJobSeconds",
-                title + ": mean Ray job",
-                median(runs, run -> run.meanJobSeconds(SharingRun.Task::onRay)),
+                name + engine.title() + "JobSeconds",
+                title + ": mean %s job".formatted(engine.title()),
+                median(runs, run -> run.meanJobSeconds(SharingRun.Task::onEngine)),
                 "s");
         report.single(
                 name + "BatchJobSeconds",
                 title + ": mean batch job",
-                median(runs, run -> run.meanJobSeconds(task -> !task.onRay())),
+                median(runs, run -> run.meanJobSeconds(task -> !task.onEngine())),
                 "s");
     }
 

@@ -8,9 +8,9 @@ import java.util.stream.Stream;
  * The cores on which each side of {@code moor bench sharing} runs.
  *
  * @param name the prefix of the report's fields
- * @param workersMin the Ray workers that always run; there can be one for each of Ray's cores
+ * @param workersMin the engine's workers that always run; there can be one for each of its cores
  */
-record SharingLayout(String name, String title, List<Integer> rayCores, List<Integer> batchCores, int workersMin) {
+record SharingLayout(String name, String title, List<Integer> engineCores, List<Integer> batchCores, int workersMin) {
 
     static SharingLayout partitions(List<Integer> cores) {
         int half = cores.size() / 2;

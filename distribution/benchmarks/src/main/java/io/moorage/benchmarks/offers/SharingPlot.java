@@ -12,7 +12,7 @@ public final class SharingPlot {
     private static final int WIDTH = 720;
     private static final int ROWS_HEIGHT = 64;
     private static final int PANEL_HEIGHT = 130;
-    private static final String RAY = Svg.BLUE;
+    private static final String ENGINE = Svg.BLUE;
     private static final String BATCH = Svg.ORANGE;
 
     private final Svg svg;
@@ -23,7 +23,7 @@ public final class SharingPlot {
         this.seconds = seconds;
     }
 
-    public static String of(List<SharingRun> runs) {
+    public static String of(SharingEngine engine, List<SharingRun> runs) {
         int height = runs.size() * PANEL_HEIGHT + 30;
         var svg = new Svg(WIDTH + 2 * MARGIN, height);
         var plot = new SharingPlot(
@@ -31,7 +31,7 @@ public final class SharingPlot {
         for (int i = 0; i < runs.size(); i++) {
             plot.panel(runs.get(i), i * PANEL_HEIGHT + 40);
         }
-        svg.text(MARGIN, height - 10, RAY, "■ Ray task");
+        svg.text(MARGIN, height - 10, ENGINE, "■ %s task".formatted(engine.title()));
         svg.text(MARGIN + 100, height - 10, BATCH, "■ Batch task");
         svg.text(MARGIN + 210, height - 10, "black", "▼ Job submitted. Each row is one CPU.");
         return svg.toString();
@@ -55,9 +55,9 @@ public final class SharingPlot {
         for (var task : run.tasks().stream()
                 .sorted(Comparator.comparingDouble(SharingRun.Task::start))
                 .toList()) {
-            // Ray fills the rows from the top, and batch from the bottom.
+            // The engine fills the rows from the top, and batch from the bottom.
             int row = IntStream.range(0, run.slots())
-                    .map(i -> task.onRay() ? i : run.slots() - 1 - i)
+                    .map(i -> task.onEngine() ? i : run.slots() - 1 - i)
                     .filter(i -> freeAt[i] <= task.start())
                     .findFirst()
                     .orElse(0);
@@ -67,12 +67,12 @@ public final class SharingPlot {
                     top + row * rowHeight,
                     x(task.end()) - x(task.start()),
                     rowHeight * 0.95,
-                    task.onRay() ? RAY : BATCH);
+                    task.onEngine() ? ENGINE : BATCH);
         }
         run.tasks().stream()
                 .mapToInt(SharingRun.Task::job)
                 .distinct()
-                .forEach(job -> svg.text(x(job * (double) run.gap()) - 5, top - 2, job % 2 == 0 ? RAY : BATCH, "▼"));
+                .forEach(job -> svg.text(x(job * (double) run.gap()) - 5, top - 2, job % 2 == 0 ? ENGINE : BATCH, "▼"));
         for (int tick = 0; tick < seconds; tick += 10 * (int) Math.ceil(seconds / 120)) {
             svg.text(x(tick) - 4, top + ROWS_HEIGHT + 15, "#555", tick + " s");
         }

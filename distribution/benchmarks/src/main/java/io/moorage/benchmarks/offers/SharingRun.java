@@ -11,9 +11,9 @@ import java.util.stream.Collectors;
  */
 record SharingRun(String title, int slots, int gap, List<Task> tasks) {
 
-    /** A finished task. Even jobs run on Ray, and odd ones are batch jobs. */
+    /** A finished task. Even jobs run on the engine, and odd ones are batch jobs. */
     record Task(int job, double start, double end) {
-        boolean onRay() {
+        boolean onEngine() {
             return job % 2 == 0;
         }
     }

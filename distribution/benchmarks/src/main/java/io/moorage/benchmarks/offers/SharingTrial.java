@@ -17,11 +17,11 @@ import java.util.Objects;
 import java.util.stream.Collectors;
 
 /**
- * One Ray cluster and the batch role in one layout of {@code moor bench sharing}.
+ * One engine's cluster and the batch role in one layout of {@code moor bench sharing}.
  *
  * @param id the prefix of the batch jobs and log files
  */
-record SharingTrial(BenchCluster cluster, SharingLayout layout, String id) {
+record SharingTrial(BenchCluster cluster, SharingEngine engine, SharingLayout layout, String id) {
     private static final Duration STALL_MAX = Duration.ofMinutes(5);
 
     /** The pause after a warm-up job, in which its driver exits. */
@@ -29,10 +29,10 @@ record SharingTrial(BenchCluster cluster, SharingLayout layout, String id) {
 
     private static final int MEETING_JOB = -1;
 
-    /** Starts Ray, and warms up both sides with a job each. Every worker that Ray may have is then up and idle. */
-    static SharingTrial start(BenchCluster cluster, SharingLayout layout, String id)
+    /** Starts the engine, and warms up both sides with a job each. Every worker that it may have is then up and idle. */
+    static SharingTrial start(BenchCluster cluster, SharingEngine engine, SharingLayout layout, String id)
             throws IOException, InterruptedException {
-        var trial = new SharingTrial(cluster, layout, id);
+        var trial = new SharingTrial(cluster, engine, layout, id);
         try (var in = Objects.requireNonNull(SharingTrial.class.getResourceAsStream("sharing.py"))) {
             Files.write(trial.script(), in.readAllBytes());
         }
@@ -43,28 +43,24 @@ record SharingTrial(BenchCluster cluster, SharingLayout layout, String id) {
                 "--limit",
                 "cpus=" + layout.batchCores().size());
         trial.submit(
-                """
-                {"kind": "engine", "id": "ray", "role": "ray", "template": "ray", "version": "2.60.0",
-                 "passEnv": ["PIP_*", "https_proxy", "no_proxy", "ENGINE_CACHE"], "command": "%s bin/run bin/start",
-                 "components": {"head": {"cpus": 0.25}, "worker": {"count": %s, "max": %s, "mem": 1024}}}
-                """.formatted(
-                                pin(layout.rayCores()),
-                                layout.workersMin(),
-                                layout.rayCores().size()),
+                engine.definition(
+                        pin(layout.engineCores()),
+                        layout.workersMin(),
+                        layout.engineCores().size()),
                 "--timeout=300");
         trial.firstBatchTask("warm-batch");
-        trial.startAllWorkers("warm-ray");
+        trial.startAllWorkers("warm-engine");
         return trial;
     }
 
-    /** Submits the jobs, of which even ones go to Ray, and returns their tasks once all have finished. */
+    /** Submits the jobs, of which even ones go to the engine, and returns their tasks once all have finished. */
     List<SharingRun.Task> runJobs(int jobs, int tasks, int gap) throws IOException, InterruptedException {
         var log = newLog("jobs");
         long start = System.currentTimeMillis();
         for (int job = 0; job < jobs; job++) {
             Thread.sleep(Math.max(0, start + 1000L * gap * job - System.currentTimeMillis()));
             if (job % 2 == 0) {
-                submitToRay(log, job, tasks);
+                submitToEngine(log, job, tasks);
             } else {
                 submitToBatch("job" + job, log, job, tasks);
             }
@@ -72,14 +68,14 @@ record SharingTrial(BenchCluster cluster, SharingLayout layout, String id) {
         return awaitTasks(log, jobs * tasks, start);
     }
 
-    /** Returns the time from the submission of a batch task to its start, while idle Ray workers hold every slot. */
+    /** Returns the time from the submission of a batch task to its start, while idle workers hold every slot. */
     double newcomerSeconds() throws IOException, InterruptedException {
-        startAllWorkers("idle-ray");
+        startAllWorkers("idle-engine");
         return firstBatchTask("newcomer").start();
     }
 
     void stop() {
-        cluster.moor("rm", "ray");
+        cluster.moor("rm", "--purge", engine.name());
     }
 
     private SharingRun.Task firstBatchTask(String name) throws IOException, InterruptedException {
@@ -90,15 +86,15 @@ record SharingTrial(BenchCluster cluster, SharingLayout layout, String id) {
     }
 
     private void startAllWorkers(String name) throws IOException, InterruptedException {
-        int workers = layout.rayCores().size();
+        int workers = layout.engineCores().size();
         var log = newLog(name);
-        submitToRay(log, MEETING_JOB, workers);
+        submitToEngine(log, MEETING_JOB, workers);
         awaitTasks(log, workers, 0);
         Thread.sleep(SETTLING);
-        if (ray().path("ready").asInt() != workers + 1) {
+        if (report().path("ready").asInt() != workers + 1) {
             throw FailedException.refused(
                     "Cannot continue the benchmark.",
-                    "Ray does not have %d idle workers.".formatted(workers),
+                    "%s does not have %d idle workers.".formatted(engine.title(), workers),
                     "Use --data DIR to keep the logs.");
         }
     }
@@ -123,8 +119,35 @@ record SharingTrial(BenchCluster cluster, SharingLayout layout, String id) {
                         .toString());
     }
 
+    private void submitToEngine(Path log, int job, int tasks) throws IOException, InterruptedException {
+        switch (engine) {
+            case ray -> submitToRay(log, job, tasks);
+            case slurm -> submitToSlurm(log, job, tasks);
+        }
+    }
+
+    private void submitToSlurm(Path log, int job, int tasks) {
+        var controller = report().path("tasks")
+                .valueStream()
+                .filter(task -> task.path("component").asText().equals("controller"))
+                .findFirst()
+                .orElseThrow()
+                .path("id")
+                .asText();
+        var wrapped = command(log, job) + (job == MEETING_JOB ? " " + tasks + " local" : "");
+        cluster.moor(
+                "exec",
+                controller,
+                "--",
+                "bin/run",
+                "sbatch",
+                "--output=/dev/null",
+                "--array=1-" + tasks,
+                "--wrap=" + wrapped);
+    }
+
     private void submitToRay(Path log, int job, int tasks) throws IOException, InterruptedException {
-        var dashboard = ray().path("endpoints").findValuesAsText("address").stream()
+        var dashboard = report().path("endpoints").findValuesAsText("address").stream()
                 .filter(address -> address.startsWith("http:"))
                 .findFirst()
                 .orElseThrow();
@@ -166,8 +189,8 @@ record SharingTrial(BenchCluster cluster, SharingLayout layout, String id) {
                 .toList();
     }
 
-    private JsonNode ray() {
-        return cluster.master().get("/moorage/v1/workloads/engine/ray").json();
+    private JsonNode report() {
+        return cluster.master().get("/moorage/v1/workloads/engine/" + engine).json();
     }
 
     private Path newLog(String name) throws IOException {

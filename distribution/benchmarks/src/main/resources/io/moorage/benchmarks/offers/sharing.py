@@ -1,4 +1,4 @@
-"""The work of 'moor bench sharing'. Usage: sharing.py LOG JOB [COUNT]; with a count, runs that many tasks on Ray.
+"""The work of 'moor bench sharing'. Usage: sharing.py LOG JOB [COUNT [local]]; a count alone runs that many tasks on Ray.
 
 Each task uses one CPU second. In the job -1, tasks instead wait for each other, so that COUNT workers must be up.
 """
@@ -23,6 +23,8 @@ def meet(log, count):
 
 if len(sys.argv) == 3:
     task(*sys.argv[1:])
+elif len(sys.argv) == 5:
+    meet(sys.argv[1], int(sys.argv[3]))
 else:
     import ray
 
