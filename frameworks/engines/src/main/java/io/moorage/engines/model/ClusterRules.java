@@ -44,6 +44,7 @@ record ClusterRules(ClusterSpec spec, Cursor root) {
             checkScaling(path, component);
             checkRevocable(path, component);
             checkFiles(path, component);
+            checkGeneratedSecrets(path, component);
             if (!component.scaling().scalable()) {
                 variables.putAll(sampleAddress(component));
                 variables.put(Variables.taskOf(component), "");
@@ -98,6 +99,22 @@ record ClusterRules(ClusterSpec spec, Cursor root) {
                     path + "/revocable",
                     "Only a scalable component can be revocable. Set it on the workers, or once for the cluster.");
         }
+    }
+
+    private void checkGeneratedSecrets(String path, Component component) {
+        var program = component.program();
+        Stream.of(
+                        program.files().keySet(),
+                        program.config().keySet(),
+                        component.volumeMib() > 0 ? List.of("data") : List.<String>of())
+                .flatMap(Collection::stream)
+                .map(file -> file.split("/", 2)[0])
+                .distinct()
+                .filter(component.generatedSecrets()::contains)
+                .forEach(name -> root.invalidAt(
+                        path + "/generatedSecrets",
+                        "'%s' is also the path of a file, directory or volume. Use another name.",
+                        name));
     }
 
     private void checkFiles(String path, Component component) {

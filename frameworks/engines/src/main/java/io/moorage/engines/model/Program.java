@@ -2,6 +2,7 @@ package io.moorage.engines.model;
 
 import java.util.List;
 import java.util.SortedMap;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -30,10 +31,12 @@ public record Program(
     /** A shell command that must succeed before the engine starts, and the error message if it does not. */
     public record Requirement(String check, String message) {}
 
-    /** Returns whether a hook or a file contains the text. */
-    boolean mentions(String text) {
-        return Stream.concat(Stream.of(hooks, files), config.values().stream())
-                .flatMap(texts -> texts.values().stream())
-                .anyMatch(script -> script.contains(text));
+    /** Returns whether a hook or a file contains the variable's name as a whole word. */
+    boolean mentions(String variable) {
+        var word = Pattern.compile("\\b" + Pattern.quote(variable) + "\\b");
+        var texts = Stream.concat(Stream.of(hooks, files), config.values().stream())
+                .flatMap(byName -> byName.values().stream());
+        return Stream.concat(texts, requires.stream().map(Requirement::check))
+                .anyMatch(text -> text.contains(variable) && word.matcher(text).find());
     }
 }
