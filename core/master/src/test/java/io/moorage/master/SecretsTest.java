@@ -32,6 +32,8 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class SecretsTest {
     private static final String ROOT = "/moorage/v1/secrets";
@@ -237,18 +239,7 @@ class SecretsTest {
     @Test
     void shouldGiveAnAgentOnlyTheSecretsOfItsTask() throws IOException {
         var reference = new SecretReference("db", Optional.of("pw"));
-        var framework = new TestFramework("f", "/f").answering(delivery -> {
-            if (!(delivery.event() instanceof SchedulerEvent.Offers offers)) {
-                return Batch.NOTHING;
-            }
-            var offer = offers.offers().getFirst();
-            var task = TestFramework.task("t", offer.agentId(), Asker.OF_AGENT, "true").toBuilder()
-                    .secrets(new TreeMap<>(Map.of("PW", reference)))
-                    .build();
-            return Batch.of(new SchedulerCall.Accept(
-                    List.of(offer.id()), List.of(new SchedulerCall.Launch(List.of(task))), Filters.NONE));
-        });
-        try (var master = RunningMaster.start(data, Map.of("f", framework));
+        try (var master = RunningMaster.start(data, Map.of("f", launching(reference, Map.of())));
                 var agent = FakeAgent.current(master.port(), "a", Asker.OF_AGENT)) {
             var task = new TaskKey(agent.await(ToAgent.Launch.class).frameworkId(), new TaskId("t"));
             expect(200, Asker.nobody(master), "PUT", "/db", BODY);
@@ -271,6 +262,55 @@ class SecretsTest {
                 assertThat(resolve(other, task, reference).values()).isEmpty();
             }
         }
+    }
+
+    @Test
+    void shouldGenerateASecretOnceAndKeepAValueThatIsSet() throws IOException {
+        var reference = new SecretReference("generated/c/key", Optional.empty());
+        var framework = launching(reference, Map.of(SecretReference.GENERATE_LABEL, "true"));
+        try (var master = RunningMaster.start(data, Map.of("f", framework));
+                var agent = FakeAgent.current(master.port(), "a", Asker.OF_AGENT)) {
+            var task = new TaskKey(agent.await(ToAgent.Launch.class).frameworkId(), new TaskId("t"));
+            assertThat(resolve(agent, task, reference).problem()).contains("being generated");
+            Await.until(
+                    "the secret is stored",
+                    () -> !resolve(agent, task, reference).values().isEmpty());
+            var first = resolve(agent, task, reference).values();
+            assertThat(first.getFirst().toUtf8()).matches("[0-9a-f]{64}");
+            assertThat(resolve(agent, task, reference).values()).isEqualTo(first);
+
+            expect(200, Asker.nobody(master), "PUT", "/generated/c/key", BODY);
+
+            assertThat(resolve(agent, task, reference).values()).containsExactly(Blob.utf8("hunter2"));
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"generated/c/key,false", "db,true"})
+    void shouldGenerateNothingWithoutBothTheLabelAndThePrefix(String name, String label) throws IOException {
+        var reference = new SecretReference(name, Optional.empty());
+        var framework = launching(reference, Map.of(SecretReference.GENERATE_LABEL, label));
+        try (var master = RunningMaster.start(data, Map.of("f", framework));
+                var agent = FakeAgent.current(master.port(), "a", Asker.OF_AGENT)) {
+            var task = new TaskKey(agent.await(ToAgent.Launch.class).frameworkId(), new TaskId("t"));
+
+            assertThat(resolve(agent, task, reference).problem()).contains("it does not exist");
+        }
+    }
+
+    private static TestFramework launching(SecretReference reference, Map<String, String> labels) {
+        return new TestFramework("f", "/f").answering(delivery -> {
+            if (!(delivery.event() instanceof SchedulerEvent.Offers offers)) {
+                return Batch.NOTHING;
+            }
+            var offer = offers.offers().getFirst();
+            var task = TestFramework.task("t", offer.agentId(), Asker.OF_AGENT, "true").toBuilder()
+                    .secrets(new TreeMap<>(Map.of("PW", reference)))
+                    .labels(new TreeMap<>(labels))
+                    .build();
+            return Batch.of(new SchedulerCall.Accept(
+                    List.of(offer.id()), List.of(new SchedulerCall.Launch(List.of(task))), Filters.NONE));
+        });
     }
 
     private static ToAgent.SecretValues resolve(FakeAgent agent, TaskKey task, SecretReference reference) {

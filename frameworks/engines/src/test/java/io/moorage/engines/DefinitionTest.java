@@ -125,7 +125,7 @@ class DefinitionTest {
         assertThat(host.request("POST", PATH, "{'id': 'c', 'template': 'rey'}")
                         .body()
                         .toUtf8())
-                .contains("'rey'", "[flink, hadoop, ray]");
+                .contains("'rey'", "[dask, flink, hadoop, ray, slurm]");
         assertThat(engine.submit("'env': {'A': '%s'}, 'files': {'x': '%s'}"
                                 .formatted("a".repeat(1000), "{{A}}".repeat(1000)))
                         .body()

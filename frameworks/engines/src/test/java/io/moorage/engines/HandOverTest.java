@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class HandOverTest {
@@ -43,9 +44,71 @@ class HandOverTest {
                 2);
         assertThat(elasticReports()).endsWith(expected);
         host.restart();
-        assertThat(elasticReports()).containsExactly(expected);
+        var pinned = new ElasticTasks(
+                "c/worker/pinned", List.of(engine.task("worker-1").info().taskId()), 0);
+        assertThat(elasticReports()).containsExactly(expected, pinned);
         host.request("DELETE", EngineHost.PATH + "/c", "");
-        assertThat(elasticReports()).containsExactly(new ElasticTasks("c/worker", List.of(), 0));
+        assertThat(elasticReports())
+                .containsExactly(
+                        new ElasticTasks("c/worker", List.of(), 0), new ElasticTasks("c/worker/pinned", List.of(), 0));
+    }
+
+    @Test
+    void shouldNamePinnedWorkersWhileTheyArePinned() {
+        grow("");
+
+        engine.report(engine.task("worker-2"), PINNED);
+        assertThat(engine.field("/notes/0")).isEqualTo("Pinned by their work, and not handed over: worker-2.");
+        engine.report(engine.task("worker-2"), IDLE);
+
+        assertThat(engine.field("/notes/0")).isEmpty();
+        assertThat(elasticReports()).contains(new ElasticTasks("c/worker/pinned", List.of(), 0));
+    }
+
+    @Test
+    void shouldReportScalingOnlyWhileTheClusterWorks() {
+        engine.submit("");
+        host.settle(2);
+        assertThat(engine.field("/state")).isEqualTo("STARTING");
+        assertThat(engine.field("/scaling")).isEmpty();
+        engine.converge();
+
+        engine.scale(3, "");
+        host.settle(2);
+        assertThat(engine.field("/scaling")).isEqualTo("true");
+        engine.converge();
+
+        assertThat(engine.field("/state")).isEqualTo("READY");
+        assertThat(engine.field("/scaling")).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"7200,3600", "60,60"})
+    void shouldDrainForTheShorterOfBothLimits(int stopSeconds, long expected) {
+        grow(", 'handOverSeconds': 3600, 'stopSeconds': " + stopSeconds);
+
+        release(false, "worker-3");
+
+        assertThat(graceSeconds()).containsExactly(expected);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"worker-1,false,86400", "worker-1,true,10", "head-0,false,10"})
+    void shouldReplaceOneTaskWithoutAFailure(String name, boolean force, long seconds) {
+        engine.start("");
+        var old = engine.task(name).info().taskId();
+        var path = "%s/c?replace=%s&force=%b".formatted(EngineHost.PATH, old.value(), force);
+
+        assertThat(host.request("POST", path, "{}").status()).isEqualTo(200);
+
+        assertThat(stopping()).containsExactly(name);
+        assertThat(graceSeconds()).containsExactly(seconds);
+        engine.exit(engine.task(name), 1);
+        engine.converge();
+        assertThat(engine.task(name).info().taskId()).isNotEqualTo(old);
+        assertThat(engine.field("/state")).isEqualTo("READY");
+        assertThat(host.get(EngineHost.PATH + "/c").toString()).doesNotContain("TASK_FAILED");
+        assertThat(host.request("POST", path, "{}").status()).isEqualTo(404);
     }
 
     @ParameterizedTest
@@ -231,6 +294,13 @@ class HandOverTest {
         return host.live().stream()
                 .filter(SimTask::killWanted)
                 .map(task -> task.info().name().substring(2))
+                .toList();
+    }
+
+    private List<Long> graceSeconds() {
+        return host.takeCalls().stream()
+                .flatMap(call -> call instanceof SchedulerCall.Kill kill ? kill.gracePeriod().stream() : Stream.empty())
+                .map(Duration::toSeconds)
                 .toList();
     }
 

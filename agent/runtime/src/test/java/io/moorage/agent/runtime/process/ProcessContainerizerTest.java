@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assumptions.assumeThat;
 
 import io.moorage.agent.runtime.HostUsers;
 import io.moorage.agent.runtime.contract.ContainerizerContract;
+import io.moorage.agent.runtime.contract.TaskOutput;
 import io.moorage.api.CommandInfo;
 import io.moorage.api.ContainerInfo;
 import io.moorage.api.ExitStatus;
@@ -12,6 +13,7 @@ import io.moorage.api.Resources;
 import io.moorage.api.containerizer.ContainerConfig;
 import io.moorage.api.containerizer.ContainerEvent;
 import io.moorage.api.containerizer.Containerizer;
+import io.moorage.api.containerizer.SigtermScope;
 import io.moorage.api.isolation.Isolator;
 import io.moorage.api.isolation.Limits;
 import io.moorage.api.isolation.Preparation;
@@ -80,6 +82,27 @@ class ProcessContainerizerTest extends ContainerizerContract {
     @Override
     protected int straysOfUnknown() {
         return 1;
+    }
+
+    @Test
+    void shouldKillALeftoverDaemonWhenTheFirstProcessExitsIfTheTaskAsksForIt() {
+        // given: a daemon that gets no SIGTERM
+        var mark = mark();
+        var task = config(
+                CommandInfo.shell(
+                        "setsid sh -c 'echo ready; exec sleep %1$s' & exec sleep %1$s".formatted(mark),
+                        Map.of(SigtermScope.VARIABLE, SigtermScope.SESSION, SigtermScope.KILL_LEFTOVERS, "true")),
+                path(),
+                Resources.of(0.1, 64, 0));
+        containerizer.launch(task);
+        TaskOutput.awaitLine(Path.of(task.sandbox(), "stdout"));
+
+        // when
+        containerizer.signal(task.containerId(), SIGTERM);
+
+        // then
+        assertThat(events.exited(task.containerId()).exit()).isEqualTo(new ExitStatus.Signalled(SIGTERM));
+        Await.until("the daemon is gone", () -> Processes.withArgument(mark).isEmpty());
     }
 
     @Test
