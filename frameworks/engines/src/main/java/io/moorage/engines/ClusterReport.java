@@ -154,7 +154,7 @@ record ClusterReport(Clusters clusters, Controller controller, Cluster cluster, 
         return switch (task.goal()) {
             case DRAIN ->
                 Optional.of("Decommissioning " + name + elapsed
-                        + (seconds < 60 ? "" : "; scale with --force to stop it now")
+                        + (seconds < 60 ? "" : "; repeat the command with --force to stop it now")
                         + (seconds > 0 ? stopHint(task) : ""));
             case STOP -> Optional.of("Stopping " + name);
             case RUN ->

@@ -24,6 +24,7 @@ class SlurmDemandTest {
                 "an empty queue # node|worker|idle|worker0 # 0 # 0 # 0",
                 "jobs that share workers # " + SMALL + SMALL + SMALL + " # 2 # 0 # 0",
                 "busy workers # node|worker|alloc|worker0;node|large|mix|large0;" + SMALL + " # 2 # 1 # 0",
+                "exclusive jobs # PD|1|1|1|cpu=1,mem=9M|N/A|N/A|(null)|None|NO;PD|1|1|1|cpu=1,mem=9M|N/A|N/A|(null)|None|NO # 2 # 0 # 0",
                 "a dependency # PD|1|1|1|cpu=1,mem=500M|N/A|N/A|(null)|Dependency # 0 # 0 # 0",
                 "two nodes # PD|2|2|1|cpu=2,mem=1G|N/A|N/A|(null)|Resources # 2 # 0 # 0",
                 "much memory # PD|1|1|1|cpu=1,mem=4G|N/A|N/A|(null)|Resources # 0 # 1 # 0",

@@ -46,9 +46,12 @@ final class SecretGenerator {
         }
     }
 
-    /** Deletes the values that are committed, so that a removed secret gets a new one. */
+    /** Deletes the values that are committed, so that a removed secret gets a new one, and those that never can be. */
     void prune() {
-        pending.keySet().removeIf(id -> exists(id) || loop.published().epoch().isEmpty());
+        pending.values()
+                .removeIf(secret -> exists(secret.id())
+                        || !secret.keyId().equals(cipher.activeId())
+                        || loop.published().epoch().isEmpty());
     }
 
     private boolean exists(SecretId id) {

@@ -11,6 +11,7 @@ import io.moorage.engine.command.secrets.SecretAccess;
 import io.moorage.engine.state.ClusterState;
 import io.moorage.link.ToAgent;
 import io.moorage.link.ToMaster;
+import io.moorage.master.server.HttpException;
 import io.vertx.core.json.DecodeException;
 import io.vertx.core.json.Json;
 import io.vertx.core.json.JsonObject;
@@ -93,7 +94,11 @@ public final class SecretResolver {
         if ("true".equals(task.labels().get(SecretReference.GENERATE_LABEL))
                 && id.name().startsWith(SecretReference.GENERATED_PREFIX)
                 && !state.get().decided().secrets().containsKey(id)) {
-            generator.accept(id);
+            try {
+                generator.accept(id);
+            } catch (HttpException e) {
+                throw new IOException(e.getMessage(), e);
+            }
             throw new IOException("it is being generated. If that lasts, check the limit on secrets");
         }
     }

@@ -78,7 +78,10 @@ watch_engine() {
   report 0
   [ -e .engine/monitor ] || exit
   { sh -e .engine/monitor && touch .engine/retired; } | while read -r word count; do
-    [ "$word" != demand ] || [ -z "$ENGINE_DEMANDS" ] || { report_demand "${count% *}" "${count#* }" && continue; }
+    [ "$word" != demand ] || [ -z "$ENGINE_DEMANDS" ] || {
+      report_demand "${count% *}" "${count#* }" || echo "$word $count"
+      continue
+    }
     case $word:$count:$ELASTIC in
       demand:[0-9]:* | demand:[1-9][0-9]:*) report $((10 + count)) ;;
       demand:[1-9][0-9][0-9]*) report 110 ;;

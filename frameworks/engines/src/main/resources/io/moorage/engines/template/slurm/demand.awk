@@ -22,6 +22,7 @@ function place(spread, i, count, gpus, sharing) {
     gpus = gpus_in($6) + up(gpus_in($7) / count)
     sharing = least(int(cpus[i] / up($3 / count)), int(mem[i] / (mebibytes($5) / count + 0.001)))
     if (gpus) sharing = least(sharing, int(size_gpus[i] / gpus))
+    if ($10 == "NO") sharing = least(sharing, 1) # --exclusive
     if (sharing && $4 <= cpus[i] && ($8 !~ /^(worker|large|gpu)$/ || $8 == name[i])) {
       load[i] += count / sharing
       if (count > widest[i]) widest[i] = count
