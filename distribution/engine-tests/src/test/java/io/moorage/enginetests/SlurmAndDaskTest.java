@@ -138,7 +138,7 @@ class SlurmAndDaskTest {
 
         assertThat(Files.readAllLines(log)).containsExactlyInAnyOrderElementsOf(expected);
         assertThat(tasks("dask", "scheduler")).isEqualTo(daskBefore);
-        assertThat(red.run("moor describe web")).contains("2/2");
+        assertThat(red.run("moor describe web")).contains("2 of 2 running");
     }
 
     /** Runs a script with the shell functions that {@code moor run} has suggested. */
@@ -148,8 +148,8 @@ class SlurmAndDaskTest {
 
     private static List<String> tasks(String engine, String component) throws Exception {
         return Example.JSON
-                .readTree(red.run("moor describe --json " + engine))
-                .findPath("tasks")
+                .readTree(red.run("moor describe -o json " + engine))
+                .path("tasks")
                 .valueStream()
                 .filter(task -> task.path("component").asText().equals(component)
                         && task.path("state").asText().equals("TASK_RUNNING"))
