@@ -11,7 +11,7 @@ public final class RightSize {
 
     private RightSize() {}
 
-    /** @param coverage the part of the tasks' time that was measured */
+    /** Returns whether enough was measured. The coverage is the measured part of the tasks' time. */
     public static boolean isKnown(double measuredSeconds, double coverage) {
         return measuredSeconds >= MEASURED_SECONDS_MIN && coverage >= COVERAGE_MIN;
     }

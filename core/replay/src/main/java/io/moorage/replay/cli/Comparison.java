@@ -41,8 +41,10 @@ public record Comparison(
     }
 
     Optional<String> conclusion() {
-        return fewestAgents.map(fewest -> "The same work needs %s instead of %d, at the same waits."
-                .formatted(Words.count(fewest, "agent"), agents));
+        return fewestAgents.map(fewest -> fewest == agents
+                ? "The same work needs all of its agents to keep its waits."
+                : "The same work needs %s instead of %d, at the same waits."
+                        .formatted(Words.count(fewest, "agent"), agents));
     }
 
     /** Returns the outcomes by their titles. */

@@ -87,6 +87,10 @@ public record PastTask(
         }
     }
 
+    PastTask submittedAtLaunch() {
+        return new PastTask(kind, workload, role, resources, start(), launched, seconds, outcome, terms, use);
+    }
+
     public Terms allTerms() {
         return terms.orElse(Terms.NONE);
     }

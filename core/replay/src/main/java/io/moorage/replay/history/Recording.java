@@ -7,16 +7,22 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 
 /** Converts the masters' records to the changes and tasks of a period. Work that began earlier counts from its start. */
 public final class Recording {
+    /** The ID of a batch task ends in the number of its launch. */
+    private static final Pattern LAUNCH = Pattern.compile("\\.\\d+$");
+
     private final Instant from;
     private final Instant to;
     private final List<CapacityChange> capacity;
@@ -24,6 +30,7 @@ public final class Recording {
     private final Set<String> interruptible = new HashSet<>();
     private final Map<Object, PastTask> tasks = new LinkedHashMap<>();
     private final Set<List<?>> seen = new HashSet<>();
+    private final Map<String, List<Object>> attempts = new HashMap<>();
     private int withoutAgent;
     private int withoutEnd;
 
@@ -51,12 +58,28 @@ public final class Recording {
         withoutEnd +=
                 run.end().filter(end -> end.state().equals("TASK_UNKNOWN")).isPresent() ? 1 : 0;
         var task = convert(run);
+        if (task.kind().equals("batch") && run.request().gang().isEmpty()) {
+            attempts.computeIfAbsent(LAUNCH.matcher(run.id()).replaceFirst(""), index -> new ArrayList<>())
+                    .add(launch);
+        }
         var pod = run.request().gang().filter(any -> task.isService());
         tasks.merge(pod.isPresent() ? List.of(pod.get(), run.launchedAt()) : launch, task, Recording::together);
     }
 
+    /** A retry after a failure counts as submitted at its launch, so that it does not run beside the attempt before it. */
     public List<PastTask> tasks() {
-        return List.copyOf(tasks.values());
+        var all = new LinkedHashMap<>(tasks);
+        for (var launches : attempts.values()) {
+            double firstFailure = launches.stream()
+                    .map(launch -> Objects.requireNonNull(tasks.get(launch)))
+                    .filter(task -> !task.outcome().equals("evicted"))
+                    .mapToDouble(PastTask::start)
+                    .min()
+                    .orElse(Double.POSITIVE_INFINITY);
+            launches.forEach(launch -> all.computeIfPresent(
+                    launch, (key, task) -> task.start() > firstFailure ? task.submittedAtLaunch() : task));
+        }
+        return List.copyOf(all.values());
     }
 
     public int size() {

@@ -21,7 +21,8 @@ public record FewestAgents(int agents, Outcome outcome) {
                 : target.roles().values().stream()
                         .mapToDouble(waits -> waits.started() * allowed(waits))
                         .sum();
-        return search(scenario.agents(), Math.min(Scenario.AGENTS_MAX, 2 * scenario.agents() + 1), agents -> {
+        int most = 2 * Math.max(scenario.agents(), new Fleet(scenario.history).size()) + 1;
+        return search(scenario.agents(), Math.min(Scenario.AGENTS_MAX, most), agents -> {
             var outcome = scenario.withAgents(agents).replay(waitMax).filter(result -> meets(result, target));
             progress.accept("%d agents: %s".formatted(agents, outcome.isPresent() ? "enough" : "too few"));
             return outcome.map(enough -> new FewestAgents(agents, enough));

@@ -3,6 +3,7 @@ package io.moorage.replay.rehearsal;
 import io.moorage.replay.history.PastTask;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
@@ -19,13 +20,20 @@ import java.util.stream.Stream;
 public record Fidelity(Optional<Boolean> matches, String verdict, List<String> approximations) {
     public static Fidelity of(Scenario scenario, Optional<Outcome> recorded, Outcome unchanged) {
         var history = scenario.history;
-        var matches = recorded.map(real -> unchanged.all().neverStarted() == 0
-                && isClose(unchanged.all().meanSeconds(), real.all().meanSeconds())
-                && isClose(unchanged.all().finishSeconds(), real.all().finishSeconds()));
+        var matches = recorded.map(real -> isClose(unchanged.all(), real.all()));
+        var differing = recorded.stream()
+                .flatMap(real -> real.roles().entrySet().stream())
+                .filter(role ->
+                        !isClose(unchanged.roles().getOrDefault(role.getKey(), role.getValue()), role.getValue()))
+                .map(Map.Entry::getKey)
+                .collect(Collectors.joining(", "));
         var verdict = matches.map(
                         close -> close
                                 ? "The unchanged replay matches what happened: its mean wait and finishing time are within 10 % or one second."
                                 : "The unchanged replay differs from what happened by more than 10 %. Read the results as a direction, not as figures.")
+                .map(text -> differing.isEmpty()
+                        ? text
+                        : text + " The figures of these roles differ by more: %s.".formatted(differing))
                 .orElse("A trace does not record what happened, so the replay cannot be checked against it.");
         var notes = new ArrayList<>(history.header().notes());
         if (unchanged.all().neverStarted() > 0) {
@@ -49,6 +57,12 @@ public record Fidelity(Optional<Boolean> matches, String verdict, List<String> a
         note.accept(
                 task -> task.allTerms().revocable().orElse(false),
                 "%,d tasks were revocable. Reclaim uses the shipped plugin, and each task's peak as its constant use.");
+        int departed = new Fleet(history).departed();
+        if (departed > 0) {
+            notes.add(
+                    "%,d agents left without a replacement. They are in every replay as long as they were present, and are not counted."
+                            .formatted(departed));
+        }
         if (!history.header().pools().isEmpty()) {
             notes.add(
                     "Pools have their last definitions and start empty. Their machines boot in %d minutes and are never interrupted."
@@ -67,6 +81,12 @@ public record Fidelity(Optional<Boolean> matches, String verdict, List<String> a
                 matches,
                 verdict,
                 Stream.concat(approximations.stream(), Stream.of(approximation)).toList());
+    }
+
+    private static boolean isClose(Outcome.Waits predicted, Outcome.Waits real) {
+        return predicted.neverStarted() == 0
+                && isClose(predicted.meanSeconds(), real.meanSeconds())
+                && isClose(predicted.finishSeconds(), real.finishSeconds());
     }
 
     private static boolean isClose(double predicted, double real) {

@@ -11,10 +11,15 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/** The agents of a history over time. An agent that joins after another of its size has left takes that one's slot. */
+/** The agents of a history over time. An agent that replaces another of its size takes that one's slot. Only the slots that last to the end count, and can be removed. */
 final class Fleet {
+    /** A replacement may join this long before the other agent leaves. */
+    private static final double OVERLAP_SECONDS = 900;
+
+    private final List<Stay> departed = new ArrayList<>();
     private final List<Stay> rented = new ArrayList<>();
     private final List<List<Stay>> slots = new ArrayList<>();
     private final Set<String> pinnedHosts = new HashSet<>();
@@ -46,6 +51,12 @@ final class Fleet {
                 slotFor(stay).add(stay);
             }
         }
+        double end =
+                slots.stream().mapToDouble(slot -> slot.getLast().to()).max().orElse(0);
+        // When a cluster is shut down, its agents leave one after another.
+        Predicate<List<Stay>> leavesEarly = slot -> slot.getLast().to() < end - OVERLAP_SECONDS;
+        slots.stream().filter(leavesEarly).forEach(departed::addAll);
+        slots.removeIf(leavesEarly);
         history.tasks().stream()
                 .flatMap(task -> task.constraints().stream())
                 .filter(constraint -> constraint.matches("@?hostname:(IS|EQUALS|CLUSTER|LIKE):.*"))
@@ -54,12 +65,21 @@ final class Fleet {
 
     private List<Stay> slotFor(Stay stay) {
         for (var slot : slots) {
-            if (slot.getLast().to() <= stay.from() && slot.getLast().resources().equals(stay.resources())) {
+            var last = slot.getLast();
+            boolean replaces = last.to() <= stay.from()
+                    || (stay.from() > last.from()
+                            && last.to() <= stay.from() + OVERLAP_SECONDS
+                            && stay.to() > last.to() + OVERLAP_SECONDS);
+            if (replaces && last.resources().equals(stay.resources())) {
                 return slot;
             }
         }
         slots.add(new ArrayList<>());
         return slots.getLast();
+    }
+
+    int departed() {
+        return departed.size();
     }
 
     int size() {
@@ -68,7 +88,7 @@ final class Fleet {
 
     /** Returns every agent, also those that a pool rented. */
     Stream<Stay> recorded() {
-        return Stream.concat(slots.stream().flatMap(List::stream), rented.stream());
+        return Stream.concat(slots.stream(), Stream.of(departed, rented)).flatMap(List::stream);
     }
 
     /**
@@ -78,15 +98,18 @@ final class Fleet {
     List<Stay> resized(int count) {
         var bySize = new LinkedHashMap<Map<String, Double>, ArrayDeque<List<Stay>>>();
         slots.stream()
-                .sorted(Comparator.comparing(slot ->
-                        !pinnedHosts.contains(slot.getLast().attributes().get("hostname"))))
+                .sorted(Comparator.comparing(slot -> !isNamed(slot)))
                 .forEach(slot -> bySize.computeIfAbsent(slot.getLast().resources(), size -> new ArrayDeque<>())
                         .add(slot));
         for (int present = slots.size(); present != count; present += Integer.signum(count - present)) {
+            boolean removing = present > count;
             var common = bySize.values().stream()
-                    .max(Comparator.comparingInt(ArrayDeque::size))
+                    .filter(same -> !same.isEmpty())
+                    .max(Comparator.<ArrayDeque<List<Stay>>, Boolean>comparing(
+                                    same -> removing && !isNamed(same.getLast()))
+                            .thenComparingInt(ArrayDeque::size))
                     .orElseThrow(() -> new ReplayException("The history has no agent that could be copied."));
-            if (present > count) {
+            if (removing) {
                 common.removeLast();
             } else {
                 var model = common.getLast().getLast();
@@ -95,9 +118,12 @@ final class Fleet {
                 common.add(List.of(new Stay(0, Double.POSITIVE_INFINITY, model.resources(), attributes)));
             }
         }
-        return bySize.values().stream()
-                .flatMap(ArrayDeque::stream)
+        return Stream.concat(bySize.values().stream().flatMap(ArrayDeque::stream), Stream.of(departed))
                 .flatMap(List::stream)
                 .toList();
+    }
+
+    private boolean isNamed(List<Stay> slot) {
+        return pinnedHosts.contains(slot.getLast().attributes().get("hostname"));
     }
 }

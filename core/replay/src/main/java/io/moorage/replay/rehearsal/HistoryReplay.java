@@ -13,6 +13,7 @@ import io.moorage.replay.cluster.ReplayCluster;
 import io.moorage.replay.cluster.ReplayProvider;
 import io.moorage.replay.history.History;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -39,6 +40,8 @@ final class HistoryReplay {
     private final BatchJobs jobs;
     private final ServiceApps services;
     private final boolean reclaims;
+    private final Duration tick;
+    private long tickMillis;
     private double lastBusy;
 
     HistoryReplay(Scenario scenario, Extensions extensions) {
@@ -54,21 +57,21 @@ final class HistoryReplay {
                 .map(Duration::ofSeconds)
                 .map(config::sharingFairlyAfter)
                 .orElse(config);
-        var interval = Duration.ofSeconds(
-                Math.clamp((long) header.seconds() / SAMPLES, 1, ReplayAgent.SAMPLE_INTERVAL.toSeconds()));
+        reclaims = scenario.history.tasks().stream().anyMatch(scenario::isRevocable);
+        var sample = Duration.ofSeconds(Math.max(1, (long) header.seconds() / SAMPLES));
+        tick = Collections.min(List.of(sample, ReplayAgent.SAMPLE_INTERVAL));
         cluster = new ReplayCluster(
                 extensions.allocator(),
-                interval,
+                reclaims ? tick : sample,
                 config,
                 ReleaseDefaults.parse(header.defaults()).orElseThrow());
-        cluster.clock().every(interval, () -> {});
+        cluster.clock().every(sample, () -> {});
         cluster.slowPlanning(scenario.passTime);
         time = new Timeline(cluster.clock());
         ledger = new Ledger(header);
         var definitions = new Definitions(scenario);
         jobs = new BatchJobs(scenario, time, ledger, definitions);
         services = new ServiceApps(time, ledger, definitions);
-        reclaims = scenario.history.tasks().stream().anyMatch(scenario::isRevocable);
     }
 
     Optional<Outcome> run(double waitSecondsMax) {
@@ -79,7 +82,10 @@ final class HistoryReplay {
         services.schedule(cluster, work.getOrDefault(true, List.of()));
         jobs.schedule(cluster, work.getOrDefault(false, List.of()));
         var provider = startPools();
-        cluster.runUntil(() -> isOver() || time.waited() > waitSecondsMax);
+        cluster.runUntil(() -> {
+            scheduleTick();
+            return isOver() || time.waited() > waitSecondsMax;
+        });
         if (!isOver()) {
             return Optional.empty();
         }
@@ -104,6 +110,15 @@ final class HistoryReplay {
                     History.Pool.price(scenario.pools, order.attributes()));
         }
         return Optional.of(ledger.outcome());
+    }
+
+    /** The master's deadlines pass only at an event. They matter only while work waits, so a quiet month takes little time. */
+    private void scheduleTick() {
+        long now = cluster.clock().millis();
+        if (tickMillis <= now && (time.waiting() > 0 || !scenario.pools.isEmpty())) {
+            tickMillis = (now / tick.toMillis() + 1) * tick.toMillis();
+            cluster.clock().at(tickMillis, () -> {});
+        }
     }
 
     private boolean isOver() {

@@ -26,16 +26,20 @@ final class Job {
 
     private double end;
 
-    /** Returns the jobs in the order of submission. A run that was evicted is left out if its scheduler repeats it. */
+    /** Returns the jobs in the order of submission. A run that was evicted is left out if its scheduler has repeated it. */
     static List<Job> of(History history) {
         var evictedGangs = history.tasks().stream()
                 .filter(task -> task.outcome().equals("evicted"))
                 .flatMap(task -> task.allTerms().gang().stream())
                 .collect(Collectors.toSet());
+        var lastStarts = history.tasks().stream()
+                .collect(Collectors.toMap(task -> List.of(task.kind(), task.workload()), PastTask::start, Math::max));
         var byKey = new LinkedHashMap<List<?>, Job>();
         for (var task : history.tasks()) {
             var gang = task.allTerms().gang();
             boolean repeated = task.kind().matches("batch|cron")
+                    && lastStarts.getOrDefault(List.of(task.kind(), task.workload()), 0.0)
+                            > Math.max(task.start(), task.end() - ORDER_TOLERANCE_SECONDS)
                     && (task.outcome().equals("evicted")
                             || gang.filter(evictedGangs::contains).isPresent());
             if (!repeated) {

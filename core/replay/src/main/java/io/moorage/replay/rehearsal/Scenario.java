@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -82,6 +83,15 @@ public final class Scenario {
 
     /** @param amounts by {@code limit.NAME} or {@code guarantee.NAME}; an infinite amount removes it */
     public Scenario withQuota(String role, Map<String, Double> amounts) {
+        var resources = new TreeSet<>(List.of("cpus", "mem", "disk", "gpus"));
+        history.tasks().forEach(task -> resources.addAll(task.resources().keySet()));
+        for (var name : amounts.keySet()) {
+            var resource = name.substring(name.indexOf('.') + 1);
+            if (!resources.contains(resource)) {
+                throw new ReplayException("The history has no resource '%s'. It has: %s."
+                        .formatted(resource, String.join(", ", resources)));
+            }
+        }
         var all = new TreeMap<>(quotas);
         var own = new TreeMap<>(all.getOrDefault(known(role), Map.of()));
         own.putAll(amounts);

@@ -34,7 +34,7 @@ final class ServiceApps {
             var app = new App(String.format(Locale.ROOT, "s%08d", apps.size()), job, scheduler);
             apps.put(app.id, app);
             for (var task : job.tasks) {
-                var request = new Request(task);
+                var request = new Request(task, task.submitted());
                 time.at(Timeline.arrival(task), () -> app.add(request));
                 if (!task.outcome().equals("running")) {
                     time.at(task.end(), () -> app.remove(request));
@@ -52,8 +52,7 @@ final class ServiceApps {
         for (var app : apps.values()) {
             app.running.forEach(
                     run -> ledger.held(run.launched, Double.POSITIVE_INFINITY, definitions.resources(app.job)));
-            app.waiting.forEach(
-                    request -> ledger.waited(request.task.role(), request.task.submitted(), Double.POSITIVE_INFINITY));
+            app.waiting.forEach(request -> ledger.waited(request.task.role(), request.since, Double.POSITIVE_INFINITY));
         }
     }
 
@@ -61,8 +60,11 @@ final class ServiceApps {
     private static final class Request {
         final PastTask task;
 
-        Request(PastTask task) {
+        final double since;
+
+        Request(PastTask task, double since) {
             this.task = task;
+            this.since = since;
         }
     }
 
@@ -116,9 +118,9 @@ final class ServiceApps {
 
         private void serve() {
             while (!waiting.isEmpty() && running.size() + waiting.size() > wanted) {
-                var task = waiting.remove().task;
+                var request = waiting.remove();
                 time.addWaiting(-1);
-                ledger.waited(task.role(), task.submitted(), Math.max(task.submitted(), time.now()));
+                ledger.waited(request.task.role(), request.since, Math.max(request.since, time.now()));
             }
         }
 
@@ -139,6 +141,8 @@ final class ServiceApps {
                             ledger.held(launched, time.now(), definitions.resources(job));
                             if (running.size() + waiting.size() < wanted) {
                                 ledger.evicted(job.first().role());
+                                waiting.add(new Request(job.first(), time.now()));
+                                time.addWaiting(1);
                             }
                         }
                     };

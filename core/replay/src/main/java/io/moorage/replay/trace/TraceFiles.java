@@ -5,6 +5,7 @@ import io.moorage.replay.trace.Workload.Service;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 
@@ -43,6 +44,24 @@ public final class TraceFiles {
                         row.number("used_cpus", 0, Workload.MACHINE_CPUS)))
                 .toList();
         return new Workload(List.of(), tasks);
+    }
+
+    /** Returns a message for each of the batch and service files at the path that has columns which are not read. */
+    static List<String> ignoredColumns(Path path) {
+        var notes = new ArrayList<String>();
+        for (var file : Files.isDirectory(path) ? matching(path, "{batch,services}.csv{,.gz}") : List.of(path)) {
+            var ignored =
+                    new ArrayList<>(TraceTable.read(file, "cpus").getFirst().header());
+            ignored.removeAll(
+                    ignored.contains(USE)
+                            ? List.of("", "id", "cpus", "mem", USE)
+                            : List.of("", "id", "submit", "seconds", "cpus", "used_cpus"));
+            if (!ignored.isEmpty()) {
+                notes.add("These columns of '%s' are ignored: %s."
+                        .formatted(file.getFileName(), String.join(", ", ignored)));
+            }
+        }
+        return notes;
     }
 
     /** Returns the files whose lower-case name matches the glob, sorted by name. */

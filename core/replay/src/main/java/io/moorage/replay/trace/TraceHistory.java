@@ -38,6 +38,7 @@ public final class TraceHistory {
                 return pods(pods.getFirst());
             }
             return sized(
+                    path,
                     TraceFiles.matching(path, "services.csv{,.gz}").isEmpty()
                             ? TraceFiles.readBatch(path)
                             : TraceFiles.read(path));
@@ -45,10 +46,10 @@ public final class TraceHistory {
         if (name.matches("(?i).*\\.swf(\\.gz)?")) {
             return jobs(SwfReader.read(path));
         }
-        return name.matches("(?i).*pod_list.*") ? pods(path) : sized(TraceFiles.readBatchFile(path));
+        return name.matches("(?i).*pod_list.*") ? pods(path) : sized(path, TraceFiles.readBatchFile(path));
     }
 
-    private static History sized(Workload workload) {
+    private static History sized(Path path, Workload workload) {
         double cpus =
                 workload.services().stream().mapToDouble(Workload.Service::cpus).sum()
                         + workload.batchCpuHours() * 3600 / Math.max(1, workload.seconds());
@@ -56,7 +57,9 @@ public final class TraceHistory {
                 Math.ceil(SPARE * Math.max(cpus / Workload.MACHINE_CPUS, Math.max(0.5, workload.serviceMachinesMin())));
         var note =
                 "The trace names no machines. The replay has %d with 64 CPUs and 256 GiB, a quarter more than its mean request.";
-        return of(workload, machines, History.Header.plain(workload.seconds(), List.of(note.formatted(machines))));
+        var notes = new ArrayList<>(TraceFiles.ignoredColumns(path));
+        notes.add(note.formatted(machines));
+        return of(workload, machines, History.Header.plain(workload.seconds(), notes));
     }
 
     public static History of(Workload workload, int machines, History.Header header) {

@@ -1,0 +1,35 @@
+package io.moorage.replay.history;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.moorage.cli.client.Json;
+import io.moorage.protocol.api.HistoryApi;
+import io.moorage.protocol.json.RecordReader;
+import java.time.Instant;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class RecordingTest {
+    @Test
+    void shouldSubmitARetryAtItsLaunchButNotARunAfterAnEviction() {
+        var recording = new Recording(Instant.EPOCH, Instant.ofEpochSecond(59), List.of());
+
+        recording.add(run("job.a.0.2", 20, "finished"));
+        recording.add(run("job.a.0.1", 10, "failed"));
+        recording.add(run("job.a.1.1", 10, "evicted"));
+        recording.add(run("job.a.1.2", 30, "finished"));
+
+        assertThat(recording.tasks()).extracting(PastTask::submitted).containsExactly(20.0, 1.0, 1.0, 1.0);
+    }
+
+    private static HistoryApi.TaskRun run(String id, int launched, String outcome) {
+        return RecordReader.REQUEST.read(
+                Json.read("""
+                {"id": "%s", "frameworkId": "f", "workload": {"kind": "batch", "id": "job"}, "role": "etl", "agentId": "a",
+                 "hostname": "h", "launchedAt": "%s", "end": {"at": "%s", "outcome": "%s", "state": "", "message": ""},
+                 "request": {"resources": {"cpus": 1}, "revocable": false, "submittedAt": "1970-01-01T00:00:01Z",
+                             "constraints": [], "after": [], "outputs": []}}""".formatted(
+                                id, Instant.ofEpochSecond(launched), Instant.ofEpochSecond(launched + 5), outcome)),
+                HistoryApi.TaskRun.class);
+    }
+}
