@@ -11,6 +11,7 @@ import io.moorage.api.scheduler.SchedulerCall.PublishAddresses;
 import io.moorage.testkit.SchedulerHost;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -69,7 +70,7 @@ class PublishedAddressesTest {
     @Test
     void shouldOpenTheRoutedPortOfAnOldInstanceWhenAnUpdateReordersPorts() {
         put("/v2/apps/web", "{'cmd':'run','portDefinitions':[{'port':10080},{'port':5432}]}");
-        var variables = host.live().getFirst().info().command().environment();
+        Map<String, String> variables = host.live().getFirst().info().command().environment();
 
         host.request(
                 "PUT", "/v2/apps/web?force=true", "{'cmd':'run','portDefinitions':[{'port':5432},{'port':10080}]}");
