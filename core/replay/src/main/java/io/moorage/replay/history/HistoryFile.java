@@ -68,7 +68,11 @@ public final class HistoryFile {
         }
     }
 
-    /** @throws ReplayException with the line or the cause, if the file is not a complete history */
+    /**
+     * Reads an exported history.
+     *
+     * @throws ReplayException with the line or the cause, if the file is not a complete history
+     */
     public static History read(Path file) {
         var lines = new ArrayList<Record>();
         int number = 0;

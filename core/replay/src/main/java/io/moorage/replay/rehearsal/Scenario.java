@@ -81,7 +81,11 @@ public final class Scenario {
         return copy(changed -> changed.agents = count);
     }
 
-    /** @param amounts by {@code limit.NAME} or {@code guarantee.NAME}; an infinite amount removes it */
+    /**
+     * Changes a role's quota.
+     *
+     * @param amounts by {@code limit.NAME} or {@code guarantee.NAME}; an infinite amount removes it
+     */
     public Scenario withQuota(String role, Map<String, Double> amounts) {
         var resources = new TreeSet<>(List.of("cpus", "mem", "disk", "gpus"));
         history.tasks().forEach(task -> resources.addAll(task.resources().keySet()));
@@ -131,12 +135,20 @@ public final class Scenario {
         return copy(changed -> changed.rightSized = true);
     }
 
-    /** @param instances creates the allocator of each replay; empty for {@code drf} */
+    /**
+     * Replaces the allocator.
+     *
+     * @param instances creates the allocator of each replay; empty for {@code drf}
+     */
     public Scenario withAllocator(Optional<Supplier<? extends SnapshotAllocator>> instances) {
         return copy(changed -> changed.allocator = instances);
     }
 
-    /** @param instances creates each agent's estimator, QoS controller or both, in place of the shipped ones */
+    /**
+     * Replaces the plugins for reclaim.
+     *
+     * @param instances creates each agent's estimator, QoS controller or both, in place of the shipped ones
+     */
     public Scenario withAgentExtensions(Supplier<List<AgentExtension>> instances) {
         if (history.tasks().stream().noneMatch(this::isRevocable)) {
             throw new ReplayException(
@@ -145,7 +157,11 @@ public final class Scenario {
         return copy(changed -> changed.agentExtensions = instances);
     }
 
-    /** @throws ReplayException if a scheduler rejects the work or a plugin fails */
+    /**
+     * Runs one replay.
+     *
+     * @throws ReplayException if a scheduler rejects the work or a plugin fails
+     */
     public Outcome replay() {
         return replay(Double.POSITIVE_INFINITY).orElseThrow();
     }

@@ -55,10 +55,10 @@ public final class TraceHistory {
                         + workload.batchCpuHours() * 3600 / Math.max(1, workload.seconds());
         int machines = (int)
                 Math.ceil(SPARE * Math.max(cpus / Workload.MACHINE_CPUS, Math.max(0.5, workload.serviceMachinesMin())));
-        var note =
-                "The trace names no machines. The replay has %d with 64 CPUs and 256 GiB, a quarter more than its mean request.";
         var notes = new ArrayList<>(TraceFiles.ignoredColumns(path));
-        notes.add(note.formatted(machines));
+        notes.add(
+                "The trace names no machines. The replay has %d with 64 CPUs and 256 GiB, a quarter more than its mean request."
+                        .formatted(machines));
         return of(workload, machines, History.Header.plain(workload.seconds(), notes));
     }
 

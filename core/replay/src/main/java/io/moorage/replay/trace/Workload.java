@@ -47,7 +47,7 @@ public record Workload(List<Service> services, List<BatchTask> tasks) {
         }
     }
 
-    /** @param submit the seconds from the start of the trace */
+    /** A task whose time of submission is in seconds from the start of the trace. */
     public record BatchTask(
             double submit, double seconds, double cpus, double usedCpus, double memMib, double usedMemMib) {
         public BatchTask(double submit, double seconds, double cpus, double usedCpus) {
