@@ -57,9 +57,10 @@ find_python_checkers() {
     cp "$pins" "$1/installed"
 }
 
-# Lints the Python client with its tests, and type-checks its source.
+# Lints the Python client with its tests and the Dask template's script, and type-checks their source.
 check_python() {
   local tools=$root/.build/python-checks project=$root/distribution/python failed=0
+  local dask=$root/frameworks/engines/src/main/resources/io/moorage/engines/template/dask
   [ -d "$project" ] || return 0
   if ! find_python_checkers "$tools"; then
     reasons="$reasons  The Python client's checks need ruff and mypy, which pip installs with Python 3.10 or newer."$'\n'
@@ -69,8 +70,10 @@ check_python() {
     "$tools/bin/ruff" check --no-cache "$project" || failed=1
     "$tools/bin/ruff" format --no-cache --diff "$project" || failed=1
     "$tools/bin/mypy" --strict --config-file "$project/pyproject.toml" --cache-dir "$tools/cache" "$project/src" || failed=1
+    "$tools/bin/ruff" check --no-cache --config "$project/pyproject.toml" "$dask" || failed=1
+    "$tools/bin/mypy" --strict --ignore-missing-imports --cache-dir "$tools/cache" "$dask" || failed=1
   } >"$root/.build/check-python.log" 2>&1
-  [ "$failed" = 0 ] || print_section "the Python client's checks failed:" "$(cat "$root/.build/check-python.log")"
+  [ "$failed" = 0 ] || print_section "the Python checks failed:" "$(cat "$root/.build/check-python.log")"
   return "$failed"
 }
 

@@ -1,8 +1,9 @@
 """A preload script that connects Dask's scheduler and workers to the template's hooks, through files in the sandbox."""
+
 import asyncio
 import os
 from pathlib import Path
-from typing import Set, Union
+from typing import Union
 
 from distributed import Scheduler, Worker
 from tornado.ioloop import PeriodicCallback
@@ -16,7 +17,7 @@ def report(line: str) -> None:
 
 
 def follow_scheduler(scheduler: Scheduler) -> PeriodicCallback:
-    permanent: Set[str] = set()
+    permanent: set[str] = set()
 
     def state(worker: str, elastic: bool) -> str:
         (permanent.discard if elastic else permanent.add)(worker)
