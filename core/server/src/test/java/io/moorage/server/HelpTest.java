@@ -24,6 +24,7 @@ class HelpTest {
         // given
         var commands = new HashSet<>(Moor.commands(Surroundings.ofThisProcess()).keySet());
         commands.add("bench"); // The benchmarks module adds it.
+        commands.add("rehearse"); // The replay module adds it.
         String launcher = Files.readString(Path.of("../../moor"));
         Pattern.compile("(?m)^    ([a-z][a-z-]*)[ )]")
                 .matcher(launcher.substring(launcher.indexOf("\nmain() {")))
