@@ -39,12 +39,16 @@ class NewPluginTest {
 
     /** Unpacks the archive and runs the first four commands. */
     private static void install(AuthorShell shell, String kind, String installed) {
+        build(shell, kind);
+        assertThat(shell.output(MOOR + "plugin install target/mine-1.0.zip")).contains(installed);
+    }
+
+    private static void build(AuthorShell shell, String kind) {
         shell.output("mkdir ~/moorage && tar -xzf '%s' -C ~/moorage --strip-components 1".formatted(archive));
         shell.output(UP);
         shell.output(MOOR + "plugin new %s ~/mine".formatted(kind));
         assertThat(shell.output("mvn -B package"))
                 .containsPattern("Tests run: [1-9][0-9]*, Failures: 0, Errors: 0, Skipped: 0");
-        assertThat(shell.output(MOOR + "plugin install target/mine-1.0.zip")).contains(installed);
     }
 
     @ParameterizedTest
@@ -120,7 +124,7 @@ class NewPluginTest {
     @CsvSource({"allocator, ''", "estimator, --revocable batch", "qos-controller, --revocable batch"})
     void shouldRehearseANewPolicy(String kind, String flags) throws IOException {
         try (var shell = new AuthorShell("mine")) {
-            install(shell, kind, "mine 1.0");
+            build(shell, kind);
 
             assertThat(shell.output(MOOR + "rehearse --from history.jsonl --plugin target/mine-1.0.zip " + flags))
                     .containsPattern("Tasks never started +0 +0");
