@@ -132,6 +132,17 @@ class NewPluginTest {
     }
 
     @Test
+    void shouldRunAJobWithANewAllocator() throws IOException {
+        try (var shell = new AuthorShell("mine")) {
+            build(shell, "allocator");
+            shell.output("cp target/mine-1.0.zip ~/.moor/data/master/plugins/");
+            shell.output(MOOR + "down && " + UP + " --allocator mine");
+
+            assertThat(shell.output(MOOR + "batch run -- echo placed")).contains("placed");
+        }
+    }
+
+    @Test
     void shouldArchiveLogsInANewStore() throws IOException {
         try (var shell = new AuthorShell("mine")) {
             install(shell, "store", "mine 1.0");

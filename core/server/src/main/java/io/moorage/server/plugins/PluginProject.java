@@ -46,7 +46,11 @@ public record PluginProject(String kind, Path directory) {
             case "scheduler" -> List.of(install, "moor frameworks");
             // The pool is not ready until the author runs the machine's start script.
             case "node-provider" -> List.of(install, "moor run --detach " + definition());
-            case "allocator" -> List.of(rehearse, install, "moor down && moor up --allocator " + id());
+            case "allocator" ->
+                List.of(
+                        rehearse,
+                        "cp %s ~/.moor/data/master/plugins/".formatted(zip),
+                        "moor down && moor up --allocator " + id());
             case "estimator", "qos-controller" -> List.of(rehearse + " --revocable ROLE", install);
             case "store" -> List.of(install, "moor down && moor up --archive %s://$PWD/archive".formatted(id()));
             default -> List.of(install, "moor run " + definition());
