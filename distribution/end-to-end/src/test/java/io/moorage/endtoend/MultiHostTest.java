@@ -30,8 +30,15 @@ import org.junit.jupiter.api.io.TempDir;
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class MultiHostTest {
     /** The engines and Spark suites and {@link StackExampleTest} run these. */
-    private static final Set<String> LONG_EXAMPLES =
-            Set.of("flink.json", "hadoop.json", "ingress.yaml", "ray.json", "spark-dispatcher.yaml", "stack.yaml");
+    private static final Set<String> LONG_EXAMPLES = Set.of(
+            "dask.yaml",
+            "slurm.yaml",
+            "flink.json",
+            "hadoop.json",
+            "ingress.yaml",
+            "ray.json",
+            "spark-dispatcher.yaml",
+            "stack.yaml");
 
     private static final String DIG = "dig @%s -p 8053 +short ".formatted(GATEWAY);
 
