@@ -40,10 +40,12 @@ class RehearsalTest {
         try (var cluster = start(3)) {
             var real = runWork(cluster);
             limited = new ObjectMapper().readTree(cluster.run("rehearse", "--quota", "ml:cpus=1", "-o", "json"));
-            cluster.run("rehearse", "--export", export);
+            // The output of a command includes that of its earlier runs.
+            int earlier = cluster.run("rehearse", "--export", export).length();
             cluster.run("down");
             smaller = new ObjectMapper()
-                    .readTree(cluster.run("rehearse", "--from", export, "--agents", "-1", "-o", "json"));
+                    .readTree(cluster.run("rehearse", "--from", export, "--agents", "-1", "-o", "json")
+                            .substring(earlier));
 
             assertClose(limited.path("recorded"), real);
             assertClose(limited.path("unchanged"), real);
