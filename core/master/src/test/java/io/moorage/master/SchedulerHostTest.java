@@ -89,6 +89,13 @@ class SchedulerHostTest {
                         && master.framework(id).getBoolean("connected"));
     }
 
+    /** Until the master sees the disconnect, it tells other processes to retry, which a {@link FakeHost} does not do. */
+    private static void awaitDisconnect(RunningMaster master, String id) {
+        Await.eventually(
+                id + " has no process",
+                () -> master.plugin(id).getString("reason").contains("No process has hosted the plugin since"));
+    }
+
     private static TestFramework answering(String id) {
         return new TestFramework(id, "/" + id)
                 .answering(delivery -> delivery.event() instanceof SchedulerEvent.Requested requested
@@ -131,11 +138,7 @@ class SchedulerHostTest {
             }
 
             // when
-            Await.eventually(
-                    "it waits",
-                    () -> master.plugin("keeping")
-                            .getString("reason")
-                            .contains("No process has hosted the plugin since"));
+            awaitDisconnect(master, "keeping");
 
             // then
             assertThat(master.get("/keeping").statusCode()).isEqualTo(503);
@@ -302,6 +305,7 @@ class SchedulerHostTest {
                     assertThat(master.get("/big").statusCode()).isEqualTo(200);
                 }
             }
+            awaitDisconnect(master, "big");
 
             // when
             try (var next = FakeHost.hosting(master.port(), "big", big, "p2")) {

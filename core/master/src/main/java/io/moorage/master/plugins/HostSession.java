@@ -163,11 +163,12 @@ final class HostSession {
             return;
         }
         closeReason = sentence;
+        // First, so that a process that connects in response to the close is not rejected as a second host.
+        closed();
         var ascii = sentence.replaceAll("[^ -~]", "?");
         socket.close(POLICY_VIOLATION, ascii.substring(0, Math.min(CLOSE_REASON_CHARS_MAX, ascii.length())));
         // A peer that does not read never sees the close; its connection must end all the same.
         links.vertx().setTimer(1_000, timer -> socket.shutdown(0, TimeUnit.MILLISECONDS));
-        closed();
     }
 
     private io.vertx.core.Future<Void> write(ToHost message) {
