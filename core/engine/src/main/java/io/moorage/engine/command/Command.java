@@ -226,7 +226,12 @@ public sealed interface Command {
     record RevokeToken(Ticket ticket, String id) implements Command {}
 
     /** Stores a secret; if {@code replaces} is present, only while that version is the stored one. */
-    record SetSecret(Ticket ticket, StoredSecret secret, Optional<StoredSecret> replaces) implements Command {}
+    record SetSecret(Ticket ticket, StoredSecret secret, Optional<StoredSecret> replaces, boolean onlyIfAbsent)
+            implements Command {
+        public SetSecret(Ticket ticket, StoredSecret secret, Optional<StoredSecret> replaces) {
+            this(ticket, secret, replaces, false);
+        }
+    }
 
     /** Replaces some files of the rules; if {@code replaces} is present, only while that is the stored version. */
     record ChangeRules(

@@ -93,7 +93,8 @@ public final class SecretResolver {
     private void generateIfMissing(TaskInfo task, SecretId id) throws IOException {
         if ("true".equals(task.labels().get(SecretReference.GENERATE_LABEL))
                 && id.name().startsWith(SecretReference.GENERATED_PREFIX)
-                && !state.get().decided().secrets().containsKey(id)) {
+                && !state.get().decided().secrets().containsKey(id)
+                && stores.read(id).isEmpty()) {
             try {
                 generator.accept(id);
             } catch (HttpException e) {

@@ -26,7 +26,6 @@ public record Secrets(SecretCipher cipher, SecretResolver resolver, KeyExchange 
                 exchange);
         vertx.setPeriodic(INTERVAL_MILLIS, timer -> {
             secrets.resolver().prune();
-            generator.prune();
             exchange.shareUsed();
         });
         return secrets;

@@ -20,7 +20,8 @@ public final class SecretHandler {
     public static Result set(View view, Command.SetSecret command) {
         var secret = command.secret();
         var stored = view.decided().secrets();
-        if (command.replaces().isPresent() && !command.replaces().get().equals(stored.get(secret.id()))) {
+        if ((command.replaces().isPresent() || command.onlyIfAbsent())
+                && !command.replaces().equals(Optional.ofNullable(stored.get(secret.id())))) {
             return new Result.Refusal(
                     RefusalCode.CALLER_STALE, "Cannot replace %s: it has changed.".formatted(secret.id()));
         }

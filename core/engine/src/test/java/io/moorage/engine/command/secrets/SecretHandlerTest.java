@@ -29,6 +29,14 @@ class SecretHandlerTest {
     }
 
     @Test
+    void shouldNotLetAGeneratedValueReplaceAnother() {
+        scene.submit(new Command.SetSecret(new Ticket(1), secret("a", 1), Optional.empty(), true));
+        scene.submit(new Command.SetSecret(new Ticket(2), secret("a", 2), Optional.empty(), true));
+
+        assertThat(scene.state().decided().secrets().values()).containsExactly(secret("a", 1));
+    }
+
+    @Test
     void shouldOnlyReplaceSecretsOfAFullRole() {
         for (int i = 0; i < SecretHandler.PER_ROLE_MAX; i++) {
             assertThat(set(secret("s" + i, 1), Optional.empty())).isInstanceOf(Effect.Confirm.class);
