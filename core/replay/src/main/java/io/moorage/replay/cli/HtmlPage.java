@@ -1,8 +1,6 @@
 package io.moorage.replay.cli;
 
-import io.moorage.cli.text.Words;
 import io.moorage.replay.rehearsal.Outcome;
-import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -56,6 +54,12 @@ final class HtmlPage {
                 .toString();
     }
 
+    private static String axisEnd(double seconds) {
+        return seconds < 7200
+                ? String.format(Locale.ROOT, "%,.0f s", seconds)
+                : String.format(Locale.ROOT, "%,.1f h", seconds / 3600);
+    }
+
     private static String plot(String title, Comparison comparison, Function<Outcome.Series, List<Double>> values) {
         var outcomes = comparison.columns().values();
         double seconds = outcomes.stream().mapToDouble(Outcome::seconds).max().orElseThrow();
@@ -63,21 +67,13 @@ final class HtmlPage {
                         .flatMap(outcome -> values.apply(outcome.series()).stream())
                         .reduce(1.0, Math::max)
                 - 1e-6);
-        var svg = new StringBuilder(String.format(
-                Locale.ROOT,
-                """
+        var svg = new StringBuilder(
+                String.format(Locale.ROOT, """
                 <h2>%1$s</h2><svg role="img" aria-label="%1$s over time" viewBox="-60 -25 %2$d %3$d">
                 <path d="M0 0V%5$dH%4$d" fill="none" stroke="#222"/>
                 <text x="-6" y="4" text-anchor="end">%6$,.0f</text><text x="-6" y="%5$d" text-anchor="end">0</text>
                 <text x="%4$d" y="%5$d" dy="16" text-anchor="end">%7$s</text>
-                """,
-                title,
-                WIDTH + 70,
-                HEIGHT + 50,
-                WIDTH,
-                HEIGHT,
-                top,
-                Words.duration(Duration.ofSeconds(Math.round(seconds)))));
+                """, title, WIDTH + 70, HEIGHT + 50, WIDTH, HEIGHT, top, axisEnd(seconds)));
         int legend = 0;
         for (var column : comparison.columns().entrySet()) {
             var steps = values.apply(column.getValue().series());

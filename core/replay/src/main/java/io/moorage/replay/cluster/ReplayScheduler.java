@@ -97,11 +97,13 @@ public final class ReplayScheduler {
     }
 
     private void submit(Batch batch) {
-        if (!batch.calls().isEmpty()) {
-            cluster.send(new Command.PluginBatch(
-                    id,
-                    incarnation,
-                    new Batch(batch.calls().stream().map(this::withLongerFilter).toList())));
+        // No update is lost here, and a reconciliation would repeat that of every running task each ten minutes.
+        var calls = batch.calls().stream()
+                .filter(call -> !(call instanceof SchedulerCall.Reconcile))
+                .map(this::withLongerFilter)
+                .toList();
+        if (!calls.isEmpty()) {
+            cluster.send(new Command.PluginBatch(id, incarnation, new Batch(calls)));
         }
     }
 
