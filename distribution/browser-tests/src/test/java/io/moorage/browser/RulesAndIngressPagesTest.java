@@ -68,6 +68,7 @@ class RulesAndIngressPagesTest extends DetailPageTest {
                 'labels':{'HAPROXY_0_VHOST':'shop.test','HAPROXY_0_PATH':'/api','MOORAGE_0_TLS_SECRET':'shop-tls',
                   'HAPROXY_0_HTTP_BACKEND_PROXYPASS_PATH':'/api','HAPROXY_0_REDIRECT_TO_HTTPS':'true',
                   'HAPROXY_1_VHOST':'admin.test','MOORAGE_1_TLS_SECRET':'admin-tls'}"""));
+        asOwner("PUT", "/v2/discovery/proxies/p", json("{'httpPort':8080,'httpsPort':8443}"));
         signIn("ann", ",'roles':['shop']", "Role shop");
 
         visit("/services/%2Fshop%2Fapi?tab=definition");
@@ -80,6 +81,7 @@ class RulesAndIngressPagesTest extends DetailPageTest {
         assertThat(rowsOf("Certificates").last()).hasText("admin.testrejectedadmin-tls");
         assertThat(region("Ingress")).containsText("the certificate is only for other.test");
         assertThat(region("Summary")).containsText("pw from db/password, on change: restart");
+        assertThat(page.locator("a[href='https://shop.test:8443/api']")).isVisible();
         screenshot("ingress");
         setSecret("admin-tls", TestCertificate.of("admin.test").pem());
         assertThat(region("Ingress")).not().containsText("rejected");
