@@ -8,6 +8,7 @@ import io.moorage.engine.command.Result;
 import io.moorage.engine.command.View;
 import io.moorage.engine.effect.RefusalCode;
 import java.time.Instant;
+import java.util.Optional;
 
 /** Stores and removes encrypted secrets. */
 public final class SecretHandler {
