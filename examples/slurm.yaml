@@ -6,6 +6,6 @@ id: slurm
 template: slurm
 # env: {WORK_DIRECTORY: /mnt/shared}  # where jobs start and write their output; by default a directory on each host
 components:
-  worker: {max: 4, cpus: 1, mem: 1024}
+  worker: {max: 4, cpus: 1, mem: 1088}  # 1 GiB for jobs, and 64 MiB for Slurm
   # large: {max: 2, cpus: 16, mem: 65536}
   # gpu: {max: 2, cpus: 8, mem: 32768, gpus: 1}

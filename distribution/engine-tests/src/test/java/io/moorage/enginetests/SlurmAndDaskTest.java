@@ -79,6 +79,26 @@ class SlurmAndDaskTest {
     }
 
     @Test
+    void shouldKeepAJobAfterTheSessionThatSubmittedIt() throws Exception {
+        slurm("""
+                moor_slurm '' sh -c 'sbatch --wrap "touch began; until [ -e go ]; do sleep 0.1; done; touch ~/survived"
+                until [ -e began ]; do sleep 0.1; done'
+                moor_slurm '' touch go""");
+
+        Await.atMost(Shell.TIMEOUT).until("the job", () -> Files.exists(work.resolve("survived")));
+    }
+
+    @Test
+    void shouldSubmitFromALoopAndKeepTheNameInAScript() throws Exception {
+        var names = slurm("""
+                printf 'a\\nb\\n' | while read name; do sbatch -Q --hold -J $name --wrap true; done
+                printf '#!/bin/sh\\n#SBATCH --job-name=mine\\ntrue\\n' >$HOME/job.sh; sbatch -Q --hold $HOME/job.sh
+                squeue --noheader --format=%j; for name in a b mine; do scancel --name $name; done""");
+
+        assertThat(names.lines()).contains("a", "b", "mine");
+    }
+
+    @Test
     void shouldRefuseAnotherTenant() throws Exception {
         var port = slurm("scontrol show config").replaceAll("(?s).*\nSlurmctldPort +=.(\\d+).*", "$1");
         var probe = "for host in %s; do busybox nc -w 3 $host %s -e busybox true && echo open; done; echo done"

@@ -72,7 +72,7 @@ record ClusterHistory(MasterClient master) {
             notes.add("The token may not see the masters' flags, so the replay preempts nothing.");
         }
         if (shares.waitingInAll() > 0) {
-            notes.add("%,d workloads have tasks that still wait. The history has only tasks that were launched."
+            notes.add("Workloads with tasks that still wait: %,d. The history has only tasks that were launched."
                     .formatted(shares.waitingInAll()));
         }
         var usage = master.send(ApiRequest.of(UsageApi.GET_SAVINGS)
