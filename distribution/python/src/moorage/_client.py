@@ -162,7 +162,7 @@ class Job:
     def _download(self, result: Result, out: IO[bytes]) -> MoorageError | None:
         """Continues to copy the outputs. After a failover, a result can be known before its agent has reconnected."""
         try:
-            for _, data in self._read(result, ARCHIVE, out.tell()):
+            for _, data in self._read(result, "result" if result.file_prefix else ARCHIVE, out.tell()):
                 out.write(data)
         except (ApiError, UnavailableError) as error:
             return error
@@ -201,6 +201,7 @@ class Job:
 
     def _read(self, result: Result, path: str, offset: int) -> Iterator[tuple[int, bytes]]:
         """Returns the parts of a sandbox file up to its current end, each with its offset. -N is its last N bytes."""
+        path = (result.file_prefix or "") + path
 
         def get(start: int, length: int) -> Response:
             query = {"path": path, "offset": start, "length": length, "agent": result.agent_id}
@@ -232,7 +233,8 @@ class Job:
         lines = [f"Job '{self.id}' failed. {result.sentence or ''}"]
         with contextlib.suppress(MoorageError):
             failures = self._transport.json("GET", url("batch", self.id))["lastFailures"]
-            own = [one["sentence"] for one in failures if one["taskId"] == result.task_id]
+            attempt = (result.task_id, result.index)
+            own = [one["sentence"] for one in failures if (one["taskId"], one["index"]) == attempt]
             lines += [sentence for sentence in own if sentence != result.sentence]
             tail = b"".join(data for _, data in self._read(result, "stderr", -4096))
             lines += tail.decode(errors="replace").splitlines()[-10:]

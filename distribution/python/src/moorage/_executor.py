@@ -129,7 +129,8 @@ class Executor(concurrent.futures.Executor):
         bundle = _bundle.upload(self._client._transport, entries, role, "the arguments", "Let tasks read large data")
         fields = self._fields.copy()
         fields["array"] = len(chunks)
-        fields["outputs"] = [_worker.RESULT]
+        if not fields.setdefault("reuse", len(chunks) > 1 and not fields.keys() & {"gang", "ports", "executor"}):
+            fields["outputs"] = [_worker.RESULT]
         fields["fetch"] = [*fields.get("fetch", ()), {"uri": f"bundle:{bundle}", "destPath": _worker.DIRECTORY}]
         job = self._client.submit(self._command, **fields)
         futures: list[Future[Any]] = [Future() for _ in chunks]
@@ -188,7 +189,7 @@ class Executor(concurrent.futures.Executor):
             if time.monotonic() - since < self._client._transport.patience:
                 return
         else:
-            values, raised = _payload.unpack(archive.getvalue())
+            values, raised = _payload.unpack(archive.getvalue(), archived=not result.file_prefix)
             value, error = ((values, raised), None) if call.chunked else (values[0] if values else None, raised)
         call.collected += 1
         call.settle(result.index, value, error)

@@ -22,6 +22,7 @@ class JobFields(TypedDict, total=False):
     tasks: list[str]
     matrix: Mapping[str, list[str | float]]
     gang: bool
+    reuse: bool
     revocable: bool
     priority: int
     concurrency: int
@@ -86,6 +87,7 @@ class Result:
     sentence: str | None = None
     task_id: str | None = None
     agent_id: str | None = None
+    file_prefix: str | None = None
 
     @property
     def done(self) -> bool:

@@ -74,10 +74,12 @@ def _sources(package: types.ModuleType) -> list[Entry]:
     return [Entry(b"d", package.__name__, 0, b""), *entries]
 
 
-def unpack(archive: bytes) -> tuple[list[Any], BaseException | None]:
+def unpack(data: bytes, archived: bool = True) -> tuple[list[Any], BaseException | None]:
     """Returns the values of a chunk's calls up to the first that raised, and that exception."""
-    with tarfile.open(fileobj=io.BytesIO(archive), mode="r:") as tar:
-        pickles, error, trace = pickle.load(tar.extractfile(tar.getmembers()[0]) or io.BytesIO())
+    if archived:
+        with tarfile.open(fileobj=io.BytesIO(data), mode="r:") as tar:
+            data = (tar.extractfile(tar.getmembers()[0]) or io.BytesIO()).read()
+    pickles, error, trace = pickle.loads(data)
     values = [_Unpickler(io.BytesIO(value)).load() for value in pickles]
     if not trace:
         return values, None

@@ -34,7 +34,7 @@ def main() -> None:
     if version != call["python"]:
         wanted = call["python"]
         sys.exit(f"The client has Python {wanted}, but the task has {version}. Set the executor's 'python' or 'image'.")
-    result_file = os.path.abspath(RESULT)
+    result_file = os.environ.get("MOORAGE_RESULT") or os.path.abspath(RESULT)
     sys.path.insert(0, os.getcwd())
     index = int(os.environ["MOORAGE_INDEX"])
     with open(os.path.join(DIRECTORY, "arguments"), "rb") as file:

@@ -73,7 +73,7 @@ const jobSpan = ({ id, name, state, startedAt, endedAt }: Batch): Span[] =>
 
 function taskSpan(task: TaskRow): Span[] {
   const { id, status, startedAt, updatedAt } = task;
-  const lane = `Task ${id.split('.').at(-2)}`; // The ID is JOB.TAG.INDEX.LAUNCH.
+  const lane = `Task ${id.split('.')[2]}`.replace('Task slot', 'Slot '); // The ID is JOB.TAG.INDEX.LAUNCH or JOB.TAG.slotN.
   const end = isActive(task) ? undefined : updatedAt;
   return startedAt
     ? [{ lane, status: status === 'finished' ? 'succeeded' : status, start: startedAt, end, href: taskHref({ ...task, taskId: id }) }]

@@ -14,7 +14,11 @@ export interface Place {
   frameworkId: string;
   taskId: string;
   agentId: string;
+  /** Precedes the names of the logs of one index, in a batch job with reuse. */
+  filePrefix?: string;
 }
+
+export const logPath = ({ filePrefix = '' }: Place, stream: string): string => filePrefix + stream;
 
 export interface Chunk {
   /** Greater than the requested offset if the agent has trimmed the start of the file. */

@@ -6,7 +6,7 @@ import { useRights } from '../data/rights';
 import { shortenIds } from '../format';
 import { type Line, LogLine, parseLines } from '../logs/lines';
 import { taskHref } from '../shell/links';
-import { type Place, readChunk } from './api';
+import { type Place, logPath, readChunk } from './api';
 
 const TAIL_BYTES = 4_096;
 const TAIL_LINES = 10;
@@ -19,14 +19,15 @@ interface Tail {
 }
 
 async function readTail(place: Place, stream: string): Promise<Tail> {
-  const { fileSize } = await readChunk(place, stream, 0, 1);
-  const lines = fileSize === 0 ? [] : parseLines(await readChunk(place, stream, Math.max(0, fileSize - TAIL_BYTES), TAIL_BYTES));
+  const path = logPath(place, stream);
+  const { fileSize } = await readChunk(place, path, 0, 1);
+  const lines = fileSize === 0 ? [] : parseLines(await readChunk(place, path, Math.max(0, fileSize - TAIL_BYTES), TAIL_BYTES));
   return { stream, lines: lines.slice(-TAIL_LINES) };
 }
 
 /** The end of stderr, or of stdout if stderr is empty. Undefined while it loads. */
 export function useFailureTail(place: Place | undefined): Tail | undefined {
-  const key = place && `${place.agentId} ${place.taskId}`;
+  const key = place && `${place.agentId} ${place.taskId} ${place.filePrefix}`;
   const [loaded, setLoaded] = useState<{ key?: string; tail: Tail }>();
   useEffect(() => {
     if (!place) return undefined;
@@ -50,8 +51,8 @@ export function useFailureTail(place: Place | undefined): Tail | undefined {
 }
 
 /** Leads the page of a workload after a failure. A task that was never launched has only a cause. */
-export function LastFailure({ cause, frameworkId, taskId, agentId }: Partial<Place> & { cause?: string }) {
-  const place = frameworkId && taskId && agentId ? { frameworkId, taskId, agentId } : undefined;
+export function LastFailure({ cause, frameworkId, taskId, agentId, filePrefix }: Partial<Place> & { cause?: string }) {
+  const place = frameworkId && taskId && agentId ? { frameworkId, taskId, agentId, filePrefix } : undefined;
   const tail = useFailureTail(useRights().may('readFiles') ? place : undefined);
   return (
     <Card title="Failure" actions={place && <a href={taskHref({ ...place, id: place.taskId })}>Open failed task</a>}>

@@ -9,6 +9,8 @@ import { Sandbox } from './sandbox';
 
 const PANEL_ID = 'task-output';
 
+const indexIn = (filePrefix = ''): string => filePrefix.replace(/.*\/(\d+)\.$/, 'index $1 in ');
+
 export const taskHref = ({ frameworkId, taskId, agentId }: Partial<Place>): string | undefined =>
   frameworkId && taskId && href(['tasks', frameworkId, taskId], { agent: agentId });
 
@@ -25,9 +27,9 @@ export function TaskLink({ children, ...place }: Partial<Place> & { children?: C
   );
 }
 
-export function OutputButton({ taskId, agentId }: Partial<Place>) {
+export function OutputButton({ taskId, agentId, filePrefix }: Partial<Place>) {
   const show = () => {
-    setQuery({ task: taskId, agent: agentId, view: undefined, file: undefined, dir: undefined });
+    setQuery({ task: taskId, agent: agentId, logs: filePrefix, view: undefined, file: undefined, dir: undefined });
     requestAnimationFrame(() => {
       const panel = document.getElementById(PANEL_ID);
       panel?.focus();
@@ -35,7 +37,7 @@ export function OutputButton({ taskId, agentId }: Partial<Place>) {
     });
   };
   return useRights().may('readFiles') && taskId && agentId ? (
-    <button type="button" class="small" aria-label={`Logs of ${taskId}`} onClick={show}>
+    <button type="button" class="small" aria-label={`Logs of ${indexIn(filePrefix)}${taskId}`} onClick={show}>
       Logs
     </button>
   ) : null;
@@ -46,10 +48,10 @@ export function OutputPanel({ frameworkId, fallback }: { frameworkId?: string; f
   const taskId = query.get('task') ?? fallback?.taskId;
   const agentId = query.get('agent') ?? fallback?.agentId;
   if (!useRights().may('readFiles') || !frameworkId || !taskId || !agentId) return null;
-  const place = { frameworkId, taskId, agentId };
+  const place = { frameworkId, taskId, agentId, filePrefix: query.get('logs') ?? undefined };
   return (
     <div id={PANEL_ID} tabIndex={-1}>
-      <Card title={`Output of ${shortTaskId(taskId)}`} actions={<TaskLink {...place}>Open task</TaskLink>}>
+      <Card title={`Output of ${indexIn(place.filePrefix)}${shortTaskId(taskId)}`} actions={<TaskLink {...place}>Open task</TaskLink>}>
         <Sandbox key={taskId} place={place} />
       </Card>
     </div>

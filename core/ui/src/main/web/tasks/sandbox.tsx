@@ -6,7 +6,7 @@ import { formatBytes } from '../format';
 import { LogViewer } from '../logs/viewer';
 import type { FileEntry, FileList } from '../schema';
 import { setQuery, useQuery } from '../shell/router';
-import { type Place, baseName, download, sandboxPath } from './api';
+import { type Place, baseName, download, logPath, sandboxPath } from './api';
 import { useFailureTail } from './failure';
 import { hasFailed, useTaskRun } from './history-api';
 
@@ -25,7 +25,7 @@ function Logs({ place }: { place: Place }) {
   const stream = chosen || (hasFailed(run) ? tail?.stream : !loading && 'stdout');
   if (!stream) return <Loading />;
   return (
-    <LogViewer place={place} path={stream}>
+    <LogViewer place={place} path={logPath(place, stream)}>
       <div class="segmented" role="group" aria-label="Stream">
         {['stdout', 'stderr'].map((name) => (
           <button type="button" aria-pressed={name === stream} onClick={() => setStream(name)}>

@@ -1,5 +1,6 @@
 package io.moorage.link;
 
+import io.moorage.api.TaskMailbox;
 import io.moorage.api.ConfigFile;
 import io.moorage.api.Devices;
 import io.moorage.api.GroupMemberKind;
@@ -105,6 +106,7 @@ public final class Capabilities {
             "secrets",
             "task-files",
             "task-groups",
+            TaskMailbox.CAPABILITY,
             VOLUME_PATHS,
             WITHDRAWALS));
 

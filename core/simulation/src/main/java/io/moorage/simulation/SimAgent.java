@@ -391,6 +391,10 @@ public final class SimAgent implements SimLink.End {
             case AgentOutput.ToExecutor to ->
                 Optional.ofNullable(executors.get(to.containerId())).ifPresent(executor -> executor.on(to.event()));
 
+            case AgentOutput.ServeMailbox order -> {
+                int mine = life;
+                host.mailbox(order.sandbox()).serve(order, () -> mine == life, this::sendDirectly);
+            }
             case AgentOutput.Resize resize -> {}
             case AgentOutput.Signal signal -> signal(signal.containerId(), signal.signal());
             case AgentOutput.SignalMain signal ->

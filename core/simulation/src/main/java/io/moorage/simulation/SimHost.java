@@ -31,6 +31,7 @@ public final class SimHost {
     private final Map<String, Kept> processes = new TreeMap<>();
     private List<ContainerConfig> running = List.of();
     private final Set<TaskId> outputs = new HashSet<>();
+    private final Map<String, SimMailbox> mailboxes = new TreeMap<>();
     private boolean changed;
     private Set<String> volumes = new TreeSet<>();
     private Optional<ContainerListener> listener = Optional.empty();
@@ -140,6 +141,10 @@ public final class SimHost {
     /** Fails each launch for which the function returns a message, as a failed fetch does. */
     public void failLaunches(Function<ContainerConfig, Optional<String>> failure) {
         launchFailure = failure;
+    }
+
+    public SimMailbox mailbox(String sandbox) {
+        return mailboxes.computeIfAbsent(sandbox, first -> new SimMailbox(world));
     }
 
     boolean hasOutputs(TaskId taskId) {
@@ -274,6 +279,7 @@ public final class SimHost {
 
     void losePower() {
         boots++;
+        mailboxes.values().forEach(SimMailbox::losePower);
         processes.clear();
         changed = true;
         listener = Optional.empty();

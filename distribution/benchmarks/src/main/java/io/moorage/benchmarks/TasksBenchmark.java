@@ -74,6 +74,7 @@ final class TasksBenchmark implements Callable<Integer> {
     private void measure(BenchCluster cluster, Optional<TaskPeers> peers, Report report)
             throws IOException, InterruptedException {
         var moorage = new Figures();
+        var reused = new Figures();
         var hyperQueue = new Figures();
         var xargs = new Figures();
         var cpu = new EnumMap<CpuBreakdown.Part, Long>(CpuBreakdown.Part.class);
@@ -81,6 +82,7 @@ final class TasksBenchmark implements Callable<Integer> {
             cpu(cluster).forEach((part, micros) -> cpu.merge(part, -micros, Long::sum));
             moorage.add(run(cluster.master(), "round-" + round, tasks));
             cpu(cluster).forEach((part, micros) -> cpu.merge(part, micros, Long::sum));
+            reused.add(run(cluster.master(), "reuse-" + round, tasks, true));
             if (peers.isPresent()) {
                 hyperQueue.add(peers.get().hyperQueue(tasks, slots));
                 xargs.add(peers.get().xargs(tasks));
@@ -88,6 +90,7 @@ final class TasksBenchmark implements Callable<Integer> {
             report.progress("rounds", round, rounds);
         }
         report.single("tasksPerSecond", "Moorage, median round", rate(moorage), "1/s");
+        report.single("reuseTasksPerSecond", "Moorage with reuse", rate(reused), "1/s");
         if (peers.isPresent()) {
             report.single("hyperQueueTasksPerSecond", "HyperQueue", rate(hyperQueue), "1/s");
             report.single("xargsTasksPerSecond", "xargs -P4", rate(xargs), "1/s");
@@ -109,6 +112,10 @@ final class TasksBenchmark implements Callable<Integer> {
 
     /** Returns the nanoseconds from submission until the job has succeeded. */
     static long run(MasterClient master, String id, int count) throws IOException, InterruptedException {
+        return run(master, id, count, false);
+    }
+
+    private static long run(MasterClient master, String id, int count, boolean reuse) throws IOException, InterruptedException {
         long start = System.nanoTime();
         var response = master.post(
                 JOBS,
@@ -116,12 +123,12 @@ final class TasksBenchmark implements Callable<Integer> {
                         .put("id", id)
                         .put("command", "true")
                         .put("array", count)
-                        .put("cpus", 1)
+                        .put("reuse", reuse).put("cpus", 1)
                         .put("mem", 128)));
         while (true) {
             var job = response.orFail("Cannot run the benchmark's job.", "Check the options.")
                     .json();
-            if (job.path("succeeded").asInt() == count) {
+            if (job.path("state").asText().equals("succeeded")) {
                 return System.nanoTime() - start;
             }
             if (job.path("failed").asInt() > 0) {

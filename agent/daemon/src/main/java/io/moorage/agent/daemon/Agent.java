@@ -1,5 +1,6 @@
 package io.moorage.agent.daemon;
 
+import io.moorage.agent.daemon.disk.MailboxFiles;
 import io.moorage.agent.daemon.disk.GroupSandbox;
 import io.moorage.agent.daemon.executor.ExecutorApi;
 import io.moorage.agent.daemon.http.AgentHttp;
@@ -94,6 +95,7 @@ public final class Agent implements AutoCloseable {
     private final DiskWatch disk;
     private final DiskWarning diskWarning = new DiskWarning(states -> offer(new AgentInput.RuntimesChanged(states)));
     private final UsageReporter usage;
+    private final MailboxFiles mailboxes;
     private final ReclaimLoop reclaim;
     private final AgentMetrics metrics;
     private final AgentHttp http;
@@ -230,6 +232,8 @@ public final class Agent implements AutoCloseable {
         closers.push(link);
         usage = new UsageReporter(loop::image, host.usage(), link::sendIfSupported);
         closers.push(usage);
+        mailboxes = new MailboxFiles(settings.workDirectory().resolve("inboxes"), link::sendIfSupported);
+        closers.push(mailboxes);
         this.closers = closers;
     }
 
@@ -446,6 +450,7 @@ public final class Agent implements AutoCloseable {
             }
             case AgentOutput.ToExecutor to -> executors.send(to.containerId(), to.event());
 
+            case AgentOutput.ServeMailbox order -> mailboxes.serve(order);
             case AgentOutput.Resize resize ->
                 containerizers.grow(
                         resize.config(), executors.pause(resize.config().containerId()));

@@ -1,5 +1,7 @@
 package io.moorage.agent.engine;
 
+import io.moorage.api.TaskId;
+import io.moorage.api.TaskMailbox;
 import io.moorage.api.AgentInfo;
 import io.moorage.api.Blob;
 import io.moorage.api.Resources;
@@ -242,8 +244,8 @@ public final class AgentEngine {
             case ToAgent.MessageExecutor message ->
                 turn.image()
                         .executor(message.executor())
-                        .ifPresent(executor ->
-                                executorTasks.send(turn, executor, new ExecutorEvent.Message(message.data())));
+                        .ifPresentOrElse(executor ->
+                                executorTasks.send(turn, executor, new ExecutorEvent.Message(message.data())), () -> serveMailbox(turn, message));
             case ToAgent.Kill kill -> kills.kill(turn, kill);
             case ToAgent.SignalTask signal -> kills.signal(turn, signal);
             case ToAgent.Acknowledge acknowledge -> acknowledge(turn, acknowledge);
@@ -266,6 +268,16 @@ public final class AgentEngine {
             case ToAgent.BrowseFiles browse ->
                 session.send(turn, new ToMaster.FileListing(browse.requestId(), List.of(), NO_FILES));
         }
+    }
+
+    private void serveMailbox(Turn turn, ToAgent.MessageExecutor message) {
+        var key = message.executor();
+        var held = turn.image().task(key.frameworkId(), new TaskId(key.executorId().value()));
+        held.flatMap(HeldTask::container)
+                .filter(container -> TaskMailbox.isRequestedBy(container.task()))
+                .ifPresent(container -> TaskMailbox.Request.decode(message.data())
+                        .ifPresent(request -> turn.order(new AgentOutput.ServeMailbox(
+                                key, container.sandbox(), held.orElseThrow().live(), bootId.orElseThrow(), request))));
     }
 
     /** Files are effects: the daemon answers for them before a message comes here. */

@@ -1,5 +1,8 @@
 package io.moorage.agent.engine;
 
+import io.moorage.api.ExecutorKey;
+import io.moorage.api.Blob;
+import io.moorage.api.TaskMailbox;
 import io.moorage.api.ContainerId;
 import io.moorage.api.containerizer.ContainerConfig;
 import io.moorage.link.ToMaster;
@@ -69,6 +72,15 @@ public sealed interface AgentOutput {
 
     /** Sends an event to the executor in the container. */
     record ToExecutor(ContainerId containerId, ExecutorEvent event) implements AgentOutput {}
+
+    /** Writes a task's inbox, reads its outbox, and sends the reply to the master. */
+    record ServeMailbox(ExecutorKey task, String sandbox, boolean running, String bootId, TaskMailbox.Request request)
+            implements AgentOutput {
+        public ToMaster reply(boolean written, long size, Blob data) {
+            return new ToMaster.ExecutorMessage(
+                    task, new TaskMailbox.Reply(request.id(), running, written, size, bootId, data).encode());
+        }
+    }
 
     /** Changes the limits of an executor's container. Later events for the executor must wait for that. */
     record Resize(ContainerConfig config) implements AgentOutput {}

@@ -227,6 +227,7 @@ final class EngineHarness {
             case AgentOutput.UnwatchHealth unwatch -> Stream.of("unwatch");
             case AgentOutput.ToExecutor to ->
                 Stream.of("executor:" + to.event().getClass().getSimpleName());
+            case AgentOutput.ServeMailbox order -> Stream.of("mailbox");
             case AgentOutput.SignalMain signal -> Stream.of("main" + signal.signal());
             case AgentOutput.Resize resize -> Stream.of("resize");
 

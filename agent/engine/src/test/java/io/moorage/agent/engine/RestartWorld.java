@@ -278,6 +278,7 @@ final class RestartWorld {
             case AgentOutput.WatchHealth watch -> {}
             case AgentOutput.ToExecutor to -> {}
 
+            case AgentOutput.ServeMailbox order -> {}
             case AgentOutput.SignalMain signal -> {}
             case AgentOutput.Resize resize -> {}
             case AgentOutput.Abandoned abandoned -> {}

@@ -183,7 +183,7 @@ public final class LogsVerb extends AskingVerb {
     }
 
     private void printLine(Sandbox sandbox, String log, String line, boolean several) {
-        say(several ? Task.name(sandbox.taskId()) + " | " + line : line);
+        say(several ? sandbox.name() + " | " + line : line);
         answerLine(json(sandbox, log, line));
     }
 

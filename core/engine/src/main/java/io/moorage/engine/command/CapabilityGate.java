@@ -1,5 +1,6 @@
 package io.moorage.engine.command;
 
+import io.moorage.api.TaskMailbox;
 import io.moorage.api.AgentInfo;
 import io.moorage.api.ContainerInfo;
 import io.moorage.api.Disk;
@@ -105,6 +106,9 @@ public record CapabilityGate(
         }
         if (GroupMemberKind.of(task) != GroupMemberKind.MAIN) {
             needed.add(GroupMemberKind.CAPABILITY);
+        }
+        if (TaskMailbox.isRequestedBy(task)) {
+            needed.add(TaskMailbox.CAPABILITY);
         }
         var missing = Capabilities.missing(needed, agent.capabilities());
         return missing.isEmpty()

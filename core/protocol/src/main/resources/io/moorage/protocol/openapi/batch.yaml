@@ -335,6 +335,7 @@ components:
             forgetAfterSeconds: {type: number}
             leaseSeconds: {type: integer, description: The job is cancelled unless its lease is renewed this often.}
             ports: {type: integer, description: The number of ports for each task. Needs one task or a gang.}
+            reuse: {type: boolean, description: Each task runs many indexes one after another.}
             outputsFrom: {type: integer, description: The only index that saves the outputs.}
             steps:
               type: array
@@ -440,6 +441,7 @@ components:
         outcome: {type: string}
         sentence: {type: string}
         tries: {type: integer}
+        filePrefix: {type: string, description: 'With reuse, what precedes stdout, stderr and result in the paths of the files of this index.'}
         started: {type: boolean, description: 'For a live task, whether it is running.'}
         revocable: {type: boolean, description: Present in a revocable workload; false if the task prefers or holds regular resources after evictions.}
         evictions: {type: integer}

@@ -23,15 +23,17 @@ public final class BatchEngine {
     private final Steering steering;
     private final JobQueue queue;
     private final Commands commands;
+    private final Slots slots;
 
     /** @param framework as it subscribes */
     public BatchEngine(BatchState state, FrameworkInfo framework, HomeRegion home, boolean archived) {
         this.state = state;
-        var facts = new TaskFacts(state);
-        reconciliation = new Reconciliation<>(state.tracker(), facts);
+        state.archived(archived);
         queue = new JobQueue(state, framework, home);
-        steering = new Steering(state, reconciliation, queue, new KeptOutputs(state, archived));
-        var updates = new StatusUpdates<>(state.tracker(), reconciliation, facts, state::unreadable);
+        slots = new Slots(state, queue::otherJobWaits);
+        reconciliation = new Reconciliation<>(state.tracker(), slots);
+        steering = new Steering(state, reconciliation, queue, new KeptOutputs(state, archived), slots);
+        var updates = new StatusUpdates<>(state.tracker(), reconciliation, slots, state::unreadable);
         dispatcher = new EventDispatcher<>(reconciliation, updates, steering);
         commands = new Commands(state, reconciliation, queue);
     }
@@ -41,7 +43,7 @@ public final class BatchEngine {
             state.subscribed(subscribed.frameworkId());
         }
         queue.on(turn, event);
-        dispatcher.on(turn, event);
+        slots.on(turn, event).ifPresent(next -> dispatcher.on(turn, next));
     }
 
     public void settle(Turn turn) {

@@ -57,6 +57,7 @@ public final class BatchState {
     private final RoleUse roles = new RoleUse();
     private final Evictions evictions = new Evictions();
     private Packing packing = Packing.OFF;
+    private boolean archived;
     private long tasks;
     private long jobsAdded;
     private Optional<ClusterId> restoredCluster = Optional.empty();
@@ -259,6 +260,10 @@ public final class BatchState {
             job.start(Optional.of(task.launchedAt()));
             changedCourses.add(job.id());
         }
+        if (task.slot().isPresent()) {
+            job.slotsLaunched(task.launch());
+            changedCourses.add(job.id());
+        }
         job.launched(task);
         keep(job, task);
         writer.put(StateKey.TASK.of(task.taskId()), StateCodec.writeTask(task));
@@ -271,7 +276,7 @@ public final class BatchState {
         var job = jobOf(task);
         job.replace(changed);
         live.put(changed);
-        if (changed.unreachable() != task.unreachable()) {
+        if (changed.unreachable() != task.unreachable() || task.slot().isPresent()) {
             deadlines.set(task.taskId(), deadline(job, changed));
             touch(job);
         }
@@ -282,14 +287,38 @@ public final class BatchState {
 
     /** A launch is over; with {@link Outcome#NONE} the task waits again. */
     void ended(LiveTask task, Outcome outcome, int tries) {
+        removeTask(task);
+        attemptEnded(task, outcome, tries);
+    }
+
+    void removeTask(LiveTask task) {
+        var job = jobOf(task);
+        job.removeLive(task);
+        drop(job, task);
+        writer.delete(StateKey.TASK.of(task.taskId()));
+        touch(job);
+    }
+
+    /** Stores a slot's progress, and moves it to the first index of its queue. */
+    void slotChanged(LiveTask task) {
+        var job = jobOf(task);
+        var queue = task.slot().orElseThrow().queue();
+        var moved = task.at(queue.isEmpty() ? -task.launch() : queue.getFirst());
+        job.removeLive(task);
+        job.replace(moved);
+        live.put(moved);
+        writer.put(StateKey.TASK.of(task.taskId()), StateCodec.writeTask(moved));
+        touch(job);
+    }
+
+    /** Records the result of the task's ordinal, and where it ran. */
+    void attemptEnded(LiveTask task, Outcome outcome, int tries) {
         var job = jobOf(task);
         int agents = job.agents().size();
         job.ended(task, outcome, tries);
         if (job.agents().size() > agents) {
             changedCourses.add(job.id());
         }
-        drop(job, task);
-        writer.delete(StateKey.TASK.of(task.taskId()));
         changedChunks.add(new ChunkName(job.id(), Job.chunkNumber(task.ordinal())));
         touch(job);
     }
@@ -388,13 +417,15 @@ public final class BatchState {
     }
 
     static Optional<Instant> deadlineOf(Job job, LiveTask task) {
-        return job.definition().timeoutSeconds().map(task.launchedAt()::plusSeconds);
+        // A slot that has started enforces the limit of each index itself.
+        var from = task.slot().isPresent() && task.started() ? task.unreachableSince() : Optional.of(task.launchedAt());
+        return from.flatMap(start -> job.definition().timeoutSeconds().map(start::plusSeconds));
     }
 
     private static Optional<Instant> deadline(Job job, LiveTask task) {
         var limit = deadlineOf(job, task);
         if (!task.unreachable()) {
-            return limit;
+            return limit.filter(any -> task.slot().isEmpty() || !task.started());
         }
         var lostAt = task.unreachableSince()
                 .flatMap(since -> job.definition().unreachable().timeout().map(since::plus));
@@ -480,6 +511,15 @@ public final class BatchState {
 
     public void use(Packing chosen) {
         packing = chosen;
+    }
+
+    /** Sets whether the cluster has an archive. */
+    void archived(boolean present) {
+        archived = present;
+    }
+
+    boolean archived() {
+        return archived;
     }
 
     Packing packing() {

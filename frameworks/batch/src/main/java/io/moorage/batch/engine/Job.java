@@ -64,6 +64,7 @@ public final class Job {
     private long number;
     private int waitingCount;
     private int cursor;
+    private int slotsLaunched;
     private int evictions;
     private int unreachable;
     private Workflow.Readiness readiness = Workflow.Readiness.READY;
@@ -238,6 +239,16 @@ public final class Job {
         return Collections.unmodifiableCollection(live.values());
     }
 
+    /** Returns the number of indexes that are starting or running. */
+    public int active() {
+        return live.size() - live.headMap(0).size();
+    }
+
+    /** Returns the number of indexes that wait for an offer or in the queue of a slot. */
+    public int pending() {
+        return count(Outcome.Kind.NONE) - skipped() - active();
+    }
+
     public int count(Outcome.Kind kind) {
         return counts[kind.number()];
     }
@@ -318,6 +329,9 @@ public final class Job {
 
     TaskId taskId(int ordinal, int launch) {
         var later = laterTags.floorEntry(launch);
+        if (definition.reuse()) {
+            return new TaskId(id() + "." + (later == null ? tag : later.getValue()) + ".slot" + launch);
+        }
         return LiveTask.id(
                 id(),
                 later == null ? tag : later.getValue(),
@@ -326,7 +340,21 @@ public final class Job {
     }
 
     int nextLaunch(int ordinal) {
-        return Math.max(launches(ordinal) + 1, laterTags.isEmpty() ? 1 : laterTags.lastKey());
+        int last = definition.reuse() ? slotsLaunched : launches(ordinal);
+        return Math.max(last + 1, laterTags.isEmpty() ? 1 : laterTags.lastKey());
+    }
+
+    /** Returns whether a task whose last launch had this number can have another. */
+    boolean mayLaunchAfter(int launch) {
+        return definition.reuse() || launch < OutcomeChunk.LAUNCHES_MAX;
+    }
+
+    int slotsLaunched() {
+        return slotsLaunched;
+    }
+
+    void slotsLaunched(int count) {
+        slotsLaunched = count;
     }
 
     /** The tags that replaced the original after restores from a backup, by the first launch number that uses each. */
@@ -344,7 +372,7 @@ public final class Job {
                 .map(ordinal -> live(ordinal).map(LiveTask::launch).orElse(launches(ordinal)))
                 .max()
                 .orElse(0);
-        laterTags.put(Math.min(highest + 1, OutcomeChunk.LAUNCHES_MAX), next);
+        laterTags.put(definition.reuse() ? slotsLaunched + 1 : Math.min(highest + 1, OutcomeChunk.LAUNCHES_MAX), next);
         return true;
     }
 
@@ -380,9 +408,23 @@ public final class Job {
 
     void launched(LiveTask task) {
         preempted = false;
-        fallbackAt.remove(task.ordinal());
-        setWaiting(task.ordinal(), false);
+        task.slot().ifPresentOrElse(slot -> slot.queue().forEach(this::assign), () -> assign(task.ordinal()));
         replace(task);
+    }
+
+    void assign(int ordinal) {
+        fallbackAt.remove(ordinal);
+        setWaiting(ordinal, false);
+    }
+
+    /** Takes back an index that its slot has not started. It keeps its place in the order. */
+    void unassign(int ordinal) {
+        setWaiting(ordinal, true);
+        cursor = Math.min(cursor, ordinal);
+    }
+
+    void removeLive(LiveTask task) {
+        unreachable -= countUnreachable(live.remove(task.ordinal()));
     }
 
     void replace(LiveTask task) {
@@ -395,7 +437,6 @@ public final class Job {
 
     /** A launch is over; with {@link Outcome#NONE} the task waits again. */
     void ended(LiveTask task, Outcome outcome, int tries) {
-        unreachable -= countUnreachable(live.remove(task.ordinal()));
         chunk(task.ordinal()).launched(at(task.ordinal()), task.launch(), agentNumber(task.agentId()));
         set(task.ordinal(), outcome, tries);
     }

@@ -38,7 +38,7 @@ final class JobDemand {
                 && job.createdAt().isBefore(demand.since());
         var since = waitedEverSince ? job.createdAt() : demand.since();
         return demand.withPriority(definition.priority())
-                .withTimeLimit(definition.timeoutSeconds().map(Duration::ofSeconds))
+                .withTimeLimit(definition.taskTimeLimit())
                 .withSince(job.pause()
                         .map(Backoff::notBefore)
                         .filter(since::isBefore)

@@ -68,6 +68,15 @@ final class JobQueue {
                 .anyMatch(tasks -> tasks.job().definition().role().equals(role));
     }
 
+    /** Returns whether another job of the role waits that does not rank below this one. */
+    boolean otherJobWaits(Job job) {
+        var own = TaskClass.of(job);
+        return queue.readyKeys()
+                .takeWhile(tasks -> TaskClass.RANK.compare(tasks, own) <= 0)
+                .map(TaskClass::job)
+                .anyMatch(other -> !other.equals(job) && other.definition().role().equals(job.definition().role()));
+    }
+
     void on(Turn turn, SchedulerEvent event) {
         demands.on(turn, event);
         gangs.placer().on(turn, event);

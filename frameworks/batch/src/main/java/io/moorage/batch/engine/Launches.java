@@ -1,5 +1,9 @@
 package io.moorage.batch.engine;
 
+import io.moorage.batch.slot.SlotScript;
+import io.moorage.api.TaskMailbox;
+import io.moorage.batch.slot.Slot;
+import java.util.TreeMap;
 import io.moorage.api.AgentId;
 import io.moorage.api.TaskFiles;
 import io.moorage.api.TaskId;
@@ -52,6 +56,8 @@ final class Launches {
             Function<Map<String, String>, TaskBuilder> builder) {
         int launch = state.nextLaunch(job, ordinal);
         var taskId = job.taskId(ordinal, launch);
+        var slot = job.definition().reuse() ? Optional.of(new Slot()) : Optional.<Slot>empty();
+        slot.ifPresent(fresh -> fresh.queue().add(ordinal));
         state.launched(
                 job,
                 new LiveTask(
@@ -66,7 +72,7 @@ final class Launches {
                         false,
                         LiveTask.Condition.STAGING,
                         Optional.empty(),
-                        revocable && !job.prefersRevocable(ordinal)));
+                        revocable && (slot.isPresent() || !job.prefersRevocable(ordinal)), slot));
         var task = builder.apply(variables(job, ordinal, taskId))
                 .command(TaskCommand.ofShell(command(job.definition(), ordinal)))
                 .submitted(
@@ -75,13 +81,16 @@ final class Launches {
                                 .step()
                                 .map(Launches::earlierSteps)
                                 .orElse(job.definition().after()),
-                        job.definition().timeoutSeconds().map(Duration::ofSeconds))
+                        job.definition().taskTimeLimit())
                 .queued(
                         Optional.of(job.definition().priority()).filter(priority -> priority != 0),
                         Optional.of(job.definition().concurrency())
                                 .filter(limit ->
                                         limit < job.definition().work().range().count()))
                 .build(taskId, job.id(), agentId);
+        if (slot.isPresent()) {
+            return asSlot(task);
+        }
         var limit = job.definition().timeoutSeconds();
         if (limit.isEmpty() && !usesFiles(job.definition())) {
             return task;
@@ -91,6 +100,14 @@ final class Launches {
                 .maxCompletionTime(limit.map(Duration::ofSeconds))
                 .files(savesOutputs(job.definition(), ordinal) ? filesOf(job) : Optional.empty())
                 .build();
+    }
+
+    /** An archive keeps the logs and results of the indexes as the slot's outputs. */
+    private TaskInfo asSlot(TaskInfo task) {
+        var labels = new TreeMap<>(task.labels());
+        labels.put(TaskMailbox.LABEL, "true");
+        var outputs = new TaskFiles(List.of(), List.of(SlotScript.DIRECTORY));
+        return task.toBuilder().labels(labels).files(Optional.of(outputs).filter(any -> state.archived())).build();
     }
 
     private static List<String> earlierSteps(Step step) {
@@ -120,7 +137,7 @@ final class Launches {
 
     /** A step or a job with outputs starts in its sandbox in Docker too, so that the relative paths of its files mean the same. */
     private static String command(JobDefinition job, int ordinal) {
-        var line = job.work().command(ordinal);
+        var line = job.reuse() ? SlotScript.program(job) : job.work().command(ordinal);
         boolean enterSandbox = usesFiles(job)
                 && job.spec().image().isPresent()
                 && job.spec().container().orElseThrow().parameters().stream()

@@ -1,5 +1,6 @@
 package io.moorage.batch.engine;
 
+import io.moorage.batch.slot.Slot;
 import io.moorage.api.AgentId;
 import io.moorage.api.FrameworkId;
 import io.moorage.api.TaskId;
@@ -18,7 +19,9 @@ import java.util.Optional;
  * @param location the agent's attributes that constraints compare between tasks
  * @param started whether anybody said that it ran: if nobody did and its agent does not have it, it never reached it
  * @param unreachableSince stored, so that a failover does not restart the wait for the agent
- * @param fallback whether it is revocable despite its evictions, for lack of regular resources
+ * @param fallback whether it is revocable despite its evictions, for lack of regular resources; for a slot, whether it is revocable
+ * @param slot present in a job with {@code reuse}. The launch then counts the job's slots, and the ordinal is the first of
+ *     the slot's queue, or the negated launch if the queue is empty
  */
 public record LiveTask(
         TaskId taskId,
@@ -32,7 +35,7 @@ public record LiveTask(
         boolean started,
         Condition condition,
         Optional<Instant> unreachableSince,
-        boolean fallback)
+        boolean fallback, Optional<Slot> slot)
         implements LaunchedTask {
     /** How far it has come. */
     public enum Condition {
@@ -43,7 +46,7 @@ public record LiveTask(
 
     /** @param tag of the job, which differs from that of an earlier job of the same id */
     static TaskId id(String jobId, String tag, int index, int launch) {
-        return new TaskId("%s.%s.%d.%d".formatted(jobId, tag, index, launch));
+        return new TaskId(jobId + "." + tag + "." + index + "." + launch);
     }
 
     public boolean unreachable() {
@@ -67,6 +70,15 @@ public record LiveTask(
                 ran,
                 changed,
                 since,
-                fallback);
+                fallback, slot);
+    }
+
+    public boolean hasIndex() {
+        return ordinal >= 0;
+    }
+
+    /** Returns this slot at another ordinal. */
+    LiveTask at(int next) {
+        return new LiveTask(taskId, jobId, next, launch, agentId, frameworkId, location, launchedAt, started, condition, unreachableSince, fallback, slot);
     }
 }

@@ -28,6 +28,9 @@ final class OutcomeChunk {
     private final char[] launches = new char[SIZE];
     private final char[] agents = new char[SIZE];
 
+    /** The high bits of the launches. Empty unless a job with {@code reuse} has launched that many slots. */
+    private char[] highLaunches = new char[0];
+
     Outcome outcome(int at) {
         return new Outcome(kind(at), details[at] & 0xff);
     }
@@ -51,7 +54,7 @@ final class OutcomeChunk {
 
     /** In all; the last one is part of the task's id. */
     int launches(int at) {
-        return launches[at];
+        return launches[at] | (highLaunches.length == 0 ? 0 : highLaunches[at] << Character.SIZE);
     }
 
     /** The number of the agent of the last launch that ended; 0 if there is none. */
@@ -68,25 +71,32 @@ final class OutcomeChunk {
     void launched(int at, int launch, int agent) {
         launches[at] = (char) launch;
         agents[at] = (char) agent;
+        if (launch > LAUNCHES_MAX && highLaunches.length == 0) {
+            highLaunches = new char[SIZE];
+        }
+        if (highLaunches.length > 0) {
+            highLaunches[at] = (char) (launch >> Character.SIZE);
+        }
     }
 
     Blob encode() {
-        var bytes = ByteBuffer.allocate(BYTES);
+        var bytes = ByteBuffer.allocate(BYTES + highLaunches.length * Character.BYTES);
         bytes.put((byte) VERSION).put(kinds).put(details).put(tries);
-        bytes.asCharBuffer().put(launches).put(agents);
+        bytes.asCharBuffer().put(launches).put(agents).put(highLaunches);
         return Blob.of(bytes.array());
     }
 
     /** @throws IllegalArgumentException if these are no bytes of ours */
     static OutcomeChunk decode(Blob blob) {
-        if (blob.length() != BYTES) {
+        if (blob.length() != BYTES && blob.length() != BYTES + SIZE * Character.BYTES) {
             throw new IllegalArgumentException(
                     "the record size in bytes is %d, expected %d".formatted(blob.length(), BYTES));
         }
         var chunk = new OutcomeChunk();
-        var bytes = ByteBuffer.wrap(blob.toBytes(), 1, BYTES - 1);
+        var bytes = ByteBuffer.wrap(blob.toBytes(), 1, blob.length() - 1);
+        chunk.highLaunches = new char[(blob.length() - BYTES) / Character.BYTES];
         bytes.get(chunk.kinds).get(chunk.details).get(chunk.tries);
-        bytes.asCharBuffer().get(chunk.launches).get(chunk.agents);
+        bytes.asCharBuffer().get(chunk.launches).get(chunk.agents).get(chunk.highLaunches);
         for (byte kind : chunk.kinds) {
             Outcome.Kind.of(kind >> KIND_BITS > Evictions.MAX || kind < 0 ? kind : kind & KIND_MASK);
         }

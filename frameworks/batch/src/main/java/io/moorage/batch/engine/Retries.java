@@ -94,7 +94,7 @@ public final class Retries {
         for (var entry : chosen.entrySet()) {
             var job = entry.getKey();
             for (int ordinal : entry.getValue()) {
-                if (job.launches(ordinal) >= OutcomeChunk.LAUNCHES_MAX) {
+                if (!job.mayLaunchAfter(job.launches(ordinal))) {
                     return Result.refused(
                             Kind.CONFLICT,
                             "Task %d of job '%s' has reached the limit of %d launches. Submit the remaining tasks as a new job.",

@@ -1,5 +1,6 @@
 package io.moorage.batch.engine;
 
+import io.moorage.batch.slot.Slot;
 import static io.moorage.workload.state.StoredJson.begin;
 import static io.moorage.workload.state.StoredJson.number;
 import static io.moorage.workload.state.StoredJson.optionalTime;
@@ -67,6 +68,9 @@ final class StateCodec {
         job.endedAt().ifPresent(at -> time(json, "endedAt", at));
         job.laterTags()
                 .forEach((launch, tag) -> json.withObjectProperty("laterTags").put(launch.toString(), tag));
+        if (job.slotsLaunched() > 0) {
+            json.put("slots", job.slotsLaunched());
+        }
         job.preemptions().write(json, "preemptions");
         job.laterEvictions().write(json, "laterEvictions");
         var agents = json.putArray("agents");
@@ -81,6 +85,7 @@ final class StateCodec {
                 .toList();
         StoredJson.texts(json, "laterTags")
                 .forEach((launch, tag) -> into.laterTags().put(Integer.valueOf(launch), tag));
+        into.slotsLaunched(json.path("slots").asInt());
         into.preemptions().read(json.path("preemptions"));
         into.laterEvictions().read(json.path("laterEvictions"));
         into.start(optionalTime(json, "startedAt"));
@@ -99,6 +104,7 @@ final class StateCodec {
         if (task.fallback()) {
             json.put("fallback", true);
         }
+        task.slot().ifPresent(slot -> json.set("slot", slot.toJson()));
         task.unreachableSince().ifPresent(at -> time(json, "unreachableSince", at));
         return json;
     }
@@ -116,6 +122,6 @@ final class StateCodec {
                 json.path("started").asBoolean(),
                 LiveTask.Condition.STAGING,
                 optionalTime(json, "unreachableSince"),
-                json.path("fallback").asBoolean());
+                json.path("fallback").asBoolean(), json.optional("slot").map(Slot::of));
     }
 }

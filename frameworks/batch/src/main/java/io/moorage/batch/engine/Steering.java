@@ -25,6 +25,7 @@ final class Steering implements EventDispatcher.Planner {
     private final JobQueue queue;
     private final KeptOutputs outputs;
     private final Leases leases;
+    private final Slots slots;
     private final WakeTimer timer = new WakeTimer();
     /** When jobs that are over are forgotten by themselves. */
     private final Alarms<String> forgetting = new Alarms<>();
@@ -33,7 +34,8 @@ final class Steering implements EventDispatcher.Planner {
 
     private int recordsLeft;
 
-    Steering(BatchState state, Reconciliation<LiveTask> reconciliation, JobQueue queue, KeptOutputs outputs) {
+    Steering(BatchState state, Reconciliation<LiveTask> reconciliation, JobQueue queue, KeptOutputs outputs, Slots slots) {
+        this.slots = slots;
         this.state = state;
         this.reconciliation = reconciliation;
         this.queue = queue;
@@ -70,7 +72,7 @@ final class Steering implements EventDispatcher.Planner {
         forget(turn);
         if (reconciliation.subscribed()) {
             state.takeExpired(turn.now(), EXPIRIES_PER_TURN_MAX)
-                    .forEach(task -> new TaskFacts(state).expired(turn, task));
+                    .forEach(task -> slots.expired(turn, task));
             leases.expire(turn, EXPIRIES_PER_TURN_MAX);
         }
         // The end of one job may let others begin.
@@ -83,9 +85,9 @@ final class Steering implements EventDispatcher.Planner {
             var wakeAt = earlier(
                     postponed.isEmpty() ? reconciliation.wakeAt(turn.now()) : turn.now(),
                     Optional.of(queue.settle(turn)));
-            timer.wakeAt(
+            timer.wakeAtEarliest(
                     turn,
-                    earlier(earlier(earlier(wakeAt, state.nextDeadline()), forgetting.first()), leases.nextDeadline()));
+                    List.of(Optional.of(wakeAt), state.nextDeadline(), forgetting.first(), leases.nextDeadline(), slots.settle(turn)));
         }
         state.flush(turn);
     }

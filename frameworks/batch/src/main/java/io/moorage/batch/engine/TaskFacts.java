@@ -101,8 +101,7 @@ final class TaskFacts implements InstanceListener<LiveTask> {
                     job,
                     task,
                     outcome,
-                    "agent %s is unreachable, and the task may still be running there."
-                            .formatted(AgentLabel.suffix(task.agentId())));
+unreachableMessage(task));
             boolean attemptsLeft = job.tries(task.ordinal()) + 1
                     < Math.max(2, definition.retry().attempts());
             endAttempt(
@@ -111,6 +110,11 @@ final class TaskFacts implements InstanceListener<LiveTask> {
                     outcome,
                     definition.unreachable().retry() && (job.brokenGang() ? job.failed() == 0 : attemptsLeft));
         }
+    }
+
+    static String unreachableMessage(LiveTask task) {
+        return "agent %s is unreachable, and the task may still be running there."
+                .formatted(AgentLabel.suffix(task.agentId()));
     }
 
     private static boolean disrupted(LiveTask task, TaskStatus status) {
@@ -203,7 +207,7 @@ final class TaskFacts implements InstanceListener<LiveTask> {
 
     private void endAttempt(Turn turn, LiveTask task, Outcome outcome, boolean retry) {
         var job = state.jobOf(task);
-        boolean again = retry && !job.removing() && task.launch() < OutcomeChunk.LAUNCHES_MAX;
+        boolean again = retry && !job.removing() && job.mayLaunchAfter(task.launch());
         if (!again) {
             job.throughput().count(turn.now());
         }
@@ -225,7 +229,7 @@ final class TaskFacts implements InstanceListener<LiveTask> {
         }
     }
 
-    private static boolean triedAgain(Job job, Outcome outcome, int tries) {
+    static boolean triedAgain(Job job, Outcome outcome, int tries) {
         var policy = job.definition().retry();
         return switch (outcome.kind()) {
             case NONE, SUCCEEDED -> false;
@@ -255,7 +259,7 @@ final class TaskFacts implements InstanceListener<LiveTask> {
     }
 
     private void requeue(Turn turn, Job job, LiveTask task) {
-        boolean again = job.removing() || task.launch() < OutcomeChunk.LAUNCHES_MAX;
+        boolean again = job.removing() || job.mayLaunchAfter(task.launch());
         endLaunch(
                 turn,
                 job,
@@ -264,7 +268,7 @@ final class TaskFacts implements InstanceListener<LiveTask> {
                 job.tries(task.ordinal()));
     }
 
-    private static void note(Turn turn, Job job, LiveTask task, Outcome outcome, String message) {
+    static void note(Turn turn, Job job, LiveTask task, Outcome outcome, String message) {
         int index = job.definition().work().range().index(task.ordinal());
         boolean repeats = outcome.detail() != 0 && ExitMessages.onlyStatesExit(message);
         var suffix = message.isEmpty() || repeats

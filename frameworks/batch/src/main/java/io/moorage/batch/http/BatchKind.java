@@ -67,6 +67,12 @@ public final class BatchKind extends ForwardingKind {
     }
 
     private static void addTasks(Workload workload, Job job) {
+        if (job.definition().reuse()) {
+            job.live().stream()
+                    .limit(TASKS_SHOWN_MAX)
+                    .forEach(slot -> workload.task(component(job), slot.taskId(), slot.agentId(), state(slot)));
+            return;
+        }
         for (int ordinal = 0; ordinal < Math.min(job.tasks(), TASKS_SHOWN_MAX); ordinal++) {
             var taskId = job.lastTaskId(ordinal);
             var agentId = job.lastAgentId(ordinal);

@@ -26,8 +26,8 @@ final class JobJson {
         json.put("id", job.id());
         json.put("state", state(job));
         json.put("tasks", job.tasks());
-        json.put("waiting", job.waiting());
-        json.put("live", job.live().size());
+        json.put("waiting", job.pending());
+        json.put("live", job.active());
         json.put("succeeded", job.count(Outcome.Kind.SUCCEEDED));
         json.put("failed", job.failed());
         job.definition()
@@ -60,7 +60,7 @@ final class JobJson {
         }
         double rate = job.throughput().perSecond(now);
         json.put("tasksPerSecond", Math.round(rate * ROUNDING) / ROUNDING);
-        var left = job.throughput().estimate(job.waiting() + job.live().size(), now);
+        var left = job.throughput().estimate(job.pending() + job.active(), now);
         if (left.compareTo(ESTIMATE_MAX) < 0) {
             json.put("secondsLeft", left.toMillis() / 1000.0);
         }

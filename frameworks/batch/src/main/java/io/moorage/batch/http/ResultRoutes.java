@@ -1,5 +1,7 @@
 package io.moorage.batch.http;
 
+import io.moorage.batch.slot.SlotScript;
+import io.moorage.batch.slot.Slot;
 import static io.moorage.framework.http.Routes.reject;
 import static io.moorage.framework.http.Routes.requireMethod;
 
@@ -107,8 +109,11 @@ record ResultRoutes(BatchEngine engine) {
         if (job.preemptions().of(ordinal) > 0) {
             json.put("preemptions", job.preemptions().of(ordinal));
         }
-        job.live(ordinal).ifPresent(task -> json.put("started", task.started()));
+        job.live(ordinal).ifPresent(task -> json.put("started", task.slot().map(Slot::isFirstStarted).orElse(task.started())));
         job.lastTaskId(ordinal).ifPresent(taskId -> json.put("taskId", taskId.value()));
+        if (job.definition().reuse()) {
+            json.put("filePrefix", SlotScript.filePrefix(index));
+        }
         job.lastAgentId(ordinal).ifPresent(agentId -> json.put("agentId", agentId.value()));
         return json;
     }

@@ -70,6 +70,11 @@ final class BatchSpecReader extends SpecReader {
 
     @Override
     protected Optional<Predicate<String>> launchVariables(Cursor job) {
+        if (job.node().path("reuse").asBoolean()) {
+            // A slot's files are written once for all its indexes.
+            return Optional.of(name -> parameters.contains(name)
+                    || (JobVariable.exists(name) && !name.equals("MOORAGE_INDEX") && !name.equals("MOORAGE_TRY")));
+        }
         return Optional.of(name -> JobVariable.exists(name)
                 || parameters.contains(name)
                 || job.node().path("matrix").has(name));

@@ -1,5 +1,6 @@
 package io.moorage.batch.model;
 
+import java.time.Duration;
 import io.moorage.api.Role;
 import io.moorage.workload.offer.RoleClaim;
 import io.moorage.workload.spec.TaskSpec;
@@ -129,6 +130,15 @@ public record JobDefinition(
     /** Returns the paths that each task archives. Those of a step are stored with its place in the workflow. */
     public List<String> outputs() {
         return step.map(Step::outputs).orElse(spec.options().outputs());
+    }
+
+    public boolean reuse() {
+        return options.reuse();
+    }
+
+    /** Returns how long a task can hold its resources. A slot has no such limit, because it runs many indexes. */
+    public Optional<Duration> taskTimeLimit() {
+        return timeoutSeconds.filter(any -> !reuse()).map(Duration::ofSeconds);
     }
 
     public int tasks() {

@@ -25,6 +25,10 @@ public final class JobLimits {
     public static final int AFTER_MAX = 100;
     public static final int PRIORITY_MAX = 1_000_000;
     public static final int PARAMETERS_MAX = 32;
+
+    /** A slot passes an index's parameters as a part of its command. */
+    public static final int REUSE_PARAMETER_CHARS_MAX = 16 * 1024;
+
     public static final int STEPS_MAX = 200;
     public static final int STORED_MAX = 500;
 

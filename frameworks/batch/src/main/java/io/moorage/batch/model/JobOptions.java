@@ -6,21 +6,22 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The fields of a job that interactive and distributed runs need. The steps of a workflow cannot have them.
+ * The fields of a job that the steps of a workflow cannot have.
  *
  * @param ports the number of ports for each task's own use
  * @param leaseSeconds how long after the last renewal the job is cancelled
  * @param outputsFrom the only index that saves the outputs
+ * @param reuse whether each task is a slot, which runs many indexes
  */
-public record JobOptions(int ports, Optional<Integer> leaseSeconds, Optional<Integer> outputsFrom) {
+public record JobOptions(int ports, Optional<Integer> leaseSeconds, Optional<Integer> outputsFrom, boolean reuse) {
     private static final int PORTS_MAX = 32;
-    private static final List<String> FIELDS = List.of("ports", "leaseSeconds", "outputsFrom");
+    private static final List<String> FIELDS = List.of("ports", "leaseSeconds", "outputsFrom", "reuse");
 
     static JobOptions read(Cursor job, Optional<IndexRange> range, boolean step) {
         var options = new JobOptions(
                 job.integer("ports", 0, 0, PORTS_MAX),
                 job.integer("leaseSeconds", 1, JobLimits.SECONDS_MAX),
-                job.integer("outputsFrom", 0, Integer.MAX_VALUE));
+                job.integer("outputsFrom", 0, Integer.MAX_VALUE), job.bool("reuse", false));
         FIELDS.stream()
                 .filter(field -> step && job.has(field))
                 .forEach(field -> job.invalidAt(field, "Cannot be set in a workflow."));
@@ -44,6 +45,9 @@ public record JobOptions(int ports, Optional<Integer> leaseSeconds, Optional<Int
     void write(ObjectNode json) {
         if (ports > 0) {
             json.put("ports", ports);
+        }
+        if (reuse) {
+            json.put("reuse", true);
         }
         leaseSeconds.ifPresent(seconds -> json.put("leaseSeconds", seconds));
         outputsFrom.ifPresent(index -> json.put("outputsFrom", index));

@@ -1,5 +1,6 @@
 package io.moorage.batch.model;
 
+import io.moorage.workload.spec.TaskSpec;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.moorage.batch.model.JobDefinition.Work;
@@ -53,6 +54,9 @@ public final class JobReader {
         if (gang && work.isPresent()) {
             checkGang(fields, work.get().range().count(), concurrency);
         }
+        if (options.reuse()) {
+            checkReuse(fields, spec, gang, work);
+        }
         var unreachable = UnreachablePolicy.read(fields);
         fields.rejectUnknown();
         return result(
@@ -95,6 +99,29 @@ public final class JobReader {
         return details.isEmpty()
                 ? new Result.Ok<>(value.get())
                 : new Result.Refused<>(Refusal.of(Kind.INVALID, message, details));
+    }
+
+    private static void checkReuse(Cursor fields, TaskSpec spec, boolean gang, Optional<Work> work) {
+        if (gang || spec.executor().isPresent()) {
+            fields.invalidAt("reuse", "Cannot be combined with 'gang', 'ports' or 'executor'.");
+        }
+        if (!spec.options().outputs().isEmpty()) {
+            fields.invalidAt(
+                    "outputs",
+                    "Cannot be combined with 'reuse', whose indexes share a sandbox. Write to the file $MOORAGE_RESULT.");
+        }
+        if (work.orElse(null) instanceof Work.Combinations(var command, var matrix)) {
+            int longest = matrix.values().values().stream()
+                    .mapToInt(values -> values.stream().mapToInt(String::length).max().orElse(0))
+                    .sum();
+            if (longest > JobLimits.REUSE_PARAMETER_CHARS_MAX) {
+                fields.invalidAt(
+                        "matrix",
+                        "With 'reuse', the values of one task can have %d characters together; got %d.",
+                        JobLimits.REUSE_PARAMETER_CHARS_MAX,
+                        longest);
+            }
+        }
     }
 
     private static void checkGang(Cursor fields, int members, int concurrency) {

@@ -18,8 +18,9 @@ import java.util.Optional;
  * What a task wrote, read through the master.
  *
  * @param agentId where it ran, for one that has ended; absent while it runs
+ * @param logPrefix what precedes {@code stdout} and {@code stderr} in the paths of the logs of one index of a slot
  */
-public record Sandbox(MasterClient master, String frameworkId, String taskId, Optional<String> agentId) {
+public record Sandbox(MasterClient master, String frameworkId, String taskId, Optional<String> agentId, String logPrefix) {
     /** Of an answer that is shown as its last lines, so much is looked at. */
     private static final long TAIL_BYTES_MAX = 16 * 1024;
 
@@ -27,6 +28,10 @@ public record Sandbox(MasterClient master, String frameworkId, String taskId, Op
 
     private static final String REMEDY =
             "Sandboxes are deleted some time after their tasks finish; only an archive keeps logs and outputs longer. List tasks with 'moor ps --tasks' or 'moor ps --history'.";
+
+    public Sandbox(MasterClient master, String frameworkId, String taskId, Optional<String> agentId) {
+        this(master, frameworkId, taskId, agentId, "");
+    }
 
     public Sandbox(MasterClient master, String frameworkId, String taskId, String agentId) {
         this(master, frameworkId, taskId, Optional.of(agentId));
@@ -38,7 +43,12 @@ public record Sandbox(MasterClient master, String frameworkId, String taskId, Op
                 master,
                 frameworkId,
                 run.path("taskId").asText(),
-                run.optional("agentId").map(JsonNode::asText));
+                run.optional("agentId").map(JsonNode::asText), run.path("filePrefix").asText());
+    }
+
+    /** Returns the short ID of the task, with the index if it is a slot. */
+    public String name() {
+        return Task.name(taskId) + logPrefix.replaceFirst(".*/(\\d+)\\.", "[$1]");
     }
 
     /** Streams a file from an offset to its current end or, when following, until the task terminates. */
@@ -114,7 +124,7 @@ public record Sandbox(MasterClient master, String frameworkId, String taskId, Op
             var lines = lastLines(log);
             if (!lines.isEmpty()) {
                 return "\nLast lines of %s from %s:\n  %s"
-                        .formatted(log, Task.name(taskId), String.join("\n  ", lines));
+                        .formatted(log, name(), String.join("\n  ", lines));
             }
         }
         return "";
@@ -122,6 +132,9 @@ public record Sandbox(MasterClient master, String frameworkId, String taskId, Op
 
     /** Returns when the logs had which size. Empty for a very short task, and for an agent before 0.4. */
     public LogMarks marks() {
+        if (!logPrefix.isEmpty()) {
+            return new LogMarks(List.of());
+        }
         try {
             return LogMarks.parse(new String(
                     file(LogMarks.FILE).read(0, RemoteFile.PART_BYTES).data().toBytes(), StandardCharsets.UTF_8));
@@ -148,7 +161,7 @@ public record Sandbox(MasterClient master, String frameworkId, String taskId, Op
 
     private String path(String file, long offset) {
         var request = ApiRequest.of(TaskApi.READ_FILE, frameworkId, taskId)
-                .query("path", file)
+                .query("path", file.equals("stdout") || file.equals("stderr") ? logPrefix + file : file)
                 .query("offset", offset);
         return onAgent(request).url();
     }

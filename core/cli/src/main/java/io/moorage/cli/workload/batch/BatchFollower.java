@@ -14,6 +14,7 @@ final class BatchFollower extends Follower<BatchJob> {
     private static final Duration LATE_PRINT_INTERVAL = Duration.ofSeconds(10);
 
     private final BatchJobs jobs;
+    private final ReuseAdvice advice;
     private final long startedAt = System.nanoTime();
     private long printedAt = startedAt;
     private long pauseMillis = 50;
@@ -22,6 +23,7 @@ final class BatchFollower extends Follower<BatchJob> {
     BatchFollower(BatchJobs jobs, String id, Duration timeout, Consumer<String> output) {
         super(jobs.master(), jobs.name(), id, timeout, output);
         this.jobs = jobs;
+        advice = new ReuseAdvice(output);
     }
 
     @Override
@@ -31,6 +33,7 @@ final class BatchFollower extends Follower<BatchJob> {
 
     @Override
     protected Step update(BatchJob job, Duration idle) {
+        advice.observe(job, Duration.ofNanos(System.nanoTime() - startedAt));
         if (job.terminal()) {
             return Step.DONE;
         }

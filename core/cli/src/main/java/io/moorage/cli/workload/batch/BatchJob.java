@@ -120,17 +120,13 @@ record BatchJob(BatchJobs jobs, JsonNode json) implements Workload {
     }
 
     private FailedException failure() {
-        var history = new PastTasks(jobs.master()).of(kind(), id()).with("failed", true);
         var step = steps().stream().filter(one -> one.count("failed") > 0).findFirst();
         return FailedException.refused(
                 "%d of %s in '%s' failed.".formatted(count("failed"), Words.count(count("tasks"), "task"), id()),
                 (lastFailures().isEmpty()
                                 ? "Run 'moor batch results %s --failed' for details.".formatted(id())
                                 : String.join("\n", lastFailures()))
-                        + history.latest(1).stream()
-                                .map(run -> history.sandbox(run).lastLines())
-                                .findFirst()
-                                .orElse(""),
+                        + failedOutput(),
                 "List failures with 'moor batch results %s --failed', read a task's output with 'moor batch logs %s INDEX', and rerun them with 'moor batch retry %s'.%s"
                         .formatted(
                                 id(),
@@ -139,6 +135,15 @@ record BatchJob(BatchJobs jobs, JsonNode json) implements Workload {
                                 step.isEmpty()
                                         ? ""
                                         : " To correct a step, edit the definition and pass it to 'moor run'."));
+    }
+
+    /** The history has slots, but not their indexes. */
+    private String failedOutput() {
+        if (json.at("/definition/reuse").asBoolean()) {
+            return jobs.firstFailure(id()).lastLines();
+        }
+        var history = new PastTasks(jobs.master()).of(kind(), id()).with("failed", true);
+        return history.latest(1).stream().map(run -> history.sandbox(run).lastLines()).findFirst().orElse("");
     }
 
     String state() {

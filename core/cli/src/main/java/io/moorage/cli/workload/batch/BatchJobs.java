@@ -155,6 +155,10 @@ public record BatchJobs(MasterClient master) implements BundledKind {
                 .json();
     }
 
+    Sandbox firstFailure(String id) {
+        return Sandbox.of(master, frameworkId(), results(id, "limit=1&state=failed").path("results").path(0));
+    }
+
     List<JsonNode> firstResults(String id, int count) {
         return Json.elements(results(id, "limit=" + count).path("results"));
     }

@@ -241,6 +241,10 @@ public final class BatchVerb extends AskingVerb {
                         "Files are read for one task at a time.",
                         "List the tasks with 'moor batch results %s'.".formatted(id())));
         var sandbox = jobs.sandbox(id(), wanted);
+        if (action == Action.outputs && !sandbox.logPrefix().isEmpty()) {
+            sandbox.copy(sandbox.logPrefix() + "result", surroundings().out());
+            return;
+        }
         if (action == Action.outputs && jobs.get(id()).json().path("outputs").isEmpty()) {
             throw FailedException.refused(
                     "Cannot copy the outputs of '%s'.".formatted(id()),

@@ -1,5 +1,8 @@
 package io.moorage.engine.command.tasks;
 
+import io.moorage.api.TaskKey;
+import io.moorage.api.TaskMailbox;
+import io.moorage.api.TaskId;
 import io.moorage.api.AgentId;
 import io.moorage.api.ExecutorKey;
 import io.moorage.api.ExitStatus;
@@ -53,7 +56,7 @@ public final class ExecutorHandler {
     public static Result.Outcome message(View view, Command.ExecutorMessage command) {
         var draft = new Result.Draft();
         var key = command.executor();
-        if (runs(view.agent(command.agentId(), command.session()), key)) {
+        if (takesMessages(view.agent(command.agentId(), command.session()), key)) {
             Outbox.send(
                     view,
                     draft,
@@ -67,11 +70,18 @@ public final class ExecutorHandler {
     public static Result.Outcome forward(
             View view, AgentId agentId, ExecutorKey key, Function<ExecutorKey, ToAgent> message) {
         var agent = view.agent(agentId).filter(LiveAgent::connected);
-        return runs(agent, key)
+        return takesMessages(agent, key)
                 ? new Result.Draft()
                         .effect(new Effect.SendToAgent(agent.orElseThrow().session(), message.apply(key)))
                         .build()
                 : Result.Outcome.NOTHING;
+    }
+
+    private static boolean takesMessages(Optional<LiveAgent> agent, ExecutorKey key) {
+        return runs(agent, key)
+                || agent.map(live -> live.tasks().get(new TaskKey(key.frameworkId(), new TaskId(key.executorId().value()))))
+                        .filter(task -> TaskMailbox.isRequestedBy(task.info()))
+                        .isPresent();
     }
 
     private static boolean runs(Optional<LiveAgent> agent, ExecutorKey key) {

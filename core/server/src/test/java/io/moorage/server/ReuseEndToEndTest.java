@@ -1,0 +1,111 @@
+package io.moorage.server;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import java.io.IOException;
+import java.nio.file.Files;
+import org.junit.jupiter.api.Test;
+import com.fasterxml.jackson.databind.JsonNode;
+import org.junit.jupiter.api.AfterEach;
+import io.moorage.cli.Terminal;
+import java.util.List;
+import io.moorage.testing.LocalCluster;
+/** Arrays with {@code reuse} on a real master and agent. */
+@Tag("system")
+class ReuseEndToEndTest {
+    private LocalCluster cluster;
+    private Terminal terminal;
+
+    @BeforeEach
+    void prepare() throws IOException {
+        cluster = new LocalCluster("marathon-like", "batch");
+        terminal = Terminal.at(cluster);
+    }
+
+    @AfterEach
+    void stop() throws IOException {
+        cluster.close();
+    }
+
+    @Test
+    void shouldLoseNoResultAndRepeatNoIndexWhenTheAgentAndTheMasterAreKilled() throws Exception {
+        cluster.startMasterAndAgent();
+        cluster.await("batch runs", () -> cluster.api().get("/moorage/v1/batch").has("jobs"));
+        var runs = Files.createFile(cluster.home().resolve("runs"));
+        submit("""
+                array: 1000
+                concurrency: 3
+                command: echo $MOORAGE_INDEX >>%s; sleep 0.02; exit $((MOORAGE_INDEX %% 7))
+                """.formatted(runs));
+
+        for (var process : List.of(cluster.agent(), cluster.master())) {
+            int before = Files.readAllLines(runs).size();
+            cluster.await("more have run", () -> Files.readAllLines(runs).size() > before + 150);
+            process.killHard();
+            process.startAgain();
+        }
+
+        assertThat(results()).hasSize(1000).allSatisfy(result -> assertThat(result.path("exitCode").asInt(-1))
+                .isEqualTo(result.path("index").asInt() % 7));
+        assertThat(Files.readAllLines(runs)).hasSize(1000).doesNotHaveDuplicates();
+    }
+
+    @Test
+    void shouldKeepTheLogResultRetriesAndTimeLimitOfEachIndex() throws Exception {
+        cluster.start();
+        checkIndexes("");
+    }
+
+    @Test
+    @Tag("docker")
+    void shouldRunInAnImageWithOnlyAShell() throws Exception {
+        var image = "moorage-test/reuse:" + ProcessHandle.current().pid();
+        shell("mkdir bin && cp /bin/busybox bin && for p in sh mkdir sleep; do ln -s busybox bin/$p; done"
+                + " && tar c bin | docker import - " + image);
+        try {
+            cluster.start("--runtime", "auto");
+            checkIndexes("image: " + image);
+        } finally {
+            shell("docker rmi -f " + image);
+        }
+    }
+
+    private void checkIndexes(String fields) throws IOException {
+        submit("""
+                concurrency: 1
+                timeoutSeconds: 8
+                retry: {attempts: 2, exitCodes: [75]}
+                matrix:
+                  WORD: [plain, "it's $(a) `b`\\n;", retry, hang, kill, last]
+                command: |
+                  echo "$WORD"; echo "try $MOORAGE_TRY" >&2; echo "result $MOORAGE_INDEX" >"$MOORAGE_RESULT"
+                  case $WORD$MOORAGE_TRY in retry1) exit 75 ;; hang1) sleep 600 ;; kill1) kill -9 $$ ;; esac
+                """ + fields);
+
+        var results = results();
+
+        assertThat(results)
+                .map(result -> result.path("outcome").asText("ok") + " " + result.path("tries"))
+                .containsExactly("ok 1", "ok 1", "ok 2", "timed_out 1", results.get(4).has("signal") ? "signalled 1" : "exited 1", "ok 1");
+        assertThat(results.get(1).path("taskId")).isEqualTo(results.get(0).path("taskId"));
+        assertThat(terminal.run("batch", "logs", "j", "1").output()).isEqualTo("it's $(a) `b`\n;\n");
+        assertThat(terminal.run("batch", "logs", "j", "2", "--stderr").output()).endsWith("try 2\n");
+        assertThat(terminal.run("batch", "outputs", "j", "5").output()).isEqualTo("result 5\n");
+        assertThat(terminal.run("logs", "j").output()).contains(".slot1[0] | plain\n");
+    }
+
+    private void submit(String fields) throws IOException {
+        var file = Files.writeString(cluster.home().resolve("j.yaml"), "kind: batch\nid: j\nreuse: true\ncpus: 0.1\nmem: 32\n" + fields);
+        assertThat(terminal.run("run", file.toString(), "--detach", "--master", cluster.address()).errors()).isEmpty();
+    }
+
+    private List<JsonNode> results() {
+        cluster.await("the job has ended", () -> cluster.api().get("/moorage/v1/batch/j").has("endedAt"));
+        return cluster.api().get("/moorage/v1/batch/j/results").path("results").valueStream().toList();
+    }
+
+    private void shell(String line) throws Exception {
+        assertThat(new ProcessBuilder("sh", "-c", line).directory(cluster.home().toFile()).start().waitFor()).isZero();
+    }
+}

@@ -1,0 +1,101 @@
+package io.moorage.batch.slot;
+
+import java.util.function.IntUnaryOperator;
+import io.moorage.batch.model.JobDefinition;
+import io.moorage.api.TaskMailbox;
+import io.moorage.api.Blob;
+/**
+ * The shell program of a slot, and the inboxes that it reads. It needs only sh, mkdir and sleep, so it runs in most images.
+ *
+ * <p>An inbox has one numbered line for each index without a committed result, and the slot skips the numbers that it has
+ * run. It appends {@code start INDEX}, {@code exit INDEX CODE} and {@code late INDEX} to its outbox. It checks for a closed
+ * inbox after each result and before the next start.
+ */
+public final class SlotScript {
+    /** The directory in the sandbox with the logs and result files of the indexes. */
+    public static final String DIRECTORY = ".moorage-indexes";
+
+    /** An inbox takes no further line beyond this size. */
+    private static final int INBOX_CHARS = 128 * 1024;
+
+    private static final String SETUP = """
+            _moor_in=$MESOS_SANDBOX/%s _moor_out=$MESOS_SANDBOX/%s _moor_dir=$MESOS_SANDBOX/%s _moor_done=0
+            _moor_tool() { PATH=$PATH:/usr/bin:/bin "$@"; }
+            _moor_tool mkdir -p "$_moor_dir" && exec 9>>"$_moor_out" || exit
+            """.formatted(TaskMailbox.INBOX, TaskMailbox.OUTBOX, DIRECTORY);
+
+    /**
+     * Follows the outbox, and stops further starts before it reports an index as late. The scheduler then kills the slot.
+     * SIGKILL is for when no master can be reached.
+     */
+    private static final String TIME_LIMIT = """
+            _moor_read() { while read -r _moor_line; do _moor_last=$_moor_line _moor_age=0; done; }
+            (while _moor_tool sleep 1; do
+              _moor_age=$((${_moor_age:-0} + 1))
+              _moor_read
+              case $_moor_last in start*) [ $_moor_age -ge %d ] || continue ;; *) continue ;; esac
+              true >"$_moor_in.late"
+              _moor_read
+              [ $_moor_age = 0 ] && continue
+              echo "late ${_moor_last#* }" >&9
+              _moor_tool sleep 5
+              kill -9 0
+            done <"$_moor_out") &
+            """;
+
+    /** After SIGKILL or SIGTERM the slot exits, because only the agent knows the cause, such as the memory limit or a drain. */
+    private static final String LOOP = """
+            _moor_run() {
+              [ "$1" -gt $_moor_done ] || return 0
+              [ -s "$_moor_in" ] && [ ! -e "$_moor_in.late" ] || exit 0
+              _moor_done=$1 _moor_idle=
+              echo "start $2" >&9 || exit
+              MOORAGE_INDEX=$2 MOORAGE_TRY=$3 MOORAGE_RESULT=$_moor_dir/$2.result \\
+                /bin/sh -c "$4$_moor_command" >>"$_moor_dir/$2.stdout" 2>>"$_moor_dir/$2.stderr" 9>&-
+              _moor_code=$?
+              case $_moor_code in 137 | 143) exit $_moor_code ;; esac
+              echo "exit $2 $_moor_code" >&9 || exit
+            }
+            while [ -s "$_moor_in" ] || [ ! -e "$_moor_in" ]; do
+              _moor_idle=yes
+              [ ! -e "$_moor_in" ] || . "$_moor_in"
+              [ -z "$_moor_idle" ] || _moor_tool sleep 0.05 2>/dev/null || _moor_tool sleep 1 || exit
+            done
+            """;
+
+    private SlotScript() {}
+
+    public static String program(JobDefinition job) {
+        return SETUP + job.timeoutSeconds().map(TIME_LIMIT::formatted).orElse("") + LOOP;
+    }
+
+    /** Returns the path of an index's files, without {@code stdout}, {@code stderr} or {@code result} at its end. */
+    public static String filePrefix(int index) {
+        return DIRECTORY + "/" + index + ".";
+    }
+
+    /** Returns the inbox for a slot's queue. The function returns the attempts that an ordinal has used. */
+    public static Blob inbox(JobDefinition.Work work, Slot slot, IntUnaryOperator tries) {
+        if (slot.isClosed()) {
+            return Blob.EMPTY;
+        }
+        boolean listed = work instanceof JobDefinition.Work.Listed;
+        var text = new StringBuilder("_moor_command=" + quote(listed ? "" : work.command(0)) + "\n");
+        int limit = text.length() + INBOX_CHARS;
+        int number = slot.done();
+        var range = work.range();
+        for (var each = slot.queue().iterator(); each.hasNext() && text.length() < limit; ) {
+            int ordinal = each.next();
+            var own = new StringBuilder(listed ? work.command(ordinal) : "");
+            work.parameters(ordinal).forEach((name, value) -> own.append("export " + name + "=" + quote(value) + "; "));
+            text.append("_moor_run " + ++number + " " + range.index(ordinal) + " " + (tries.applyAsInt(ordinal) + 1))
+                    .append(own.isEmpty() ? "" : " " + quote(own.toString()))
+                    .append('\n');
+        }
+        return Blob.utf8(text.toString());
+    }
+
+    private static String quote(String word) {
+        return "'" + word.replace("'", "'\\''") + "'";
+    }
+}
