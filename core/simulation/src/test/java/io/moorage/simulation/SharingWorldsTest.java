@@ -1,5 +1,6 @@
 package io.moorage.simulation;
 
+import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -38,6 +39,13 @@ class SharingWorldsTest {
                             "fault partition",
                             "fault leader paused");
         }
+    }
+
+    /** One task of 'large' fills the role's share, and its successor would get each ordinary offer before 'quick'. */
+    @Test
+    @Tag("full")
+    void shouldServeTheFirstInLineWhenItsRoleFallsBelowItsShare() {
+        assertThatCode(() -> new SharingWorld(35).boot().faults(3).takeTurns()).doesNotThrowAnyException();
     }
 
     @Test

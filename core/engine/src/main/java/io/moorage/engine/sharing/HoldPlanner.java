@@ -51,6 +51,17 @@ final class HoldPlanner {
         return holding.contains(role);
     }
 
+    /**
+     * Returns whether later work has kept the role at its share for too long, and the role has now fallen below it. Work
+     * that then fits at once needs no hold, but an ordinary offer could go to the later work again.
+     */
+    boolean wasOvertaken(Work work) {
+        var since = work.history.atShareSince;
+        return since != null
+                && !since.plus(Times.OVERTAKEN_MAX).isAfter(cluster.now)
+                && cluster.shares().below(work.role());
+    }
+
     void consider(Work work) {
         var waiting = work.waiting;
         var claim = waiting.claim;

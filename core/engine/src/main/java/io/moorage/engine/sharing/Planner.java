@@ -221,7 +221,7 @@ final class Planner {
             cluster.assign(work, first);
         } else if (work.gang()
                 ? alone || plan.reached(work.history.fitsSince.plus(Times.SETTLE))
-                : alone
+                : (alone || turns.wasOvertaken(work))
                         && work.history.wasBlocked
                         && plan.reached(waiting.demand.since().plus(Times.HOLD_AFTER))) {
             var first = cluster.placeNow(work, 1);
