@@ -1,5 +1,8 @@
 package io.moorage.benchmarks;
 
+import java.nio.file.Path;
+import java.util.Optional;
+import io.moorage.benchmarks.peer.ReleaseBenchmark;
 import io.moorage.benchmarks.cluster.BenchCluster;
 import io.moorage.benchmarks.cluster.FirstLines;
 import io.moorage.benchmarks.cluster.TaskEvents;
@@ -30,10 +33,21 @@ final class LaunchCommand extends BenchCommand.WithData {
             description = "process, docker (alternates with 'docker run' for comparison), or auto (both)")
     private RuntimeChoice runtime;
 
+    @Option(
+            names = "--against",
+            paramLabel = "MOOR",
+            description = "only compare process launches with the release that this launcher starts")
+    private Optional<Path> against = Optional.empty();
+
     @Override
     void measure(Report report) throws IOException, InterruptedException {
         report.put("count", count);
         try (var cluster = BenchCluster.in(data, surroundings())) {
+            if (against.isPresent()) {
+                var own = Path.of(System.getProperty("moorage.launcher", "moor"));
+                new ReleaseBenchmark(own, against.get().toAbsolutePath(), report).measure(cluster.folder(), count);
+                return;
+            }
             new StartBenchmark(cluster, report).measure(runtime);
             try (var events = new TaskEvents(cluster.master());
                     var lines = new FirstLines(cluster.folder())) {

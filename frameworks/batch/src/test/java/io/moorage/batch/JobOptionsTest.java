@@ -33,6 +33,15 @@ class JobOptionsTest {
         assertThat(task.command().uris()).map(FetchUri::value).containsExactly("bundle:" + bundle, "http://h/a");
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '"', value = {"'gang':true|Cannot be combined", "'ports':1|Cannot be combined", "'outputs':['a']|MOORAGE_RESULT", "'files':[{'path':'a','template':'{{MOORAGE_INDEX}}'}]|MOORAGE_INDEX"})
+    void shouldRejectWhatTheIndexesOfASlotCannotShare(String field, String message) {
+        var response = host.request("POST", "", job("'reuse':true," + field).replace('\'', '"'));
+
+        assertThat(response.status()).isEqualTo(422);
+        assertThat(response.body().toUtf8()).contains(message);
+    }
+
     @Test
     void shouldCancelAJobAWholeLeaseAfterItsLastRenewalOrAFailover() {
         host.submit(job("'leaseSeconds':30"));

@@ -1,5 +1,6 @@
 package io.moorage.benchmarks.peer;
 
+import io.moorage.benchmarks.cluster.BenchMaster;
 import io.moorage.benchmarks.cluster.Apps;
 import io.moorage.cli.client.MasterAddress;
 import io.moorage.cli.client.MasterClient;
@@ -12,11 +13,10 @@ import java.util.stream.Stream;
 
 /** {@code moor up} with its defaults, through the launcher. */
 final class MoorageContender implements Contender {
-    private static final String ADDRESS = "127.0.0.1:5050";
-
+    private final String address = "127.0.0.1:" + BenchMaster.freePort();
     private final Path launcher;
     private final Programs programs;
-    private final Apps apps = new Apps(new MasterClient(MasterAddress.parse(ADDRESS, "the benchmark"), "bench"));
+    private final Apps apps = new Apps(new MasterClient(MasterAddress.parse(address, "the benchmark"), "bench"));
 
     /** Creates a home whose startup caches are those in {@code caches}. */
     MoorageContender(Path launcher, Path home, Path caches) throws IOException {
@@ -27,7 +27,7 @@ final class MoorageContender implements Contender {
 
     @Override
     public void start() throws IOException, InterruptedException {
-        moor("up", "--detach");
+        moor("up", "--detach", "--http", address);
     }
 
     /** Starts with TLS and authentication, saves a token for {@link #list}, and runs one service. */

@@ -1,0 +1,59 @@
+package io.moorage.benchmarks.peer;
+
+import io.moorage.benchmarks.cluster.FirstLines;
+import io.moorage.benchmarks.report.Report;
+import java.util.List;
+import java.nio.file.Files;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import io.moorage.benchmarks.report.Figures;
+import java.util.Map;
+/** Compares warm launches with another release. Each runs through its own launcher with its own startup cache. */
+public record ReleaseBenchmark(Path own, Path other, Report report) {
+    private static final int ROUNDS = 5;
+    private static final Duration SETTLE = Duration.ofSeconds(10);
+    private static final Duration GAP = Duration.ofMillis(300);
+
+    public void measure(Path folder, int launches) throws IOException, InterruptedException {
+        var launchers = List.of(own, other);
+        var times = List.of(new Figures(), new Figures());
+        var caches = List.of(createCache(own, folder), createCache(other, folder));
+        try (var lines = new FirstLines(folder)) {
+            for (int round = 1; round <= ROUNDS; round++) {
+                for (int side : List.of(round % 2, 1 - round % 2)) {
+                    var home = Files.createTempDirectory(folder, "");
+                    try (var system = new MoorageContender(launchers.get(side), home, caches.get(side))) {
+                        times.get(side).addAll(run(system, lines, Math.ceilDiv(launches, ROUNDS)));
+                    }
+                }
+                report.progress("rounds", round, ROUNDS);
+            }
+        }
+        report.latency("warmLaunch", "POST to first task output", times.getFirst());
+        report.latency("warmLaunchOther", "the same in the other release", times.getLast());
+        report.single("warmLaunchRatio", "ratio of the medians", times.getFirst().quantile(0.5) / times.getLast().quantile(0.5), "");
+    }
+
+    private static Path createCache(Path launcher, Path folder) throws IOException, InterruptedException {
+        var home = Files.createTempDirectory(folder, "");
+        new Programs(home, Map.of()).run(launcher.toString(), "cache");
+        return home.resolve(".moor/cache");
+    }
+
+    /** Leaves out the first launch, and what a server does soon after its start. */
+    private static Figures run(Contender system, FirstLines lines, int launches) throws IOException, InterruptedException {
+        system.start();
+        system.submit(0, lines.command(0), 1);
+        lines.await(0);
+        Thread.sleep(SETTLE);
+        var times = new Figures();
+        for (int number = 1; number <= launches; number++) {
+            long from = System.nanoTime();
+            system.submit(number, lines.command(number), 1);
+            times.add(lines.await(number).atNanos() - from);
+            Thread.sleep(GAP);
+        }
+        return times;
+    }
+}
