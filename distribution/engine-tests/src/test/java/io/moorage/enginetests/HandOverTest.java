@@ -31,7 +31,7 @@ class HandOverTest {
 
             // then one worker leaves, and comes back
             assertThat(ray.tasks("worker")).hasSize(1);
-            assertThat(ray.report().path("message").asText()).contains("handed over to other work: 1");
+            assertThat(ray.report().path("notes").toString()).contains("handed over to other work: 1");
             Files.delete(first);
             job.await("the worker's return", () -> markedWorkers(ray) == 2);
             Files.delete(brake);
