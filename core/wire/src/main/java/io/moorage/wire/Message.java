@@ -20,6 +20,9 @@ public final class Message {
     /** By {@link Field#index()}; null where the field is absent. */
     private final @Nullable Object[] values;
 
+    /** Set by {@link ProtobufEncoder}; 0 until then. Threads that race compute the same value. */
+    int protobufSize;
+
     private Message(MessageSchema schema, @Nullable Object[] values) {
         this.schema = schema;
         this.values = values;

@@ -12,7 +12,7 @@ import java.util.Optional;
 public final class MessageSchema implements FieldType {
     private final String name;
     private List<Field> declared = List.of();
-    private List<Field> numbered = List.of();
+    private Field[] numbered = {};
     private Map<String, Field> byName = Map.of();
     private Map<Integer, Field> byNumber = Map.of();
 
@@ -24,7 +24,7 @@ public final class MessageSchema implements FieldType {
         declared = List.copyOf(fields);
         var sorted = new ArrayList<>(fields);
         sorted.sort(Comparator.comparingInt(Field::number));
-        numbered = Collections.unmodifiableList(sorted);
+        numbered = sorted.toArray(Field[]::new);
         byName = new HashMap<>();
         byNumber = new HashMap<>();
         for (var field : fields) {
@@ -55,7 +55,7 @@ public final class MessageSchema implements FieldType {
     }
 
     /** In the order of numbers, which is that of protobuf. */
-    List<Field> numbered() {
+    Field[] numbered() {
         return numbered;
     }
 

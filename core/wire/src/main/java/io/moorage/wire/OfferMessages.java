@@ -1,5 +1,12 @@
 package io.moorage.wire;
 
+import java.util.List;
+import java.util.HashMap;
+import java.util.function.Function;
+import io.moorage.api.Role;
+import io.moorage.api.AgentId;
+import java.util.ArrayList;
+import java.util.function.ToIntFunction;
 import static io.moorage.wire.Message.newMessage;
 
 import io.moorage.api.FaultDomain;
@@ -31,6 +38,27 @@ public final class OfferMessages {
      * @param agentPort of the agent's own endpoints, which the offer's URL names
      */
     public static Message write(Offer offer, ResourceMessages.Form form, int agentPort) {
+        return write(offer, form, agentPort, resources(offer, form));
+    }
+
+    /** Writes the offers of one event. Equal resources share their messages, which are most of an offer. */
+    public static List<Message> write(List<Offer> offers, Function<Role, ResourceMessages.Form> forms, ToIntFunction<AgentId> ports) {
+        record Key(Role role, Resources resources) {}
+        var shared = new HashMap<Key, List<Message>>();
+        var messages = new ArrayList<Message>(offers.size());
+        for (var offer : offers) {
+            var form = forms.apply(offer.role());
+            var resources = shared.computeIfAbsent(new Key(offer.role(), offer.resources()), first -> resources(offer, form));
+            messages.add(write(offer, form, ports.applyAsInt(offer.agentId()), resources));
+        }
+        return messages;
+    }
+
+    private static List<Message> resources(Offer offer, ResourceMessages.Form form) {
+        return ResourceMessages.write(said(offer.resources(), form), form);
+    }
+
+    private static Message write(Offer offer, ResourceMessages.Form form, int agentPort, List<Message> resources) {
         return Message.builder(OFFER)
                 .set("id", StatusMessages.id("OfferID", offer.id()))
                 .set("framework_id", StatusMessages.id("FrameworkID", offer.frameworkId()))
@@ -38,11 +66,11 @@ public final class OfferMessages {
                 .set("hostname", offer.hostname())
                 .set("url", url(offer.hostname(), offer.ip(), agentPort))
                 .set("domain", offer.domain().map(OfferMessages::domain))
-                .set("resources", ResourceMessages.write(said(offer.resources(), form), form))
+                .set("resources", resources)
                 .set("attributes", ResourceMessages.attributes(offer.attributes()))
                 .set(
                         "executor_ids",
-                        offer.executorIds().stream()
+                        offer.executorIds().isEmpty() ? List.of() : offer.executorIds().stream()
                                 .map(id -> StatusMessages.id("ExecutorID", id))
                                 .toList())
                 .set("unavailability", offer.unavailability().map(OfferMessages::unavailability))

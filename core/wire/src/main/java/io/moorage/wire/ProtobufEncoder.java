@@ -14,21 +14,68 @@ final class ProtobufEncoder {
     private static final int KEY = 1;
     private static final int VALUE = 2;
 
-    /** Most messages lie in others and are short; the library's own buffers have 4 KB each. */
-    private static final int BUFFER_BYTES = 128;
-
     private ProtobufEncoder() {}
 
     static byte[] encode(Message message) {
-        var bytes = new ByteArrayOutputStream();
+        var bytes = new byte[size(message)];
         try {
-            var out = CodedOutputStream.newInstance(bytes, BUFFER_BYTES);
+            var out = CodedOutputStream.newInstance(bytes);
             write(out, message);
-            out.flush();
+            out.checkNoSpaceLeft();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
-        return bytes.toByteArray();
+        return bytes;
+    }
+
+    /** Each message keeps its size, so nested messages are written in place and measured once. */
+    private static int size(Message message) {
+        int size = message.protobufSize;
+        if (size > 0) {
+            return size;
+        }
+        for (var field : message.schema().numbered()) {
+            var value = message.value(field);
+            if (value == null) {
+                continue;
+            }
+            if (field.repeated()) {
+                for (var item : (List<?>) value) {
+                    size += size(field.number(), field.type(), item);
+                }
+            } else if (field.map()) {
+                for (var entry : ((Map<?, ?>) value).entrySet()) {
+                    size += withHeader(field.number(), entrySize(field, entry));
+                }
+            } else {
+                size += size(field.number(), field.type(), value);
+            }
+        }
+        message.protobufSize = size;
+        return size;
+    }
+
+    private static int size(int number, FieldType type, Object value) {
+        if (type instanceof ScalarType scalar) {
+            return switch (scalar) {
+                case DOUBLE -> CodedOutputStream.computeDoubleSize(number, (Double) value);
+                case INT32, INT64, UINT32, UINT64 -> CodedOutputStream.computeInt64Size(number, (Long) value);
+                case BOOL -> CodedOutputStream.computeBoolSize(number, (Boolean) value);
+                case STRING -> CodedOutputStream.computeStringSize(number, (String) value);
+                case BYTES -> withHeader(number, ((Blob) value).length());
+            };
+        }
+        return type instanceof EnumSchema names
+                ? CodedOutputStream.computeEnumSize(number, names.number((String) value))
+                : withHeader(number, size((Message) value));
+    }
+
+    private static int entrySize(Field field, Map.Entry<?, ?> entry) {
+        return size(KEY, ScalarType.STRING, entry.getKey()) + size(VALUE, field.type(), entry.getValue());
+    }
+
+    private static int withHeader(int number, int length) {
+        return CodedOutputStream.computeTagSize(number) + CodedOutputStream.computeUInt32SizeNoTag(length) + length;
     }
 
     private static void write(CodedOutputStream out, Message message) throws IOException {
@@ -43,7 +90,9 @@ final class ProtobufEncoder {
                 }
             } else if (field.map()) {
                 for (var entry : ((Map<?, ?>) value).entrySet()) {
-                    writeBytes(out, field.number(), entry(field.type(), (String) entry.getKey(), entry.getValue()));
+                    writeHeader(out, field.number(), entrySize(field, entry));
+                    out.writeString(KEY, (String) entry.getKey());
+                    writeValue(out, VALUE, field.type(), entry.getValue());
                 }
             } else {
                 writeValue(out, field.number(), field.type(), value);
@@ -51,37 +100,26 @@ final class ProtobufEncoder {
         }
     }
 
-    private static byte[] entry(FieldType type, String key, Object value) throws IOException {
-        var bytes = new ByteArrayOutputStream();
-        var out = CodedOutputStream.newInstance(bytes, BUFFER_BYTES);
-        out.writeString(KEY, key);
-        writeValue(out, VALUE, type, value);
-        out.flush();
-        return bytes.toByteArray();
-    }
-
-    private static void writeBytes(CodedOutputStream out, int number, byte[] bytes) throws IOException {
+    private static void writeHeader(CodedOutputStream out, int number, int length) throws IOException {
         out.writeTag(number, WireFormat.WIRETYPE_LENGTH_DELIMITED);
-        out.writeUInt32NoTag(bytes.length);
-        out.writeRawBytes(bytes);
+        out.writeUInt32NoTag(length);
     }
 
     private static void writeValue(CodedOutputStream out, int number, FieldType type, Object value) throws IOException {
-        switch (type) {
-            case MessageSchema message -> writeBytes(out, number, encode((Message) value));
-            case EnumSchema names -> out.writeEnum(number, names.number((String) value));
-            case ScalarType scalar -> {
-                switch (scalar) {
-                    case DOUBLE -> out.writeDouble(number, (Double) value);
-                    case INT32 -> out.writeInt32(number, ((Long) value).intValue());
-                    case INT64 -> out.writeInt64(number, (Long) value);
-                    case UINT32 -> out.writeUInt32(number, ((Long) value).intValue());
-                    case UINT64 -> out.writeUInt64(number, (Long) value);
-                    case BOOL -> out.writeBool(number, (Boolean) value);
-                    case STRING -> out.writeString(number, (String) value);
-                    case BYTES -> out.writeByteArray(number, ((Blob) value).toBytes());
-                }
+        if (type instanceof ScalarType scalar) {
+            switch (scalar) {
+                case DOUBLE -> out.writeDouble(number, (Double) value);
+                // A value within its type's range has the same varint in all four.
+                case INT32, INT64, UINT32, UINT64 -> out.writeInt64(number, (Long) value);
+                case BOOL -> out.writeBool(number, (Boolean) value);
+                case STRING -> out.writeString(number, (String) value);
+                case BYTES -> out.writeByteArray(number, ((Blob) value).toBytes());
             }
+        } else if (type instanceof EnumSchema names) {
+            out.writeEnum(number, names.number((String) value));
+        } else {
+            writeHeader(out, number, size((Message) value));
+            write(out, (Message) value);
         }
     }
 }

@@ -150,12 +150,7 @@ final class EventMessages {
 
     private static Message offers(
             SchedulerEvent.Offers offers, FrameworkInfo framework, Function<AgentId, KnownAgent> agents) {
-        var messages = offers.offers().stream()
-                .map(offer -> OfferMessages.write(
-                        offer,
-                        form(framework, offer.role()),
-                        agents.apply(offer.agentId()).port()))
-                .toList();
+        var messages = OfferMessages.write(offers.offers(), role -> form(framework, role), id -> agents.apply(id).port());
         return with("OFFERS", "offers", messages);
     }
 
