@@ -71,6 +71,15 @@ class ReuseEndToEndTest {
         }
     }
 
+    @Test
+    @Tag("root")
+    void shouldBlameTheMemoryLimitOnTheIndexThatExceededIt() throws Exception {
+        cluster.start();
+        submit("concurrency: 1\ntasks: ['head -c 300m /dev/zero | tail -n 1 >/dev/null; exit 1', 'true', 'exit 143']");
+
+        assertThat(results()).map(result -> result.path("outcome").asText("ok")).containsExactly("out_of_memory", "ok", "exited");
+    }
+
     private void checkIndexes(String fields) throws IOException {
         submit("""
                 concurrency: 1
@@ -79,7 +88,7 @@ class ReuseEndToEndTest {
                 matrix:
                   WORD: [plain, "it's $(a) `b`\\n;", retry, hang, kill, last]
                 command: |
-                  echo "$WORD"; echo "try $MOORAGE_TRY" >&2; echo "result $MOORAGE_INDEX" >"$MOORAGE_RESULT"
+                  echo "$WORD"; echo "try $MOORAGE_TRY" >&2; echo "result $MOORAGE_INDEX" >>"$MOORAGE_RESULT"
                   case $WORD$MOORAGE_TRY in retry1) exit 75 ;; hang1) sleep 600 ;; kill1) kill -9 $$ ;; esac
                 """ + fields);
 
@@ -91,7 +100,7 @@ class ReuseEndToEndTest {
         assertThat(results.get(1).path("taskId")).isEqualTo(results.get(0).path("taskId"));
         assertThat(terminal.run("batch", "logs", "j", "1").output()).isEqualTo("it's $(a) `b`\n;\n");
         assertThat(terminal.run("batch", "logs", "j", "2", "--stderr").output()).endsWith("try 2\n");
-        assertThat(terminal.run("batch", "outputs", "j", "5").output()).isEqualTo("result 5\n");
+        assertThat(terminal.run("batch", "outputs", "j", "2").output()).isEqualTo("result 2\n");
         assertThat(terminal.run("logs", "j").output()).contains(".slot1[0] | plain\n");
     }
 

@@ -93,7 +93,7 @@ final class SoakHandOver implements SoakActivity {
     }
 
     private static int handOvers(JsonNode engine) {
-        var count = HANDED_OVER.matcher(engine.path("message").asText());
+        var count = HANDED_OVER.matcher(engine.path("notes").toString());
         return count.find() ? Integer.parseInt(count.group(1)) : 0;
     }
 

@@ -67,6 +67,13 @@ class ReuseWorldsTest {
     }
 
     @Test
+    void shouldEnforceTheTimeLimitOfASlotThatDoesNot() {
+        start(1, index -> Duration.ofMillis(index == 100 ? 600_000 : 1), "'concurrency':2,'timeoutSeconds':5");
+
+        assertThat(finish()).containsExactly("timed_out");
+    }
+
+    @Test
     void shouldMoveTheIndexesBehindALongOneToOtherSlots() {
         start(1, index -> Duration.ofMillis(index == 100 ? 600_000 : 1), "'concurrency':6");
 

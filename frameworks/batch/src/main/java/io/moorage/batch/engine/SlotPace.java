@@ -25,6 +25,7 @@ final class SlotPace {
     private final Instant since;
     private Instant lastResult;
     private Instant lastAssigned;
+    private Instant lastOutput;
     private Instant othersWaitUntil = Instant.MIN;
     private double perMillisecond;
     private boolean released;
@@ -33,6 +34,7 @@ final class SlotPace {
         since = now;
         lastResult = now;
         lastAssigned = now;
+        lastOutput = now;
     }
 
     /** Returns the time in which results gather. It keeps the replies of all slots below about 500 a second. */
@@ -40,7 +42,9 @@ final class SlotPace {
         return Math.max(100, 2 * slots);
     }
 
-    void finished(int indexes, Instant now) {
+    /** Notes new lines in the outbox, with the results of so many indexes. */
+    void reported(int indexes, Instant now) {
+        lastOutput = now;
         if (indexes > 0) {
             perMillisecond = indexes / Math.max(1.0, (double) Duration.between(lastResult, now).toMillis());
             lastResult = now;
@@ -62,15 +66,16 @@ final class SlotPace {
         othersWaitUntil = request.deadline();
     }
 
-    boolean isExpired(Instant now) {
-        return now.isAfter(since.plus(LIFETIME));
+    /** Returns whether the slot should have reported an index as late by now. An index may have killed its timer. */
+    boolean isOverdue(int limitSeconds, Instant now) {
+        return now.isAfter(lastOutput.plusSeconds(limitSeconds).plus(TURN));
     }
 
     /** Returns whether to close the slot. That also frees a queue that is stuck behind unexpectedly long indexes. */
     boolean isOver(Slot slot, int slots, BooleanSupplier otherJobWaits, Instant now) {
         var stuckAt = lastAssigned.plus(TURN).plusMillis((long) intervalMillis(slots) * INTERVALS_AHEAD);
         return released
-                || isExpired(now)
+                || now.isAfter(since.plus(LIFETIME))
                 || (slot.queue().size() > 1 && now.isAfter(stuckAt))
                 || (now.isAfter(since.plus(TURN)) && (now.isBefore(othersWaitUntil) || otherJobWaits.getAsBoolean()));
     }

@@ -33,6 +33,7 @@ import io.moorage.workload.task.InstanceListener;
  */
 final class Slots implements InstanceListener<LiveTask> {
     private static final int READS = 10;
+    private static final int EMPTY_REPLIES_MAX = 600;
     private static final Duration REPLY_MARGIN = Duration.ofSeconds(2);
     private static final int REQUESTS_PER_TURN_MAX = 250;
     private static final int BYTES_PER_TURN = 1 << 20;
@@ -52,6 +53,7 @@ final class Slots implements InstanceListener<LiveTask> {
         /** A repeated request keeps its ID, so that a slow reply still counts. */
         long requestId;
 
+        int emptyReplies;
         boolean elastic;
         boolean readToEnd;
 
@@ -137,10 +139,12 @@ final class Slots implements InstanceListener<LiveTask> {
         boolean atEnd = slot.offset() + reply.data().length() >= reply.size();
         var exits = slot.read(reply, state.jobOf(task).definition().work().range());
         exits.forEach(exit -> results.exited(turn, task, exit));
-        exchange.pace.finished(exits.size(), turn.now());
+        if (reply.data().length() > 0) {
+            exchange.pace.reported(exits.size(), turn.now());
+        }
         exchange.readToEnd = exchange.terminal.isPresent() && (atEnd || slot.isDamaged());
         if (reply.running()) {
-            steer(turn, task, exchange.pace, reply, atEnd);
+            steer(turn, task, exchange, reply, atEnd);
         }
         if (!slot.toJson().equals(before)) {
             state.slotChanged(task);
@@ -149,10 +153,17 @@ final class Slots implements InstanceListener<LiveTask> {
         return exchange.terminal.filter(status -> exchange.readToEnd);
     }
 
-    private void steer(Turn turn, LiveTask task, SlotPace pace, TaskMailbox.Reply reply, boolean atEnd) {
+    private void steer(Turn turn, LiveTask task, Exchange exchange, TaskMailbox.Reply reply, boolean atEnd) {
+        var pace = exchange.pace;
         var slot = task.slot().orElseThrow();
         var job = state.jobOf(task);
         boolean begun = slot.isFirstStarted() || slot.done() > 0;
+        boolean overdue = slot.isFirstStarted()
+                && job.definition().timeoutSeconds().filter(limit -> pace.isOverdue(limit, turn.now())).isPresent();
+        // Closing comes first, so that the kill cannot hit the next index.
+        if (overdue && slot.isClosed()) {
+            slot.markLate();
+        }
         if (slot.isDamaged() || slot.isLate() || (!reply.written() && !slot.isFirstStarted())) {
             slot.close();
             turn.kill(task);
@@ -160,11 +171,11 @@ final class Slots implements InstanceListener<LiveTask> {
             // The slot may be about to start the first index. It sees the closed inbox before any other.
             results.release(task, atEnd && reply.written() ? 1 : Integer.MAX_VALUE);
         } else if (!begun) {
-            // An index that deletes the outbox before its first read would leave the slot waiting forever.
-            if (reply.size() < 0 && pace.isExpired(turn.now())) {
+            // An index that empties the outbox before its first read would leave the slot waiting forever.
+            if (++exchange.emptyReplies > EMPTY_REPLIES_MAX) {
                 slot.close();
             }
-        } else if (job.removing() || pace.isOver(slot, exchanges.size(), () -> otherJobWaits.test(job), turn.now())) {
+        } else if (overdue || job.removing() || pace.isOver(slot, exchanges.size(), () -> otherJobWaits.test(job), turn.now())) {
             slot.close();
         } else if (atEnd) {
             assign(turn, task, pace);

@@ -61,6 +61,10 @@ public final class Slot {
         return damaged;
     }
 
+    public void markLate() {
+        late = true;
+    }
+
     /** Lets the slot exit after its current index. */
     public void close() {
         closed = true;

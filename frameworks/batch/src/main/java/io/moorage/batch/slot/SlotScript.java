@@ -30,7 +30,7 @@ public final class SlotScript {
      */
     private static final String TIME_LIMIT = """
             _moor_read() { while read -r _moor_line; do _moor_last=$_moor_line _moor_age=0; done; }
-            (while _moor_tool sleep 1; do
+            (while _moor_tool sleep 1 || [ $? -gt 128 ]; do
               _moor_age=$((${_moor_age:-0} + 1))
               _moor_read
               case $_moor_last in start*) [ $_moor_age -ge %d ] || continue ;; *) continue ;; esac
@@ -43,17 +43,27 @@ public final class SlotScript {
             done <"$_moor_out") &
             """;
 
-    /** After SIGKILL or SIGTERM the slot exits, because only the agent knows the cause, such as the memory limit or a drain. */
+    /**
+     * The slot exits with the code of an index that got SIGKILL or SIGTERM, or that failed after an OOM kill on the host. Only
+     * the agent knows whether the cause was the memory limit or a drain.
+     */
     private static final String LOOP = """
+            _moor_no_oom() {
+              _moor_before=$_moor_ooms
+              while IFS=' ' read -r _moor_name _moor_ooms && [ "$_moor_name" != oom_kill ]; do :; done 2>/dev/null </proc/vmstat
+              [ "$_moor_ooms" = "$_moor_before" ]
+            }
+            _moor_no_oom
             _moor_run() {
               [ "$1" -gt $_moor_done ] || return 0
               [ -s "$_moor_in" ] && [ ! -e "$_moor_in.late" ] || exit 0
               _moor_done=$1 _moor_idle=
               echo "start $2" >&9 || exit
+              [ ! -e "$_moor_dir/$2.result" ] || true >"$_moor_dir/$2.result"
               MOORAGE_INDEX=$2 MOORAGE_TRY=$3 MOORAGE_RESULT=$_moor_dir/$2.result \\
                 /bin/sh -c "$4$_moor_command" >>"$_moor_dir/$2.stdout" 2>>"$_moor_dir/$2.stderr" 9>&-
               _moor_code=$?
-              case $_moor_code in 137 | 143) exit $_moor_code ;; esac
+              case $_moor_code in 0) ;; 137 | 143) false ;; *) _moor_no_oom ;; esac && [ -e "$_moor_out" ] || exit $_moor_code
               echo "exit $2 $_moor_code" >&9 || exit
             }
             while [ -s "$_moor_in" ] || [ ! -e "$_moor_in" ]; do
