@@ -1,9 +1,9 @@
 package io.moorage.api;
 
-import java.util.Optional;
-import java.nio.ByteBuffer;
-import java.util.function.Function;
 import java.nio.BufferUnderflowException;
+import java.nio.ByteBuffer;
+import java.util.Optional;
+import java.util.function.Function;
 
 /**
  * Two files in a sandbox, through which a scheduler exchanges data with a command task that has {@link #LABEL}. The task

@@ -1,10 +1,10 @@
 package io.moorage.link;
 
-import io.moorage.api.TaskMailbox;
 import io.moorage.api.ConfigFile;
 import io.moorage.api.Devices;
 import io.moorage.api.GroupMemberKind;
 import io.moorage.api.SecretReference;
+import io.moorage.api.TaskMailbox;
 import io.moorage.api.tenancy.LaunchPolicy;
 import io.moorage.api.tenancy.ServiceProtection;
 import java.util.Collection;

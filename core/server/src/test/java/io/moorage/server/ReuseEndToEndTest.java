@@ -1,16 +1,18 @@
 package io.moorage.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.moorage.cli.Terminal;
+import io.moorage.testing.LocalCluster;
 import java.io.IOException;
 import java.nio.file.Files;
-import org.junit.jupiter.api.Test;
-import com.fasterxml.jackson.databind.JsonNode;
-import org.junit.jupiter.api.AfterEach;
-import io.moorage.cli.Terminal;
 import java.util.List;
-import io.moorage.testing.LocalCluster;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
 /** Arrays with {@code reuse} on a real master and agent. */
 @Tag("system")
 class ReuseEndToEndTest {
@@ -46,8 +48,10 @@ class ReuseEndToEndTest {
             process.startAgain();
         }
 
-        assertThat(results()).hasSize(1000).allSatisfy(result -> assertThat(result.path("exitCode").asInt(-1))
-                .isEqualTo(result.path("index").asInt() % 7));
+        assertThat(results())
+                .hasSize(1000)
+                .allSatisfy(result -> assertThat(result.path("exitCode").asInt(-1))
+                        .isEqualTo(result.path("index").asInt() % 7));
         assertThat(Files.readAllLines(runs)).hasSize(1000).doesNotHaveDuplicates();
     }
 
@@ -77,7 +81,9 @@ class ReuseEndToEndTest {
         cluster.start();
         submit("concurrency: 1\ntasks: ['head -c 300m /dev/zero | tail -n 1 >/dev/null; exit 1', 'true', 'exit 143']");
 
-        assertThat(results()).map(result -> result.path("outcome").asText("ok")).containsExactly("out_of_memory", "ok", "exited");
+        assertThat(results())
+                .map(result -> result.path("outcome").asText("ok"))
+                .containsExactly("out_of_memory", "ok", "exited");
     }
 
     private void checkIndexes(String fields) throws IOException {
@@ -96,7 +102,13 @@ class ReuseEndToEndTest {
 
         assertThat(results)
                 .map(result -> result.path("outcome").asText("ok") + " " + result.path("tries"))
-                .containsExactly("ok 1", "ok 1", "ok 2", "timed_out 1", results.get(4).has("signal") ? "signalled 1" : "exited 1", "ok 1");
+                .containsExactly(
+                        "ok 1",
+                        "ok 1",
+                        "ok 2",
+                        "timed_out 1",
+                        results.get(4).has("signal") ? "signalled 1" : "exited 1",
+                        "ok 1");
         assertThat(results.get(1).path("taskId")).isEqualTo(results.get(0).path("taskId"));
         assertThat(terminal.run("batch", "logs", "j", "1").output()).isEqualTo("it's $(a) `b`\n;\n");
         assertThat(terminal.run("batch", "logs", "j", "2", "--stderr").output()).endsWith("try 2\n");
@@ -105,16 +117,29 @@ class ReuseEndToEndTest {
     }
 
     private void submit(String fields) throws IOException {
-        var file = Files.writeString(cluster.home().resolve("j.yaml"), "kind: batch\nid: j\nreuse: true\ncpus: 0.1\nmem: 32\n" + fields);
-        assertThat(terminal.run("run", file.toString(), "--detach", "--master", cluster.address()).errors()).isEmpty();
+        var file = Files.writeString(
+                cluster.home().resolve("j.yaml"), "kind: batch\nid: j\nreuse: true\ncpus: 0.1\nmem: 32\n" + fields);
+        assertThat(terminal.run("run", file.toString(), "--detach", "--master", cluster.address())
+                        .errors())
+                .isEmpty();
     }
 
     private List<JsonNode> results() {
-        cluster.await("the job has ended", () -> cluster.api().get("/moorage/v1/batch/j").has("endedAt"));
-        return cluster.api().get("/moorage/v1/batch/j/results").path("results").valueStream().toList();
+        cluster.await(
+                "the job has ended",
+                () -> cluster.api().get("/moorage/v1/batch/j").has("endedAt"));
+        return cluster.api()
+                .get("/moorage/v1/batch/j/results")
+                .path("results")
+                .valueStream()
+                .toList();
     }
 
     private void shell(String line) throws Exception {
-        assertThat(new ProcessBuilder("sh", "-c", line).directory(cluster.home().toFile()).start().waitFor()).isZero();
+        assertThat(new ProcessBuilder("sh", "-c", line)
+                        .directory(cluster.home().toFile())
+                        .start()
+                        .waitFor())
+                .isZero();
     }
 }

@@ -393,7 +393,7 @@ public final class SimAgent implements SimLink.End {
 
             case AgentOutput.ServeMailbox order -> {
                 int mine = life;
-                host.mailbox(order.sandbox()).serve(order, () -> mine == life, this::sendDirectly);
+                host.mailbox(order.sandbox()).serve(order, () -> mine == life, reply -> send(order.linkId(), reply));
             }
             case AgentOutput.Resize resize -> {}
             case AgentOutput.Signal signal -> signal(signal.containerId(), signal.signal());

@@ -1,13 +1,14 @@
 package io.moorage.simulation;
 
-import java.util.Optional;
-import io.moorage.api.TaskMailbox;
-import java.time.Duration;
 import io.moorage.agent.engine.AgentOutput;
-import java.util.function.Consumer;
 import io.moorage.api.Blob;
-import java.util.function.BooleanSupplier;
+import io.moorage.api.TaskMailbox;
 import io.moorage.link.ToMaster;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+
 /** The inbox and outbox of one task. A test plays the task's side. */
 public final class SimMailbox {
     private final SimWorld world;

@@ -1,7 +1,6 @@
 package io.moorage.wire;
 
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;

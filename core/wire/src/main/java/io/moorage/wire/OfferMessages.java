@@ -1,20 +1,20 @@
 package io.moorage.wire;
 
-import java.util.List;
-import java.util.HashMap;
-import java.util.function.Function;
-import io.moorage.api.Role;
-import io.moorage.api.AgentId;
-import java.util.ArrayList;
-import java.util.function.ToIntFunction;
 import static io.moorage.wire.Message.newMessage;
 
+import io.moorage.api.AgentId;
 import io.moorage.api.FaultDomain;
 import io.moorage.api.InverseOffer;
 import io.moorage.api.Offer;
 import io.moorage.api.Resources;
+import io.moorage.api.Role;
 import io.moorage.api.Unavailability;
 import io.moorage.api.demand.ReleaseRequest;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.function.Function;
+import java.util.function.ToIntFunction;
 
 /** Offers as Mesos' {@code Offer}. */
 public final class OfferMessages {
@@ -42,13 +42,15 @@ public final class OfferMessages {
     }
 
     /** Writes the offers of one event. Equal resources share their messages, which are most of an offer. */
-    public static List<Message> write(List<Offer> offers, Function<Role, ResourceMessages.Form> forms, ToIntFunction<AgentId> ports) {
+    public static List<Message> write(
+            List<Offer> offers, Function<Role, ResourceMessages.Form> forms, ToIntFunction<AgentId> ports) {
         record Key(Role role, Resources resources) {}
         var shared = new HashMap<Key, List<Message>>();
         var messages = new ArrayList<Message>(offers.size());
         for (var offer : offers) {
             var form = forms.apply(offer.role());
-            var resources = shared.computeIfAbsent(new Key(offer.role(), offer.resources()), first -> resources(offer, form));
+            var resources =
+                    shared.computeIfAbsent(new Key(offer.role(), offer.resources()), first -> resources(offer, form));
             messages.add(write(offer, form, ports.applyAsInt(offer.agentId()), resources));
         }
         return messages;
@@ -70,9 +72,11 @@ public final class OfferMessages {
                 .set("attributes", ResourceMessages.attributes(offer.attributes()))
                 .set(
                         "executor_ids",
-                        offer.executorIds().isEmpty() ? List.of() : offer.executorIds().stream()
-                                .map(id -> StatusMessages.id("ExecutorID", id))
-                                .toList())
+                        offer.executorIds().isEmpty()
+                                ? List.of()
+                                : offer.executorIds().stream()
+                                        .map(id -> StatusMessages.id("ExecutorID", id))
+                                        .toList())
                 .set("unavailability", offer.unavailability().map(OfferMessages::unavailability))
                 .set("allocation_info", form.allocatedTo().map(ResourceMessages::allocation))
                 .build();

@@ -1,17 +1,17 @@
 package io.moorage.benchmarks;
 
-import java.nio.file.Path;
-import java.util.Optional;
-import io.moorage.benchmarks.peer.ReleaseBenchmark;
 import io.moorage.benchmarks.cluster.BenchCluster;
 import io.moorage.benchmarks.cluster.FirstLines;
 import io.moorage.benchmarks.cluster.TaskEvents;
+import io.moorage.benchmarks.peer.ReleaseBenchmark;
 import io.moorage.benchmarks.report.Report;
 import io.moorage.benchmarks.servers.StartBenchmark;
 import io.moorage.benchmarks.tasks.DockerBenchmark;
 import io.moorage.benchmarks.tasks.LaunchBenchmark;
 import io.moorage.server.agent.RuntimeChoice;
 import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 

@@ -115,7 +115,8 @@ final class TasksBenchmark implements Callable<Integer> {
         return run(master, id, count, false);
     }
 
-    private static long run(MasterClient master, String id, int count, boolean reuse) throws IOException, InterruptedException {
+    private static long run(MasterClient master, String id, int count, boolean reuse)
+            throws IOException, InterruptedException {
         long start = System.nanoTime();
         var response = master.post(
                 JOBS,
@@ -123,7 +124,8 @@ final class TasksBenchmark implements Callable<Integer> {
                         .put("id", id)
                         .put("command", "true")
                         .put("array", count)
-                        .put("reuse", reuse).put("cpus", 1)
+                        .put("reuse", reuse)
+                        .put("cpus", 1)
                         .put("mem", 128)));
         while (true) {
             var job = response.orFail("Cannot run the benchmark's job.", "Check the options.")

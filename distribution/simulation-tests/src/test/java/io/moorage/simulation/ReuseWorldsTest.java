@@ -1,16 +1,18 @@
 package io.moorage.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
+
+import io.moorage.batch.BatchSchedulerFactory;
+import java.time.Duration;
+import java.util.List;
+import java.util.function.IntFunction;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import java.util.function.IntFunction;
-import org.junit.jupiter.params.provider.ValueSource;
-import java.util.stream.LongStream;
-import java.time.Duration;
-import org.junit.jupiter.api.Tag;
-import java.util.List;
 import org.junit.jupiter.params.provider.MethodSource;
-import io.moorage.batch.BatchSchedulerFactory;
+import org.junit.jupiter.params.provider.ValueSource;
+
 /** Arrays with {@code reuse} on the production engines. The hosts count what really ran. */
 @Tag("simulation")
 class ReuseWorldsTest {
@@ -91,14 +93,19 @@ class ReuseWorldsTest {
 
         submit("{'id':'rival','command':'exit 0 1','cpus':2,'mem':32,%s}".formatted(rival));
 
-        cluster.runUntil("the other job runs", Duration.ofSeconds(10), () -> cluster.agents().stream()
-                .flatMap(agent -> agent.host().running().stream())
-                .anyMatch(config -> config.task().name().equals("rival")));
+        cluster.runUntil(
+                "the other job runs",
+                Duration.ofSeconds(10),
+                () -> cluster.agents().stream()
+                        .flatMap(agent -> agent.host().running().stream())
+                        .anyMatch(config -> config.task().name().equals("rival")));
         assertThat(finish()).isEmpty();
     }
 
     private void start(long seed, IntFunction<Duration> length, String fields) {
-        cluster = new SimCluster(seed, 2).host(BatchWatch.BATCH, new BatchSchedulerFactory()).boot();
+        cluster = new SimCluster(seed, 2)
+                .host(BatchWatch.BATCH, new BatchSchedulerFactory())
+                .boot();
         slots = new SimSlots(cluster, length);
         watch = new BatchWatch(cluster);
         cluster.run(Duration.ofSeconds(3));
@@ -106,7 +113,9 @@ class ReuseWorldsTest {
     }
 
     private void submit(String job) {
-        assertThat(Http.send(cluster, BatchWatch.BATCH, "POST", PATH, job.replace('\'', '"')).status()).isEqualTo(201);
+        assertThat(Http.send(cluster, BatchWatch.BATCH, "POST", PATH, job.replace('\'', '"'))
+                        .status())
+                .isEqualTo(201);
     }
 
     /** Checks the runs and exit codes, and returns the outcomes of the indexes without one. */
@@ -115,10 +124,17 @@ class ReuseWorldsTest {
         cluster.converge(Duration.ofMinutes(10));
         assertThat(slots.runs.values()).containsOnly(1);
         var results = watch.results();
-        assertThat(results).hasSize(TASKS).filteredOn(result -> result.has("exitCode")).allSatisfy(result -> {
-            assertThat(slots.runs).containsKey(result.get("index").asInt());
-            assertThat(result.get("exitCode").asInt()).isEqualTo(SimSlots.exitCode(result.get("index").asInt()));
-        });
-        return results.stream().filter(result -> !result.has("exitCode")).map(result -> result.path("outcome").asText()).toList();
+        assertThat(results)
+                .hasSize(TASKS)
+                .filteredOn(result -> result.has("exitCode"))
+                .allSatisfy(result -> {
+                    assertThat(slots.runs).containsKey(result.get("index").asInt());
+                    assertThat(result.get("exitCode").asInt())
+                            .isEqualTo(SimSlots.exitCode(result.get("index").asInt()));
+                });
+        return results.stream()
+                .filter(result -> !result.has("exitCode"))
+                .map(result -> result.path("outcome").asText())
+                .toList();
     }
 }

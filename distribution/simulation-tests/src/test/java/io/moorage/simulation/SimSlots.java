@@ -1,18 +1,19 @@
 package io.moorage.simulation;
 
-import java.util.Map;
-import io.moorage.api.ExitStatus;
-import java.util.function.IntFunction;
-import java.util.Set;
-import java.time.Duration;
-import java.util.Deque;
-import java.util.ArrayDeque;
-import java.util.Optional;
 import io.moorage.api.ContainerId;
-import java.util.HashSet;
+import io.moorage.api.ExitStatus;
 import io.moorage.api.TaskMailbox;
 import io.moorage.api.containerizer.ContainerConfig;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.IntFunction;
+
 /** Plays the shell of each slot on the simulated hosts, and counts the runs of each index. */
 final class SimSlots {
     private static final Duration POLL = Duration.ofMillis(50);
@@ -56,7 +57,10 @@ final class SimSlots {
 
         void next() {
             if (read.isEmpty()) {
-                mailbox.inbox().orElse("").lines().skip(1)
+                mailbox.inbox()
+                        .orElse("")
+                        .lines()
+                        .skip(1)
                         .map(line -> line.split(" ", -1))
                         .filter(words -> Integer.parseInt(words[1]) > done)
                         .forEach(words -> read.add(Integer.valueOf(words[2])));

@@ -34,7 +34,15 @@ class JobOptionsTest {
     }
 
     @ParameterizedTest
-    @CsvSource(delimiter = '|', quoteCharacter = '"', value = {"'gang':true|Cannot be combined", "'ports':1|Cannot be combined", "'outputs':['a']|MOORAGE_RESULT", "'files':[{'path':'a','template':'{{MOORAGE_INDEX}}'}]|MOORAGE_INDEX"})
+    @CsvSource(
+            delimiter = '|',
+            quoteCharacter = '"',
+            value = {
+                "'gang':true|Cannot be combined",
+                "'ports':1|Cannot be combined",
+                "'outputs':['a']|MOORAGE_RESULT",
+                "'files':[{'path':'a','template':'{{MOORAGE_INDEX}}'}]|MOORAGE_INDEX"
+            })
     void shouldRejectWhatTheIndexesOfASlotCannotShare(String field, String message) {
         var response = host.request("POST", "", job("'reuse':true," + field).replace('\'', '"'));
 

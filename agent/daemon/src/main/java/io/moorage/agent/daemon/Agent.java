@@ -1,7 +1,7 @@
 package io.moorage.agent.daemon;
 
-import io.moorage.agent.daemon.disk.MailboxFiles;
 import io.moorage.agent.daemon.disk.GroupSandbox;
+import io.moorage.agent.daemon.disk.MailboxFiles;
 import io.moorage.agent.daemon.executor.ExecutorApi;
 import io.moorage.agent.daemon.http.AgentHttp;
 import io.moorage.agent.daemon.http.AgentRoutes;
@@ -232,7 +232,7 @@ public final class Agent implements AutoCloseable {
         closers.push(link);
         usage = new UsageReporter(loop::image, host.usage(), link::sendIfSupported);
         closers.push(usage);
-        mailboxes = new MailboxFiles(settings.workDirectory().resolve("inboxes"), link::sendIfSupported);
+        mailboxes = new MailboxFiles(settings.workDirectory().resolve("inboxes"), link::send);
         closers.push(mailboxes);
         this.closers = closers;
     }

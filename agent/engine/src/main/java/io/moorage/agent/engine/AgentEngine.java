@@ -1,12 +1,12 @@
 package io.moorage.agent.engine;
 
-import io.moorage.api.TaskId;
-import io.moorage.api.TaskMailbox;
 import io.moorage.api.AgentInfo;
 import io.moorage.api.Blob;
 import io.moorage.api.Resources;
 import io.moorage.api.StatusReason;
+import io.moorage.api.TaskId;
 import io.moorage.api.TaskKey;
+import io.moorage.api.TaskMailbox;
 import io.moorage.api.containerizer.ContainerEvent;
 import io.moorage.link.EncodedSize;
 import io.moorage.link.ToAgent;
@@ -244,8 +244,10 @@ public final class AgentEngine {
             case ToAgent.MessageExecutor message ->
                 turn.image()
                         .executor(message.executor())
-                        .ifPresentOrElse(executor ->
-                                executorTasks.send(turn, executor, new ExecutorEvent.Message(message.data())), () -> serveMailbox(turn, message));
+                        .ifPresentOrElse(
+                                executor ->
+                                        executorTasks.send(turn, executor, new ExecutorEvent.Message(message.data())),
+                                () -> serveMailbox(turn, said.linkId(), message));
             case ToAgent.Kill kill -> kills.kill(turn, kill);
             case ToAgent.SignalTask signal -> kills.signal(turn, signal);
             case ToAgent.Acknowledge acknowledge -> acknowledge(turn, acknowledge);
@@ -270,14 +272,20 @@ public final class AgentEngine {
         }
     }
 
-    private void serveMailbox(Turn turn, ToAgent.MessageExecutor message) {
+    private void serveMailbox(Turn turn, long linkId, ToAgent.MessageExecutor message) {
         var key = message.executor();
-        var held = turn.image().task(key.frameworkId(), new TaskId(key.executorId().value()));
+        var held =
+                turn.image().task(key.frameworkId(), new TaskId(key.executorId().value()));
         held.flatMap(HeldTask::container)
                 .filter(container -> TaskMailbox.isRequestedBy(container.task()))
                 .ifPresent(container -> TaskMailbox.Request.decode(message.data())
                         .ifPresent(request -> turn.order(new AgentOutput.ServeMailbox(
-                                key, container.sandbox(), held.orElseThrow().live(), bootId.orElseThrow(), request))));
+                                linkId,
+                                key,
+                                container.sandbox(),
+                                held.orElseThrow().live(),
+                                bootId.orElseThrow(),
+                                request))));
     }
 
     /** Files are effects: the daemon answers for them before a message comes here. */

@@ -1,9 +1,9 @@
 package io.moorage.agent.engine;
 
-import io.moorage.api.ExecutorKey;
 import io.moorage.api.Blob;
-import io.moorage.api.TaskMailbox;
 import io.moorage.api.ContainerId;
+import io.moorage.api.ExecutorKey;
+import io.moorage.api.TaskMailbox;
 import io.moorage.api.containerizer.ContainerConfig;
 import io.moorage.link.ToMaster;
 import java.util.List;
@@ -73,8 +73,9 @@ public sealed interface AgentOutput {
     /** Sends an event to the executor in the container. */
     record ToExecutor(ContainerId containerId, ExecutorEvent event) implements AgentOutput {}
 
-    /** Writes a task's inbox, reads its outbox, and sends the reply to the master. */
-    record ServeMailbox(ExecutorKey task, String sandbox, boolean running, String bootId, TaskMailbox.Request request)
+    /** Writes a task's inbox, reads its outbox, and replies on the link of the request. */
+    record ServeMailbox(
+            long linkId, ExecutorKey task, String sandbox, boolean running, String bootId, TaskMailbox.Request request)
             implements AgentOutput {
         public ToMaster reply(boolean written, long size, Blob data) {
             return new ToMaster.ExecutorMessage(

@@ -9,7 +9,6 @@ import io.moorage.cli.command.AskingVerb;
 import io.moorage.cli.command.Failures;
 import io.moorage.cli.command.Since;
 import io.moorage.cli.tasks.client.Sandbox;
-import io.moorage.cli.tasks.client.Task;
 import io.moorage.cli.text.ControlCharacters;
 import io.moorage.cli.text.TerminalText;
 import io.moorage.cli.workload.WorkloadResolver;

@@ -1,11 +1,11 @@
 package io.moorage.engine.command;
 
-import io.moorage.api.TaskMailbox;
 import io.moorage.api.AgentInfo;
 import io.moorage.api.ContainerInfo;
 import io.moorage.api.Disk;
 import io.moorage.api.GroupMemberKind;
 import io.moorage.api.TaskInfo;
+import io.moorage.api.TaskMailbox;
 import io.moorage.engine.change.Change;
 import io.moorage.engine.change.DurableChange;
 import io.moorage.engine.registry.Registry;

@@ -150,7 +150,10 @@ final class EventMessages {
 
     private static Message offers(
             SchedulerEvent.Offers offers, FrameworkInfo framework, Function<AgentId, KnownAgent> agents) {
-        var messages = OfferMessages.write(offers.offers(), role -> form(framework, role), id -> agents.apply(id).port());
+        var messages = OfferMessages.write(
+                offers.offers(),
+                role -> form(framework, role),
+                id -> agents.apply(id).port());
         return with("OFFERS", "offers", messages);
     }
 

@@ -1,7 +1,7 @@
 package io.moorage.benchmarks.peer;
 
-import io.moorage.benchmarks.cluster.BenchMaster;
 import io.moorage.benchmarks.cluster.Apps;
+import io.moorage.benchmarks.cluster.BenchMaster;
 import io.moorage.cli.client.MasterAddress;
 import io.moorage.cli.client.MasterClient;
 import java.io.IOException;

@@ -1,14 +1,15 @@
 package io.moorage.benchmarks.peer;
 
 import io.moorage.benchmarks.cluster.FirstLines;
+import io.moorage.benchmarks.report.Figures;
 import io.moorage.benchmarks.report.Report;
-import java.util.List;
-import java.nio.file.Files;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import io.moorage.benchmarks.report.Figures;
+import java.util.List;
 import java.util.Map;
+
 /** Compares warm launches with another release. Each runs through its own launcher with its own startup cache. */
 public record ReleaseBenchmark(Path own, Path other, Report report) {
     private static final int ROUNDS = 5;
@@ -32,7 +33,11 @@ public record ReleaseBenchmark(Path own, Path other, Report report) {
         }
         report.latency("warmLaunch", "POST to first task output", times.getFirst());
         report.latency("warmLaunchOther", "the same in the other release", times.getLast());
-        report.single("warmLaunchRatio", "ratio of the medians", times.getFirst().quantile(0.5) / times.getLast().quantile(0.5), "");
+        report.single(
+                "warmLaunchRatio",
+                "ratio of the medians",
+                times.getFirst().quantile(0.5) / times.getLast().quantile(0.5),
+                "");
     }
 
     private static Path createCache(Path launcher, Path folder) throws IOException, InterruptedException {
@@ -42,7 +47,8 @@ public record ReleaseBenchmark(Path own, Path other, Report report) {
     }
 
     /** Leaves out the first launch, and what a server does soon after its start. */
-    private static Figures run(Contender system, FirstLines lines, int launches) throws IOException, InterruptedException {
+    private static Figures run(Contender system, FirstLines lines, int launches)
+            throws IOException, InterruptedException {
         system.start();
         system.submit(0, lines.command(0), 1);
         lines.await(0);

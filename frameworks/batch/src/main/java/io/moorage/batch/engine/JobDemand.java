@@ -5,7 +5,6 @@ import io.moorage.workload.demand.SeenAgents;
 import io.moorage.workload.demand.ShapeBuilder;
 import io.moorage.workload.launch.Backoff;
 import io.moorage.workload.spec.HomeRegion;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 

@@ -74,7 +74,8 @@ final class JobQueue {
         return queue.readyKeys()
                 .takeWhile(tasks -> TaskClass.RANK.compare(tasks, own) <= 0)
                 .map(TaskClass::job)
-                .anyMatch(other -> !other.equals(job) && other.definition().role().equals(job.definition().role()));
+                .anyMatch(other -> !other.equals(job)
+                        && other.definition().role().equals(job.definition().role()));
     }
 
     void on(Turn turn, SchedulerEvent event) {

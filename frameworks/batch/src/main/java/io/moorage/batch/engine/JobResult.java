@@ -31,7 +31,8 @@ record JobResult(List<Job> jobs) {
                 .orElseThrow();
         var task = job.lastTaskId(ordinal);
         var cause = job.failures().stream()
-                .filter(failure -> task.equals(Optional.of(failure.taskId())) && failure.index() == job.definition().work().range().index(ordinal))
+                .filter(failure -> task.equals(Optional.of(failure.taskId()))
+                        && failure.index() == job.definition().work().range().index(ordinal))
                 .map(Job.Failure::sentence)
                 .findFirst()
                 .orElseGet(() -> "Task %d %s."

@@ -1,17 +1,16 @@
 package io.moorage.batch.engine;
 
-import io.moorage.batch.slot.SlotScript;
-import io.moorage.api.TaskMailbox;
-import io.moorage.batch.slot.Slot;
-import java.util.TreeMap;
 import io.moorage.api.AgentId;
 import io.moorage.api.TaskFiles;
 import io.moorage.api.TaskId;
 import io.moorage.api.TaskInfo;
+import io.moorage.api.TaskMailbox;
 import io.moorage.batch.model.JobDefinition;
 import io.moorage.batch.model.JobLimits;
 import io.moorage.batch.model.JobVariable;
 import io.moorage.batch.model.Step;
+import io.moorage.batch.slot.Slot;
+import io.moorage.batch.slot.SlotScript;
 import io.moorage.workload.Turn;
 import io.moorage.workload.spec.TaskBuilder;
 import io.moorage.workload.spec.TaskCommand;
@@ -20,6 +19,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.Function;
 
 /** Records the launches of one turn and builds their tasks. */
@@ -72,7 +72,8 @@ final class Launches {
                         false,
                         LiveTask.Condition.STAGING,
                         Optional.empty(),
-                        revocable && (slot.isPresent() || !job.prefersRevocable(ordinal)), slot));
+                        revocable && (slot.isPresent() || !job.prefersRevocable(ordinal)),
+                        slot));
         var task = builder.apply(variables(job, ordinal, taskId))
                 .command(TaskCommand.ofShell(command(job.definition(), ordinal)))
                 .submitted(
@@ -107,7 +108,10 @@ final class Launches {
         var labels = new TreeMap<>(task.labels());
         labels.put(TaskMailbox.LABEL, "true");
         var outputs = new TaskFiles(List.of(), List.of(SlotScript.DIRECTORY));
-        return task.toBuilder().labels(labels).files(Optional.of(outputs).filter(any -> state.archived())).build();
+        return task.toBuilder()
+                .labels(labels)
+                .files(Optional.of(outputs).filter(any -> state.archived()))
+                .build();
     }
 
     private static List<String> earlierSteps(Step step) {

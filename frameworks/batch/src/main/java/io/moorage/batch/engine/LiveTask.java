@@ -1,9 +1,9 @@
 package io.moorage.batch.engine;
 
-import io.moorage.batch.slot.Slot;
 import io.moorage.api.AgentId;
 import io.moorage.api.FrameworkId;
 import io.moorage.api.TaskId;
+import io.moorage.batch.slot.Slot;
 import io.moorage.workload.LaunchedTask;
 import java.time.Instant;
 import java.util.Map;
@@ -35,7 +35,8 @@ public record LiveTask(
         boolean started,
         Condition condition,
         Optional<Instant> unreachableSince,
-        boolean fallback, Optional<Slot> slot)
+        boolean fallback,
+        Optional<Slot> slot)
         implements LaunchedTask {
     /** How far it has come. */
     public enum Condition {
@@ -70,7 +71,8 @@ public record LiveTask(
                 ran,
                 changed,
                 since,
-                fallback, slot);
+                fallback,
+                slot);
     }
 
     public boolean hasIndex() {
@@ -79,6 +81,19 @@ public record LiveTask(
 
     /** Returns this slot at another ordinal. */
     LiveTask at(int next) {
-        return new LiveTask(taskId, jobId, next, launch, agentId, frameworkId, location, launchedAt, started, condition, unreachableSince, fallback, slot);
+        return new LiveTask(
+                taskId,
+                jobId,
+                next,
+                launch,
+                agentId,
+                frameworkId,
+                location,
+                launchedAt,
+                started,
+                condition,
+                unreachableSince,
+                fallback,
+                slot);
     }
 }

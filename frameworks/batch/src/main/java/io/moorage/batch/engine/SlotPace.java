@@ -1,10 +1,11 @@
 package io.moorage.batch.engine;
 
-import java.util.function.BooleanSupplier;
-import java.time.Duration;
-import io.moorage.batch.slot.Slot;
-import java.time.Instant;
 import io.moorage.api.demand.ReleaseRequest;
+import io.moorage.batch.slot.Slot;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.function.BooleanSupplier;
+
 /** Decides how many indexes a slot gets in advance, and when it gives up its resources. In memory only. */
 final class SlotPace {
     /** The archive lists 20,000 files of a task, and an index has up to three. */
@@ -46,7 +47,8 @@ final class SlotPace {
     void reported(int indexes, Instant now) {
         lastOutput = now;
         if (indexes > 0) {
-            perMillisecond = indexes / Math.max(1.0, (double) Duration.between(lastResult, now).toMillis());
+            perMillisecond = indexes
+                    / Math.max(1.0, (double) Duration.between(lastResult, now).toMillis());
             lastResult = now;
         }
     }

@@ -1,13 +1,14 @@
 package io.moorage.batch.engine;
 
-import io.moorage.workload.Turn;
-import io.moorage.batch.slot.Slot;
-import io.moorage.api.TaskState;
-import java.util.Optional;
-import io.moorage.api.StatusReason;
 import io.moorage.api.ExitStatus;
+import io.moorage.api.StatusReason;
+import io.moorage.api.TaskState;
 import io.moorage.api.TaskStatus;
+import io.moorage.batch.slot.Slot;
+import io.moorage.workload.Turn;
+import java.util.Optional;
 import java.util.function.IntPredicate;
+
 /** Records the results of a slot's indexes, and decides about those that have none when the slot ends. */
 record SlotResults(BatchState state, TaskFacts facts) {
     private static final Outcome UNKNOWN = Outcome.of(Outcome.Kind.UNKNOWN);
@@ -61,7 +62,8 @@ record SlotResults(BatchState state, TaskFacts facts) {
                 turn,
                 task,
                 TaskFacts.unreachableMessage(task),
-                tries -> definition.unreachable().retry() && tries < Math.max(2, definition.retry().attempts()));
+                tries -> definition.unreachable().retry()
+                        && tries < Math.max(2, definition.retry().attempts()));
     }
 
     private void lost(Turn turn, LiveTask task, String message, IntPredicate retries) {

@@ -1,29 +1,30 @@
 package io.moorage.batch.engine;
 
-import java.util.Optional;
+import io.moorage.api.ExecutorId;
 import io.moorage.api.Filters;
-import io.moorage.workload.Turn;
-import io.moorage.workload.spec.MachineChoice;
-import java.util.stream.Stream;
-import io.moorage.workload.launch.Alarms;
-import java.util.HashMap;
-import io.moorage.api.TaskStatus;
-import io.moorage.batch.slot.SlotScript;
-import java.time.Duration;
-import java.util.function.Predicate;
-import java.util.Map;
-import io.moorage.api.scheduler.SchedulerCall;
+import io.moorage.api.TaskId;
 import io.moorage.api.TaskMailbox;
 import io.moorage.api.TaskState;
-import io.moorage.api.ExecutorId;
-import java.util.Objects;
+import io.moorage.api.TaskStatus;
 import io.moorage.api.demand.ElasticTasks;
-import io.moorage.api.scheduler.SchedulerEvent;
 import io.moorage.api.demand.ReleaseRequest;
-import java.util.List;
-import java.time.Instant;
-import io.moorage.api.TaskId;
+import io.moorage.api.scheduler.SchedulerCall;
+import io.moorage.api.scheduler.SchedulerEvent;
+import io.moorage.batch.slot.SlotScript;
+import io.moorage.workload.Turn;
+import io.moorage.workload.launch.Alarms;
+import io.moorage.workload.spec.MachineChoice;
 import io.moorage.workload.task.InstanceListener;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
 /**
  * Feeds the slots of jobs with {@code reuse} through their {@link TaskMailbox}, and passes other tasks to {@link TaskFacts}.
  *
@@ -86,11 +87,12 @@ final class Slots implements InstanceListener<LiveTask> {
                 return state.tracker()
                         .find(new TaskId(message.executorId().value()))
                         .filter(task -> task.agentId().equals(message.agentId()))
-                        .flatMap(task -> TaskMailbox.Reply.decode(message.data())
-                                .flatMap(reply -> replied(turn, task, reply)))
+                        .flatMap(task ->
+                                TaskMailbox.Reply.decode(message.data()).flatMap(reply -> replied(turn, task, reply)))
                         .map(SchedulerEvent.Update::new);
             }
-            case SchedulerEvent.Update(var status) when status.state().terminal() -> {
+            case SchedulerEvent.Update(var status)
+            when status.state().terminal() -> {
                 return holds(turn, status) ? Optional.empty() : Optional.of(event);
             }
             default -> {}
@@ -105,7 +107,9 @@ final class Slots implements InstanceListener<LiveTask> {
     private boolean holds(Turn turn, TaskStatus status) {
         var unread = state.tracker()
                 .find(status.taskId())
-                .filter(task -> isStartedSlot(task) && task.hasIndex() && !state.jobOf(task).removing())
+                .filter(task -> isStartedSlot(task)
+                        && task.hasIndex()
+                        && !state.jobOf(task).removing())
                 .filter(task -> status.uuid().isPresent() && status.container().isPresent());
         unread.ifPresent(task -> request(turn, task).terminal = Optional.of(status));
         return unread.isPresent();
@@ -115,7 +119,10 @@ final class Slots implements InstanceListener<LiveTask> {
         all.forEach(request -> request.tasks().stream()
                 .flatMap(id -> Stream.ofNullable(exchanges.get(id)))
                 .forEach(exchange -> exchange.pace.requested(request)));
-        var accepted = all.stream().filter(request -> !request.idleOnly()).map(ReleaseRequest::id).toList();
+        var accepted = all.stream()
+                .filter(request -> !request.idleOnly())
+                .map(ReleaseRequest::id)
+                .toList();
         if (!accepted.isEmpty()) {
             turn.call(new SchedulerCall.AcceptInverseOffers(accepted, new Filters(SlotPace.TURN)));
         }
@@ -159,7 +166,10 @@ final class Slots implements InstanceListener<LiveTask> {
         var job = state.jobOf(task);
         boolean begun = slot.isFirstStarted() || slot.done() > 0;
         boolean overdue = slot.isFirstStarted()
-                && job.definition().timeoutSeconds().filter(limit -> pace.isOverdue(limit, turn.now())).isPresent();
+                && job.definition()
+                        .timeoutSeconds()
+                        .filter(limit -> pace.isOverdue(limit, turn.now()))
+                        .isPresent();
         // Closing comes first, so that the kill cannot hit the next index.
         if (overdue && slot.isClosed()) {
             slot.markLate();
@@ -175,7 +185,9 @@ final class Slots implements InstanceListener<LiveTask> {
             if (++exchange.emptyReplies > EMPTY_REPLIES_MAX) {
                 slot.close();
             }
-        } else if (overdue || job.removing() || pace.isOver(slot, exchanges.size(), () -> otherJobWaits.test(job), turn.now())) {
+        } else if (overdue
+                || job.removing()
+                || pace.isOver(slot, exchanges.size(), () -> otherJobWaits.test(job), turn.now())) {
             slot.close();
         } else if (atEnd) {
             assign(turn, task, pace);
@@ -217,8 +229,11 @@ final class Slots implements InstanceListener<LiveTask> {
         int interval = exchange.terminal.isPresent() ? 0 : SlotPace.intervalMillis(exchanges.size());
         var inbox = SlotScript.inbox(job.definition().work(), slot, job::tries);
         var request = new TaskMailbox.Request(exchange.requestId, slot.offset(), interval, READS, inbox);
-        turn.call(new SchedulerCall.MessageExecutor(task.agentId(), new ExecutorId(task.taskId().value()), request.encode()));
-        requests.set(task.taskId(), Optional.of(turn.now().plusMillis((long) interval * READS).plus(REPLY_MARGIN)));
+        turn.call(new SchedulerCall.MessageExecutor(
+                task.agentId(), new ExecutorId(task.taskId().value()), request.encode()));
+        requests.set(
+                task.taskId(),
+                Optional.of(turn.now().plusMillis((long) interval * READS).plus(REPLY_MARGIN)));
         // Revocable slots are evicted instead.
         reportElastic(turn, task, exchange, !slot.isClosed() && !task.fallback());
         return inbox.length();
@@ -228,7 +243,8 @@ final class Slots implements InstanceListener<LiveTask> {
         if (exchange.elastic != elastic) {
             exchange.elastic = elastic;
             var tasks = elastic ? List.of(task.taskId()) : List.<TaskId>of();
-            turn.call(new SchedulerCall.ReportElastic(new ElasticTasks(task.taskId().value(), tasks, tasks.size())));
+            turn.call(new SchedulerCall.ReportElastic(
+                    new ElasticTasks(task.taskId().value(), tasks, tasks.size())));
         }
     }
 

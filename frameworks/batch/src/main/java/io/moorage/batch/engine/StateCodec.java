@@ -1,6 +1,5 @@
 package io.moorage.batch.engine;
 
-import io.moorage.batch.slot.Slot;
 import static io.moorage.workload.state.StoredJson.begin;
 import static io.moorage.workload.state.StoredJson.number;
 import static io.moorage.workload.state.StoredJson.optionalTime;
@@ -16,6 +15,7 @@ import io.moorage.batch.model.JobDefinition;
 import io.moorage.batch.model.JobReader;
 import io.moorage.batch.model.JobWriter;
 import io.moorage.batch.model.Step;
+import io.moorage.batch.slot.Slot;
 import io.moorage.workload.json.Cursor;
 import io.moorage.workload.json.Dialect;
 import io.moorage.workload.json.Problems;
@@ -122,6 +122,7 @@ final class StateCodec {
                 json.path("started").asBoolean(),
                 LiveTask.Condition.STAGING,
                 optionalTime(json, "unreachableSince"),
-                json.path("fallback").asBoolean(), json.optional("slot").map(Slot::of));
+                json.path("fallback").asBoolean(),
+                json.optional("slot").map(Slot::of));
     }
 }

@@ -34,7 +34,12 @@ final class Steering implements EventDispatcher.Planner {
 
     private int recordsLeft;
 
-    Steering(BatchState state, Reconciliation<LiveTask> reconciliation, JobQueue queue, KeptOutputs outputs, Slots slots) {
+    Steering(
+            BatchState state,
+            Reconciliation<LiveTask> reconciliation,
+            JobQueue queue,
+            KeptOutputs outputs,
+            Slots slots) {
         this.slots = slots;
         this.state = state;
         this.reconciliation = reconciliation;
@@ -71,8 +76,7 @@ final class Steering implements EventDispatcher.Planner {
         }
         forget(turn);
         if (reconciliation.subscribed()) {
-            state.takeExpired(turn.now(), EXPIRIES_PER_TURN_MAX)
-                    .forEach(task -> slots.expired(turn, task));
+            state.takeExpired(turn.now(), EXPIRIES_PER_TURN_MAX).forEach(task -> slots.expired(turn, task));
             leases.expire(turn, EXPIRIES_PER_TURN_MAX);
         }
         // The end of one job may let others begin.
@@ -87,7 +91,12 @@ final class Steering implements EventDispatcher.Planner {
                     Optional.of(queue.settle(turn)));
             timer.wakeAtEarliest(
                     turn,
-                    List.of(Optional.of(wakeAt), state.nextDeadline(), forgetting.first(), leases.nextDeadline(), slots.settle(turn)));
+                    List.of(
+                            Optional.of(wakeAt),
+                            state.nextDeadline(),
+                            forgetting.first(),
+                            leases.nextDeadline(),
+                            slots.settle(turn)));
         }
         state.flush(turn);
     }

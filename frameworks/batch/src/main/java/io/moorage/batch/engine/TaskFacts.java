@@ -96,12 +96,7 @@ final class TaskFacts implements InstanceListener<LiveTask> {
             var job = state.jobOf(task);
             var definition = job.definition();
             var outcome = Outcome.of(late(task, turn.now()) ? Outcome.Kind.TIMED_OUT : Outcome.Kind.UNKNOWN);
-            note(
-                    turn,
-                    job,
-                    task,
-                    outcome,
-unreachableMessage(task));
+            note(turn, job, task, outcome, unreachableMessage(task));
             boolean attemptsLeft = job.tries(task.ordinal()) + 1
                     < Math.max(2, definition.retry().attempts());
             endAttempt(

@@ -1,7 +1,5 @@
 package io.moorage.batch.http;
 
-import io.moorage.batch.slot.SlotScript;
-import io.moorage.batch.slot.Slot;
 import static io.moorage.framework.http.Routes.reject;
 import static io.moorage.framework.http.Routes.requireMethod;
 
@@ -11,6 +9,8 @@ import io.moorage.batch.engine.BatchEngine;
 import io.moorage.batch.engine.Job;
 import io.moorage.batch.engine.Outcome;
 import io.moorage.batch.model.IndexRange;
+import io.moorage.batch.slot.Slot;
+import io.moorage.batch.slot.SlotScript;
 import io.moorage.framework.model.Refusal.Kind;
 import io.moorage.workload.http.Answer;
 import io.moorage.workload.http.Call;
@@ -109,7 +109,9 @@ record ResultRoutes(BatchEngine engine) {
         if (job.preemptions().of(ordinal) > 0) {
             json.put("preemptions", job.preemptions().of(ordinal));
         }
-        job.live(ordinal).ifPresent(task -> json.put("started", task.slot().map(Slot::isFirstStarted).orElse(task.started())));
+        job.live(ordinal)
+                .ifPresent(task -> json.put(
+                        "started", task.slot().map(Slot::isFirstStarted).orElse(task.started())));
         job.lastTaskId(ordinal).ifPresent(taskId -> json.put("taskId", taskId.value()));
         if (job.definition().reuse()) {
             json.put("filePrefix", SlotScript.filePrefix(index));

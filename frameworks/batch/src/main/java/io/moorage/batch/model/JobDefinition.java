@@ -1,10 +1,10 @@
 package io.moorage.batch.model;
 
-import java.time.Duration;
 import io.moorage.api.Role;
 import io.moorage.workload.offer.RoleClaim;
 import io.moorage.workload.spec.TaskSpec;
 import io.moorage.workload.spec.UnreachablePolicy;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

@@ -21,7 +21,8 @@ public record JobOptions(int ports, Optional<Integer> leaseSeconds, Optional<Int
         var options = new JobOptions(
                 job.integer("ports", 0, 0, PORTS_MAX),
                 job.integer("leaseSeconds", 1, JobLimits.SECONDS_MAX),
-                job.integer("outputsFrom", 0, Integer.MAX_VALUE), job.bool("reuse", false));
+                job.integer("outputsFrom", 0, Integer.MAX_VALUE),
+                job.bool("reuse", false));
         FIELDS.stream()
                 .filter(field -> step && job.has(field))
                 .forEach(field -> job.invalidAt(field, "Cannot be set in a workflow."));

@@ -1,6 +1,5 @@
 package io.moorage.batch.model;
 
-import io.moorage.workload.spec.TaskSpec;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.moorage.batch.model.JobDefinition.Work;
@@ -12,6 +11,7 @@ import io.moorage.workload.json.Cursor;
 import io.moorage.workload.json.Dialect;
 import io.moorage.workload.json.Problems;
 import io.moorage.workload.spec.SharedFields;
+import io.moorage.workload.spec.TaskSpec;
 import io.moorage.workload.spec.UnreachablePolicy;
 import java.util.List;
 import java.util.Optional;
@@ -112,7 +112,8 @@ public final class JobReader {
         }
         if (work.orElse(null) instanceof Work.Combinations(var command, var matrix)) {
             int longest = matrix.values().values().stream()
-                    .mapToInt(values -> values.stream().mapToInt(String::length).max().orElse(0))
+                    .mapToInt(values ->
+                            values.stream().mapToInt(String::length).max().orElse(0))
                     .sum();
             if (longest > JobLimits.REUSE_PARAMETER_CHARS_MAX) {
                 fields.invalidAt(

@@ -1,16 +1,17 @@
 package io.moorage.batch.slot;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import java.util.List;
-import io.moorage.api.TaskMailbox;
-import io.moorage.workload.json.JsonText;
-import java.util.ArrayList;
-import java.util.regex.Pattern;
-import java.util.Deque;
-import java.nio.charset.StandardCharsets;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.moorage.api.TaskMailbox;
 import io.moorage.batch.model.IndexRange;
+import io.moorage.workload.json.JsonText;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+import java.util.regex.Pattern;
+
 /** The stored progress of one slot: the indexes that it has been given, and how far its outbox has been read. */
 public final class Slot {
     private static final Pattern EXIT_CODE = Pattern.compile("[0-9]{1,3}");
@@ -90,8 +91,9 @@ public final class Slot {
     }
 
     private boolean readLine(String[] words, IndexRange range, List<Exit> exits) {
-        boolean first =
-                words.length > 1 && !queue.isEmpty() && words[1].equals(Integer.toString(range.index(queue.getFirst())));
+        boolean first = words.length > 1
+                && !queue.isEmpty()
+                && words[1].equals(Integer.toString(range.index(queue.getFirst())));
         if (words[0].equals("late")) {
             late |= first && firstStarted; // Its result may have come just before.
         } else if (words[0].equals("start") && first && !firstStarted) {

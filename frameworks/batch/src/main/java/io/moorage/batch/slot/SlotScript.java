@@ -1,9 +1,10 @@
 package io.moorage.batch.slot;
 
-import java.util.function.IntUnaryOperator;
-import io.moorage.batch.model.JobDefinition;
-import io.moorage.api.TaskMailbox;
 import io.moorage.api.Blob;
+import io.moorage.api.TaskMailbox;
+import io.moorage.batch.model.JobDefinition;
+import java.util.function.IntUnaryOperator;
+
 /**
  * The shell program of a slot, and the inboxes that it reads. It needs only sh, mkdir and sleep, so it runs in most images.
  *

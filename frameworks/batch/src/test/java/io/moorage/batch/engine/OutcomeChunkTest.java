@@ -1,8 +1,10 @@
 package io.moorage.batch.engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import org.junit.jupiter.api.Test;
+
 import java.util.List;
+import org.junit.jupiter.api.Test;
+
 class OutcomeChunkTest {
     @Test
     void shouldKeepTheReleasedSizeUntilASlotNumberNeedsMore() {

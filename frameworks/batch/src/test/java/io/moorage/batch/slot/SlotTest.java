@@ -1,16 +1,18 @@
 package io.moorage.batch.slot;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import org.junit.jupiter.params.provider.ValueSource;
+
 import io.moorage.api.Blob;
-import java.util.ArrayList;
+import io.moorage.api.TaskMailbox;
 import io.moorage.batch.model.IndexRange;
-import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.api.Test;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
-import io.moorage.api.TaskMailbox;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
 class SlotTest {
     private static final IndexRange RANGE = new IndexRange(10, 1_000, 5);
 
@@ -24,7 +26,8 @@ class SlotTest {
         for (int ordinal = 0; ordinal < 100; ordinal++) {
             slot.queue().add(ordinal);
             expected.add(new Slot.Exit(ordinal, random.nextInt(256)));
-            outbox.append("start %1$d\nexit %1$d %2$d\n".formatted(RANGE.index(ordinal), expected.getLast().code()));
+            outbox.append("start %1$d\nexit %1$d %2$d\n"
+                    .formatted(RANGE.index(ordinal), expected.getLast().code()));
         }
         var exits = new ArrayList<Slot.Exit>();
 
@@ -39,7 +42,16 @@ class SlotTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"\n", "start 10\n", "exit 15 0\n", "exit 10\n", "exit 10 x\n", "exit 10 99999999999\n", "a line that is longer than any of the slot's"})
+    @ValueSource(
+            strings = {
+                "\n",
+                "start 10\n",
+                "exit 15 0\n",
+                "exit 10\n",
+                "exit 10 x\n",
+                "exit 10 99999999999\n",
+                "a line that is longer than any of the slot's"
+            })
     void shouldTakeNoResultFromAChangedOutbox(String text) {
         var slot = started();
 

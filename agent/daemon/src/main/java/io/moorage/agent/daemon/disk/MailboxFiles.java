@@ -1,28 +1,28 @@
 package io.moorage.agent.daemon.disk;
 
-import java.nio.file.Files;
-import java.util.concurrent.TimeUnit;
-import java.util.Optional;
-import java.nio.file.LinkOption;
-import java.util.HashMap;
-import java.util.concurrent.ConcurrentHashMap;
-import java.nio.file.Path;
-import org.slf4j.LoggerFactory;
-import java.util.Map;
-import io.moorage.api.Blob;
-import java.nio.file.attribute.PosixFilePermissions;
-import io.moorage.api.TaskMailbox;
-import java.util.Objects;
-import java.io.IOException;
-import java.util.function.Consumer;
-import java.nio.file.StandardCopyOption;
-import java.util.concurrent.ScheduledThreadPoolExecutor;
-import java.nio.channels.Channels;
-import java.util.concurrent.Future;
-import io.moorage.link.ToMaster;
-import java.util.concurrent.ThreadPoolExecutor;
+import java.util.function.BiConsumer;
 import io.moorage.agent.engine.AgentOutput.ServeMailbox;
+import io.moorage.api.Blob;
+import io.moorage.api.TaskMailbox;
+import io.moorage.link.ToMaster;
+import java.io.IOException;
+import java.nio.channels.Channels;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Future;
+import java.util.concurrent.ScheduledThreadPoolExecutor;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Serves the files of {@link TaskMailbox}. One thread handles all requests, so inboxes are written in their order. */
 public final class MailboxFiles implements AutoCloseable {
@@ -33,10 +33,10 @@ public final class MailboxFiles implements AutoCloseable {
     private final Map<String, ServeMailbox> arrived = new ConcurrentHashMap<>();
     private final Map<String, Future<?>> nextReads = new HashMap<>();
     private final Path staging;
-    private final Consumer<ToMaster> replies;
+    private final BiConsumer<Long, ToMaster> replies;
 
     /** The staging directory must be on the file system of the sandboxes. */
-    public MailboxFiles(Path staging, Consumer<ToMaster> replies) {
+    public MailboxFiles(Path staging, BiConsumer<Long, ToMaster> replies) {
         this.staging = staging;
         this.replies = replies;
         thread.setRemoveOnCancelPolicy(true);
@@ -61,9 +61,11 @@ public final class MailboxFiles implements AutoCloseable {
             if (!Files.isRegularFile(inbox, LinkOption.NOFOLLOW_LINKS) || Files.size(inbox) > 0) {
                 if (!Files.isDirectory(staging)) {
                     Files.createDirectory(
-                            staging, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
+                            staging,
+                            PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
                 }
-                var next = Files.write(staging.resolve("inbox"), order.request().inbox().toBytes());
+                var next = Files.write(
+                        staging.resolve("inbox"), order.request().inbox().toBytes());
                 Files.setPosixFilePermissions(next, PosixFilePermissions.fromString("rw-r--r--"));
                 Files.move(next, inbox, StandardCopyOption.ATOMIC_MOVE);
             }
@@ -94,7 +96,7 @@ public final class MailboxFiles implements AutoCloseable {
             size = -1;
         }
         if (data.length() > 0 || reads == 1) {
-            replies.accept(order.reply(written, size, data));
+            replies.accept(order.linkId(), order.reply(written, size, data));
         } else {
             scheduleRead(order, written, reads - 1);
         }

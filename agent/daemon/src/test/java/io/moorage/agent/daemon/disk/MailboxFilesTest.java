@@ -1,19 +1,21 @@
 package io.moorage.agent.daemon.disk;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import io.moorage.api.Blob;
-import java.nio.file.Files;
-import java.io.IOException;
-import org.junit.jupiter.api.io.TempDir;
-import java.nio.file.Path;
-import io.moorage.api.ExecutorId;
-import org.junit.jupiter.api.Test;
-import java.util.concurrent.CompletableFuture;
+
 import io.moorage.agent.engine.AgentOutput;
-import io.moorage.api.TaskMailbox;
-import io.moorage.api.FrameworkId;
+import io.moorage.api.Blob;
+import io.moorage.api.ExecutorId;
 import io.moorage.api.ExecutorKey;
+import io.moorage.api.FrameworkId;
+import io.moorage.api.TaskMailbox;
 import io.moorage.link.ToMaster;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
 class MailboxFilesTest {
     @TempDir
     Path sandbox;
@@ -55,11 +57,12 @@ class MailboxFilesTest {
 
     private TaskMailbox.Reply exchange(String inbox, long offset) {
         var reply = new CompletableFuture<ToMaster>();
-        try (var files = new MailboxFiles(host.resolve("staging"), reply::complete)) {
+        try (var files = new MailboxFiles(host.resolve("staging"), (link, sent) -> reply.complete(sent))) {
             var task = new ExecutorKey(new FrameworkId("f"), new ExecutorId("t"));
             var request = new TaskMailbox.Request(1, offset, 0, 2, Blob.utf8(inbox));
-            files.serve(new AgentOutput.ServeMailbox(task, sandbox.toString(), true, "boot", request));
-            return TaskMailbox.Reply.decode(((ToMaster.ExecutorMessage) reply.join()).data()).orElseThrow();
+            files.serve(new AgentOutput.ServeMailbox(1, task, sandbox.toString(), true, "boot", request));
+            return TaskMailbox.Reply.decode(((ToMaster.ExecutorMessage) reply.join()).data())
+                    .orElseThrow();
         }
     }
 }

@@ -20,7 +20,8 @@ import java.util.Optional;
  * @param agentId where it ran, for one that has ended; absent while it runs
  * @param logPrefix what precedes {@code stdout} and {@code stderr} in the paths of the logs of one index of a slot
  */
-public record Sandbox(MasterClient master, String frameworkId, String taskId, Optional<String> agentId, String logPrefix) {
+public record Sandbox(
+        MasterClient master, String frameworkId, String taskId, Optional<String> agentId, String logPrefix) {
     /** Of an answer that is shown as its last lines, so much is looked at. */
     private static final long TAIL_BYTES_MAX = 16 * 1024;
 
@@ -43,7 +44,8 @@ public record Sandbox(MasterClient master, String frameworkId, String taskId, Op
                 master,
                 frameworkId,
                 run.path("taskId").asText(),
-                run.optional("agentId").map(JsonNode::asText), run.path("filePrefix").asText());
+                run.optional("agentId").map(JsonNode::asText),
+                run.path("filePrefix").asText());
     }
 
     /** Returns the short ID of the task, with the index if it is a slot. */
@@ -123,8 +125,7 @@ public record Sandbox(MasterClient master, String frameworkId, String taskId, Op
         for (var log : List.of("stderr", "stdout")) {
             var lines = lastLines(log);
             if (!lines.isEmpty()) {
-                return "\nLast lines of %s from %s:\n  %s"
-                        .formatted(log, name(), String.join("\n  ", lines));
+                return "\nLast lines of %s from %s:\n  %s".formatted(log, name(), String.join("\n  ", lines));
             }
         }
         return "";

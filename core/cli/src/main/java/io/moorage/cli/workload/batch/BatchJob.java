@@ -143,7 +143,10 @@ record BatchJob(BatchJobs jobs, JsonNode json) implements Workload {
             return jobs.firstFailure(id()).lastLines();
         }
         var history = new PastTasks(jobs.master()).of(kind(), id()).with("failed", true);
-        return history.latest(1).stream().map(run -> history.sandbox(run).lastLines()).findFirst().orElse("");
+        return history.latest(1).stream()
+                .map(run -> history.sandbox(run).lastLines())
+                .findFirst()
+                .orElse("");
     }
 
     String state() {

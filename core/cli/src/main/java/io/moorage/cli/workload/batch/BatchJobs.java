@@ -156,7 +156,10 @@ public record BatchJobs(MasterClient master) implements BundledKind {
     }
 
     Sandbox firstFailure(String id) {
-        return Sandbox.of(master, frameworkId(), results(id, "limit=1&state=failed").path("results").path(0));
+        return Sandbox.of(
+                master,
+                frameworkId(),
+                results(id, "limit=1&state=failed").path("results").path(0));
     }
 
     List<JsonNode> firstResults(String id, int count) {

@@ -1,8 +1,9 @@
 package io.moorage.cli.workload.batch;
 
 import java.time.Duration;
-import java.util.stream.Stream;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
+
 /** Suggests {@code reuse} once, when the tasks of a large array turn out to be short. */
 final class ReuseAdvice {
     private static final int TASKS_MIN = 500;
@@ -28,7 +29,8 @@ final class ReuseAdvice {
                 && job.count("tasks") >= TASKS_MIN
                 && done >= SAMPLE_MIN
                 && taskTime.dividedBy(done).compareTo(SHORT) < 0
-                && Stream.of("reuse", "steps", "gang", "outputs", "executor").noneMatch(job.json().path("definition")::has)) {
+                && Stream.of("reuse", "steps", "gang", "outputs", "executor")
+                        .noneMatch(job.json().path("definition")::has)) {
             printed = true;
             output.accept(
                     "These tasks take less than a second each. If they can share a sandbox, add \"reuse\": true to start them faster.");

@@ -1,11 +1,13 @@
 package io.moorage.cli.workload.batch;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import java.util.ArrayList;
-import java.time.Duration;
-import org.junit.jupiter.params.provider.CsvSource;
+
 import io.moorage.cli.client.Json;
+import java.time.Duration;
+import java.util.ArrayList;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
 class ReuseAdviceTest {
     /** Fifty tasks finish each second. */
     @ParameterizedTest

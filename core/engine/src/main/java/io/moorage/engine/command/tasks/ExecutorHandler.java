@@ -1,11 +1,11 @@
 package io.moorage.engine.command.tasks;
 
-import io.moorage.api.TaskKey;
-import io.moorage.api.TaskMailbox;
-import io.moorage.api.TaskId;
 import io.moorage.api.AgentId;
 import io.moorage.api.ExecutorKey;
 import io.moorage.api.ExitStatus;
+import io.moorage.api.TaskId;
+import io.moorage.api.TaskKey;
+import io.moorage.api.TaskMailbox;
 import io.moorage.api.scheduler.SchedulerEvent;
 import io.moorage.engine.change.LiveChange;
 import io.moorage.engine.command.Command;
@@ -79,7 +79,10 @@ public final class ExecutorHandler {
 
     private static boolean takesMessages(Optional<LiveAgent> agent, ExecutorKey key) {
         return runs(agent, key)
-                || agent.map(live -> live.tasks().get(new TaskKey(key.frameworkId(), new TaskId(key.executorId().value()))))
+                || agent.map(live -> live.tasks()
+                                .get(new TaskKey(
+                                        key.frameworkId(),
+                                        new TaskId(key.executorId().value()))))
                         .filter(task -> TaskMailbox.isRequestedBy(task.info()))
                         .isPresent();
     }
