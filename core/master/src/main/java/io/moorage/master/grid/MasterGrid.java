@@ -49,6 +49,9 @@ public final class MasterGrid implements AutoCloseable {
     /** A busy leader batches turns for this long. Many small entries would wrap the ring, and force pages, too often. */
     private static final Duration WRITES_APART = Duration.ofMillis(10);
 
+    /** No standby waits for a grid that nobody can join, so its writes gather, and do not compete with a launch. */
+    private static final Duration DELAY_ALONE = Duration.ofMillis(100);
+
     /**
      * Two reports during one read make a follower load the pages again. Reports queue up while it loads, so without this
      * distance each long load would cause the next.
@@ -62,6 +65,7 @@ public final class MasterGrid implements AutoCloseable {
     private final Handover handover = new Handover();
     private final ScheduledThreadPoolExecutor thread;
     private volatile Phase phase;
+    private volatile boolean alone;
     private volatile String reason = "";
     private volatile long writtenNanos = System.nanoTime();
 
@@ -104,7 +108,9 @@ public final class MasterGrid implements AutoCloseable {
         }
         boolean first = handover.add(new Handed(term, commandBefore, released, System.nanoTime()));
         if (first && phase == Phase.RUNNING) {
-            execute(this::write, writtenNanos + WRITES_APART.toNanos() - System.nanoTime());
+            execute(
+                    this::write,
+                    alone ? DELAY_ALONE.toNanos() : writtenNanos + WRITES_APART.toNanos() - System.nanoTime());
         }
     }
 
@@ -163,6 +169,7 @@ public final class MasterGrid implements AutoCloseable {
         try {
             var started = known.start(thread, why -> failed(known, why));
             member = started;
+            alone = !started.joinable();
             retry = RETRY.first();
             phase = Phase.RUNNING;
             reason = "";

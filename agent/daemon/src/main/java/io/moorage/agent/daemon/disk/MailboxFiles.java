@@ -1,6 +1,5 @@
 package io.moorage.agent.daemon.disk;
 
-import java.util.function.BiConsumer;
 import io.moorage.agent.engine.AgentOutput.ServeMailbox;
 import io.moorage.api.Blob;
 import io.moorage.api.TaskMailbox;
@@ -21,6 +20,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BiConsumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

@@ -104,7 +104,11 @@ public final class ReclaimLoop implements AutoCloseable {
                 long pause = Math.clamp(
                         (System.nanoTime() - start) * PAUSE_FACTOR, PAUSE_MIN.toNanos(), PAUSE_MAX.toNanos());
                 TimeUnit.NANOSECONDS.sleep(pause);
-                var unused = wakeUps.tryAcquire(interval.toNanos() - pause, TimeUnit.NANOSECONDS);
+                if (wakeUps.tryAcquire(interval.toNanos() - pause, TimeUnit.NANOSECONDS)
+                        && !image.get().used().anyRevocable()) {
+                    // There is nothing to evict, so the sample need not compete with the launch.
+                    Thread.sleep(PAUSE_MIN);
+                }
             }
         } catch (InterruptedException closed) {
             Thread.currentThread().interrupt();

@@ -116,11 +116,15 @@ final class NameState {
         return hostsFiles.resolve("role-" + UUID.nameUUIDFromBytes(role.value().getBytes(StandardCharsets.UTF_8)));
     }
 
+    /** Leaves saving the task to the change that admits it, because replacing a file waits for the disk on ext4. */
     synchronized Path shareHostsFile(ContainerId id, Role role) throws IOException {
         var file = sharedHostsFile(role);
         created(hostsFiles);
         follow(file, originalVersion());
-        return maintain(id, role, file);
+        var task = tasks.getOrDefault(id, new NamedTask(role)).withHostsFile(file);
+        tasks.put(id, task);
+        writeNames(file, task);
+        return file;
     }
 
     synchronized Path copyHostsFile(ContainerId id, Role role, Path source) throws IOException {

@@ -7,6 +7,8 @@ import io.moorage.api.isolation.Mount;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -22,6 +24,16 @@ import java.util.concurrent.CopyOnWriteArrayList;
 final class MountNamespace implements AutoCloseable {
     /** The search path of commands that run before the task's environment is set. */
     static final String PATH = "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin";
+
+    /** A task that a later prefix confines to a directory could leave it through these descriptors. */
+    static final String CLOSE_FILES = "exec 3<&- 4<&- 5<&-\n";
+
+    /** The end of each prefix. A caller whose own shell comes next may run {@link #CLOSE_FILES} there instead. */
+    static final List<String> CLOSING_SHELL = List.of("/bin/sh", "-c", CLOSE_FILES + "exec \"$@\"", "close-files");
+
+    private static final List<String> NSENTER = Files.isExecutable(Path.of("/usr/bin/nsenter"))
+            ? List.of("/usr/bin/nsenter")
+            : List.of("/usr/bin/env", "nsenter");
 
     private final Path staging;
     private final MountRepair repair;
@@ -58,18 +70,10 @@ final class MountNamespace implements AutoCloseable {
             throw e;
         }
         held.put(container.containerId(), descriptors);
-        return List.of(
-                "/usr/bin/env",
-                "nsenter",
-                "--mount=/proc/self/fd/3",
-                "--root=/proc/self/fd/4",
-                "--wd=/proc/self/fd/5",
-                "--",
-                // A task that a later prefix confines to a directory could leave it through these descriptors.
-                "/bin/sh",
-                "-c",
-                "exec \"$@\" 3<&- 4<&- 5<&-",
-                "close-files");
+        var prefix = new ArrayList<>(NSENTER);
+        Collections.addAll(prefix, "--mount=/proc/self/fd/3", "--root=/proc/self/fd/4", "--wd=/proc/self/fd/5", "--");
+        prefix.addAll(CLOSING_SHELL);
+        return prefix;
     }
 
     /** Returns the files that a container's last prefix expects as descriptors 3 to 5, or none. */

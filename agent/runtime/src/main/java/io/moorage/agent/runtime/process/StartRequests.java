@@ -174,10 +174,15 @@ final class StartRequests {
         }
         var command = new ArrayList<>(isolation.commandPrefix());
         command.addAll(ContainerStart.argv(container.task().command()));
-        var start = user.map(one -> one.running(command, environment))
-                .orElseGet(
-                        () -> wrapped ? HandedOver.of("", command, environment) : new HandedOver(command, environment));
         var argv = new ArrayList<>(isolation.execPrefix());
+        var last = argv.subList(Math.max(0, argv.size() - MountNamespace.CLOSING_SHELL.size()), argv.size());
+        var opening = user.isEmpty() && last.equals(MountNamespace.CLOSING_SHELL) ? MountNamespace.CLOSE_FILES : "";
+        if (!opening.isEmpty()) {
+            last.clear();
+        }
+        var start = user.map(one -> one.running(command, environment))
+                .orElseGet(() ->
+                        wrapped ? HandedOver.of(opening, command, environment) : new HandedOver(command, environment));
         argv.addAll(start.argv());
         var variables = new TreeMap<>(start.environment());
         if (wrapped) {
