@@ -15,6 +15,10 @@ import java.util.ArrayList;
 public final class RefusalPacing {
     static final int BURST = 20;
     static final int PER_SECOND = 2;
+
+    /** A round that launches so many tasks returns its other offers in order to continue, and raises the plugin's share. */
+    static final int FULL_ROUND = 100;
+
     public static final Duration PAUSE = Duration.ofSeconds(1);
 
     private double tokens = BURST;
@@ -31,15 +35,20 @@ public final class RefusalPacing {
         boolean revives = false;
         int declined = 0;
         int briefly = 0;
+        int launched = 0;
         for (var call : batch.calls()) {
             revives |= call instanceof SchedulerCall.Revive;
             if (call instanceof SchedulerCall.Decline decline) {
                 declined += decline.offerIds().size();
                 briefly += hasty(decline) ? decline.offerIds().size() : 0;
+            } else if (call instanceof SchedulerCall.Accept accept) {
+                for (var operation : accept.operations()) {
+                    launched += operation.tasks().size();
+                }
             }
         }
         int hasty = revives ? declined : briefly;
-        if (hasty == 0) {
+        if (hasty == 0 || launched >= FULL_ROUND) {
             return new Paced(batch, Batch.NOTHING);
         }
         fill(at);
