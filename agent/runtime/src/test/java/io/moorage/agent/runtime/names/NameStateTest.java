@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.moorage.agent.runtime.discovery.AddressBook;
 import io.moorage.agent.runtime.forwarder.ForwarderDirectory;
+import io.moorage.agent.runtime.forwarder.ForwardingTable;
 import io.moorage.agent.runtime.forwarder.ForwardingTable.Network;
 import io.moorage.api.ContainerId;
 import io.moorage.api.Role;
@@ -36,6 +37,7 @@ class NameStateTest {
         book.replace(List.of(service("/red/db", RED), service("/blue/db", BLUE), service("/blue/api", BLUE, RED)));
         state = state(book);
         hosts = state.shareHostsFile(TASK, RED);
+        state.change(TASK, RED, task -> task.withCaller(new ForwardingTable.User(0)));
     }
 
     @Test
