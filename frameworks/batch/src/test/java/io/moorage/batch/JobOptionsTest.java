@@ -41,7 +41,7 @@ class JobOptionsTest {
                 "'gang':true|Cannot be combined",
                 "'ports':1|Cannot be combined",
                 "'outputs':['a']|MOORAGE_RESULT",
-                "'files':[{'path':'a','template':'{{MOORAGE_INDEX}}'}]|MOORAGE_INDEX"
+                "'files':{'a':'{{MOORAGE_INDEX}}'}|MOORAGE_INDEX"
             })
     void shouldRejectWhatTheIndexesOfASlotCannotShare(String field, String message) {
         var response = host.request("POST", "", job("'reuse':true," + field).replace('\'', '"'));
