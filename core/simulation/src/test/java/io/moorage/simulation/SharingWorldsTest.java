@@ -44,6 +44,7 @@ class SharingWorldsTest {
     /** One task of 'large' fills the role's share, and its successor would get each ordinary offer before 'quick'. */
     @Test
     @Tag("full")
+    @Tag("simulation")
     void shouldServeTheFirstInLineWhenItsRoleFallsBelowItsShare() {
         assertThatCode(() -> new SharingWorld(35).boot().faults(3).takeTurns()).doesNotThrowAnyException();
     }
