@@ -147,7 +147,7 @@ class EventsTest {
         var slow = open("", "");
         slow.stall();
         host.request("POST", "/v2/apps", "{'id':'many','cmd':'run','cpus':0.01,'mem':1,'ports':[],'instances':2000}");
-        for (int round = 0; round < 4; round++) {
+        for (int round = 0; round < 20; round++) {
             host.offer();
         }
         host.advance(Duration.ofSeconds(1));

@@ -136,7 +136,9 @@ class PublishedAddressesTest {
 
     @Test
     void shouldCombineTheStatusesOfALargeAppButWithdrawWithTheKill() {
-        put("/v2/apps/web", "{'cmd':'run','ports':[0],'instances':120,'cpus':0.01,'mem':1}");
+        host.request("PUT", "/v2/apps/web", "{'cmd':'run','ports':[0],'instances':120,'cpus':0.01,'mem':1}");
+        host.offer();
+        host.settle(1);
         host.advance(Duration.ofSeconds(1));
         assertThat(addresses("/web")).hasSize(120);
         assertThat(published()).hasSizeLessThan(10);

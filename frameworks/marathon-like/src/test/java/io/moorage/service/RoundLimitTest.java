@@ -11,7 +11,9 @@ class RoundLimitTest {
     @Test
     void shouldLaunchInSmallerRoundsAfterOffersWereTakenBack() {
         var host = new SchedulerHost(new ServiceSchedulerFactory(), 1);
-        host.addAgent("a", 100);
+        for (int agent = 0; agent < 300; agent++) {
+            host.addAgent("a" + agent, 1);
+        }
         host.request("POST", "/v2/apps", "{'id':'many','cmd':'run','cpus':0.01,'mem':1,'ports':[],'instances':300}");
         host.voidNextOffers();
         host.offer();
@@ -27,11 +29,11 @@ class RoundLimitTest {
     void shouldDeployALargeAppInShortRounds() {
         var host = new SchedulerHost(new ServiceSchedulerFactory(), 1);
         host.addAgent("a", 100);
-        host.request("POST", "/v2/apps", "{'id':'many','cmd':'run','cpus':0.01,'mem':1,'ports':[],'instances':600}");
+        host.request("POST", "/v2/apps", "{'id':'many','cmd':'run','cpus':0.01,'mem':1,'ports':[],'instances':160}");
         host.offer();
-        assertThat(host.live()).hasSize(500);
+        assertThat(host.live()).hasSize(100);
         host.offer();
-        assertThat(host.live()).hasSize(600);
+        assertThat(host.live()).hasSize(160);
 
         host.live().forEach(task -> host.update(task.info().taskId(), TaskState.TASK_RUNNING));
         host.advance(Duration.ofMillis(1));

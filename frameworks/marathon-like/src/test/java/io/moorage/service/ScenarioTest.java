@@ -88,7 +88,7 @@ class ScenarioTest {
         // given
         host.addAgent("a1", 1000);
         post("{'id':'/web','cmd':'run','cpus':0.1,'mem':1,'instances':1200,'portDefinitions':[]}");
-        host.settle(3);
+        host.settle(12);
         assertThat(host.serving("web")).hasSize(1200);
         assertThat(host.request("DELETE", "/v2/apps/web/tasks", "").status()).isEqualTo(422);
         host.takeCalls();

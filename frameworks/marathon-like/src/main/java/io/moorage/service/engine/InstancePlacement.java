@@ -41,10 +41,8 @@ final class InstancePlacement implements Placement<AppId, AppId, Candidate> {
             .toList();
 
     /** Status updates and requests wait while a round runs, so rounds are kept short. */
-    private static final int ROUND_INSTANCES = 500;
+    private static final int ROUND_INSTANCES = 100;
 
-    /** Every offer has a cost in each round, so a large cluster has larger rounds. */
-    private static final int ROUND_INSTANCES_PER_OFFER = 2;
 
     private final ServiceState state;
     private final AppDemand demands;
@@ -80,10 +78,11 @@ final class InstancePlacement implements Placement<AppId, AppId, Candidate> {
 
     @Override
     public boolean hasRoom() {
+        // Every offer has a cost in each round, so a large cluster has larger rounds.
         return launched
                 < Math.max(
                         ROUND_INSTANCES,
-                        ROUND_INSTANCES_PER_OFFER * round.offers().size());
+                        round.offers().size());
     }
 
     @Override

@@ -15,7 +15,8 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The queue of one plugin's thread. Events keep their order, except that a few offers overtake a few status updates.
+ * The queue of one plugin's thread. Events keep their order, except that a few offers overtake a few status updates,
+ * and status updates overtake many offers.
  */
 public final class PluginWork {
     /** With a longer queue, offers wait their turn, or a burst of launches would hold up all of its status updates. */
@@ -23,6 +24,9 @@ public final class PluginWork {
 
     /** More offers than this in one event make a long round, which status updates should not wait for. */
     static final int OVERTAKING_MAX = 16;
+
+    /** The most status updates that go before one long round, so that a stream of them cannot stop all launches. */
+    static final int UPDATES_FIRST_MAX = 500;
 
     private final LinkedBlockingQueue<Item> items = new LinkedBlockingQueue<>();
     /** Those in {@link #items} that have overtaken nothing yet; guarded by itself. */
@@ -40,6 +44,8 @@ public final class PluginWork {
 
     /** The plugin's thread's own: what was overtaken. */
     private @Nullable Item overtaken;
+
+    private int updatesFirst;
 
     public sealed interface Item {}
 
@@ -126,7 +132,9 @@ public final class PluginWork {
     }
 
     public void forgetEvents() {
-        takeOffers();
+        synchronized (offers) {
+            offers.clear();
+        }
         items.removeIf(Event.class::isInstance);
     }
 
@@ -162,13 +170,17 @@ public final class PluginWork {
     /** That item, or offers that overtake it; null for offers that somebody has taken already. */
     private @Nullable Item inTurn(Item item) {
         if (item instanceof DeliverOffers some) {
+            if (some.offers().size() > OVERTAKING_MAX && updatesFirst < UPDATES_FIRST_MAX && isUpdate(items.peek())) {
+                updatesFirst++;
+                overtaken = item;
+                return items.poll();
+            }
+            updatesFirst = 0;
             synchronized (offers) {
                 return offers.peek() == some ? offers.poll() : null;
             }
         }
-        if (items.size() < OVERTAKEN_MAX
-                && item instanceof DeliverEvent waits
-                && waits.event() instanceof SchedulerEvent.Update) {
+        if (items.size() < OVERTAKEN_MAX && isUpdate(item)) {
             synchronized (offers) {
                 if (!offers.isEmpty() && offers.element().offers().size() <= OVERTAKING_MAX) {
                     overtaken = item;
@@ -177,6 +189,10 @@ public final class PluginWork {
             }
         }
         return item;
+    }
+
+    private static boolean isUpdate(@Nullable Item item) {
+        return item instanceof DeliverEvent deliver && deliver.event() instanceof SchedulerEvent.Update;
     }
 
     public int size() {

@@ -81,6 +81,12 @@ class PluginWorkTest {
 
         assertThat(queue.takeOffers()).containsExactly(ordinary);
         assertThat(queue.poll()).isSameAs(held);
+
+        // A held offer that a restart discards must not block later offers.
+        queue.deliver(held);
+        queue.forgetEvents();
+        queue.deliver(ordinary);
+        assertThat(queue.poll()).isSameAs(ordinary);
     }
 
     private static PluginWork.DeliverOffers offers() {
@@ -140,6 +146,18 @@ class PluginWorkTest {
 
         // then
         assertThat(List.of(work.take(), work.take())).containsExactly(update, many);
+
+        // when later updates keep arriving
+        work.deliver(many);
+        for (int i = 0; i <= PluginWork.UPDATES_FIRST_MAX; i++) {
+            work.deliver(update);
+        }
+
+        // then
+        for (int i = 0; i < PluginWork.UPDATES_FIRST_MAX; i++) {
+            assertThat(work.take()).isSameAs(update);
+        }
+        assertThat(List.of(work.take(), work.take())).containsExactly(many, update);
     }
 
     @Test
