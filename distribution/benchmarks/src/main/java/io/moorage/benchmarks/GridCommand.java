@@ -23,6 +23,9 @@ final class GridCommand extends BenchCommand.WithData {
             description = "total number of tasks (default: 100000)")
     private int tasks;
 
+    @Option(names = "--offers-only", description = "measure the offers, without the heap and the failover")
+    private boolean offersOnly;
+
     @Override
     void measure(Report report) throws IOException, InterruptedException {
         if (agents < 1 || tasks < 1) {
@@ -30,6 +33,6 @@ final class GridCommand extends BenchCommand.WithData {
         }
         report.put("agents", agents);
         report.put("tasks", tasks);
-        GridBenchmark.run(data, surroundings(), report, agents, tasks);
+        GridBenchmark.run(data, surroundings(), report, agents, tasks, offersOnly);
     }
 }

@@ -43,7 +43,7 @@ public record GridBenchmark(List<BenchMaster> masters, Report report) {
     private static final int CONCURRENT_AGENTS = 8;
     private static final double MIB = 1024 * 1024;
 
-    public static void run(Optional<Path> data, Surroundings surroundings, Report report, int agents, int tasks)
+    public static void run(Optional<Path> data, Surroundings surroundings, Report report, int agents, int tasks, boolean offersOnly)
             throws IOException, InterruptedException {
         var ports = List.of(BenchMaster.freePort(), BenchMaster.freePort(), BenchMaster.freePort());
         var options = List.of(
@@ -54,13 +54,13 @@ public record GridBenchmark(List<BenchMaster> masters, Report report) {
                         BenchMaster.launch(data.map(dir -> dir.resolve("2")), surroundings, ports.get(1), options);
                 var third =
                         BenchMaster.launch(data.map(dir -> dir.resolve("3")), surroundings, ports.get(2), options)) {
-            new GridBenchmark(List.of(first, second, third), report).measure(client, agents, tasks);
+            new GridBenchmark(List.of(first, second, third), report).measure(client, agents, tasks, offersOnly);
         } finally {
             client.shutdownNow();
         }
     }
 
-    private void measure(HttpClient client, int agentCount, int tasks) throws IOException, InterruptedException {
+    private void measure(HttpClient client, int agentCount, int tasks, boolean offersOnly) throws IOException, InterruptedException {
         masters.forEach(BenchMaster::awaitReady);
         awaitStandbys();
         var leader = awaitLeader(masters);
@@ -70,6 +70,9 @@ public record GridBenchmark(List<BenchMaster> masters, Report report) {
             Thread.sleep(SETTLE);
             awaitStandbys();
             offers(framework, agentCount);
+            if (offersOnly) {
+                return;
+            }
             var survivors =
                     masters.stream().filter(master -> !master.equals(leader)).toList();
             for (int i = 0; i < survivors.size(); i++) {
