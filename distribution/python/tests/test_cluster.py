@@ -54,6 +54,11 @@ class ClusterTest(unittest.TestCase):
         self.assertEqual(fetched[0]["definition"]["fetch"], fetched[1]["definition"]["fetch"])
         self.assertEqual([file.read_text() for file in job.fetch_outputs(self.root)], ["0.9\n"])
 
+    def test_result_of_an_index_with_reuse(self):
+        job = self.submit('echo $((MOORAGE_INDEX * 7)) >"$MOORAGE_RESULT"', array=3, reuse=True)
+        self.assertEqual((job.wait().succeeded, job.read_result(2)), (3, b"14\n"))
+        self.assertRaisesRegex(moorage.MoorageError, "read_result", job.fetch_outputs, self.root, 2)
+
     def test_bad_input_is_refused(self):
         (self.root / "huge").write_bytes(bytes(17 << 20))
         with mock.patch.object(_transport, "_exchange", wraps=_transport._exchange) as sent:

@@ -5,6 +5,7 @@ from __future__ import annotations
 import codecs
 import contextlib
 import functools
+import io
 import os
 import re
 import shlex
@@ -146,18 +147,32 @@ class Job:
         """Saves the outputs of a finished task and returns the files. Only `overwrite` replaces different files."""
         definition = self._transport.json("GET", url("batch", self.id))["definition"]
         result = self._result(definition.get("outputsFrom") if index is None else index)
+        if definition.get("reuse"):
+            raise MoorageError(f"Job '{self.id}' uses 'reuse', so it has no 'outputs'. Call read_result(INDEX).")
         if "steps" in definition or not definition.get("outputs"):
             raise MoorageError(f"Job '{self.id}' has no 'outputs'. For a step, use client.job('WORKFLOW--STEP').")
+        with tempfile.TemporaryFile() as archive:
+            self._fetch(result, archive)
+            return _outputs.save(archive, definition["outputs"], Path(directory), overwrite)
+
+    def read_result(self, index: int) -> bytes:
+        """Returns what a finished index of a job with `reuse` wrote to `$MOORAGE_RESULT`."""
+        result = self._result(index)
+        if result.task_id and not result.file_prefix:
+            raise MoorageError(f"Job '{self.id}' does not use 'reuse'. Call fetch_outputs().")
+        content = io.BytesIO()
+        self._fetch(result, content)
+        return content.getvalue()
+
+    def _fetch(self, result: Result, out: IO[bytes]) -> None:
         if not result.done or not result.task_id:
             raise MoorageError(f"Cannot fetch the outputs of job '{self.id}': the task is {result.state}. Call wait().")
-        with tempfile.TemporaryFile() as archive:
-            start = time.monotonic()
-            while error := self._download(result, archive):
-                if result.state != "succeeded" or time.monotonic() - start >= self._transport.patience:
-                    raise error
-                time.sleep(POLL_SECONDS)
-            archive.seek(0)
-            return _outputs.save(archive, definition["outputs"], Path(directory), overwrite)
+        start = time.monotonic()
+        while error := self._download(result, out):
+            if result.state != "succeeded" or time.monotonic() - start >= self._transport.patience:
+                raise error
+            time.sleep(POLL_SECONDS)
+        out.seek(0)
 
     def _download(self, result: Result, out: IO[bytes]) -> MoorageError | None:
         """Continues to copy the outputs. After a failover, a result can be known before its agent has reconnected."""

@@ -51,7 +51,7 @@ export function OutputPanel({ frameworkId, fallback }: { frameworkId?: string; f
   const place = { frameworkId, taskId, agentId, filePrefix: query.get('logs') ?? undefined };
   return (
     <div id={PANEL_ID} tabIndex={-1}>
-      <Card title={`Output of ${indexIn(place.filePrefix)}${shortTaskId(taskId)}`} actions={<TaskLink {...place}>Open task</TaskLink>}>
+      <Card title={`Output of ${indexIn(place.filePrefix)}${shortTaskId(taskId)}`} actions={<TaskLink {...place}>{place.filePrefix ? 'Open slot' : 'Open task'}</TaskLink>}>
         <Sandbox key={taskId} place={place} />
       </Card>
     </div>

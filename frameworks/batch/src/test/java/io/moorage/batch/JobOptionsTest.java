@@ -51,6 +51,16 @@ class JobOptionsTest {
     }
 
     @Test
+    void shouldNotGiveASlotTheVariablesOfItsFirstIndex() {
+        host.submit(job("'reuse':true"));
+        host.start();
+
+        assertThat(host.live()).isNotEmpty().allSatisfy(task -> assertThat(task.info().command().environment())
+                .containsKey("MOORAGE_JOB")
+                .doesNotContainKeys("MOORAGE_INDEX", "MOORAGE_TRY"));
+    }
+
+    @Test
     void shouldCancelAJobAWholeLeaseAfterItsLastRenewalOrAFailover() {
         host.submit(job("'leaseSeconds':30"));
         host.start();

@@ -165,6 +165,12 @@ final class Launches {
             };
             value.ifPresent(set -> variables.put(variable.name(), set.toString()));
         }
+        if (job.definition().reuse()) {
+            // The slot sets these for each index. Its file templates must not see those of the first.
+            variables.keySet().removeAll(work.parameters(ordinal).keySet());
+            variables.remove(JobVariable.MOORAGE_INDEX.name());
+            variables.remove(JobVariable.MOORAGE_TRY.name());
+        }
         return variables;
     }
 }
