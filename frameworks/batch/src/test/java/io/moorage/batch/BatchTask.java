@@ -47,7 +47,7 @@ record BatchTask(SimTask task) {
 
     /** The job and the index. */
     String place() {
-        return job() + "/" + index();
+        return job() + "/" + part(2);
     }
 
     private String part(int number) {
