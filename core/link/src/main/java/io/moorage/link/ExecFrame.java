@@ -6,7 +6,12 @@ import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.Arrays;
 
-/** One binary WebSocket message between an exec client and an agent: a type byte and a payload. See docs/workloads/exec.md. */
+/**
+ * One binary WebSocket message between an exec client and an agent: a type byte and a payload.
+ *
+ * <p>A ticket works once and replaces the Authorization header, which browsers cannot set on a WebSocket. For a
+ * forwarded port, STDIN and STDOUT carry the bytes of one TCP connection.
+ */
 public record ExecFrame(Type type, Blob payload) {
     /** Where the client and the agent connect to the master, each with its own {@code ticket} parameter. */
     public static final String PATH = "/moorage/v1/exec";
@@ -21,14 +26,21 @@ public record ExecFrame(Type type, Blob payload) {
 
     /** The meaning of a frame. */
     public enum Type {
+        /** From the client. An empty payload ends the input, which is Ctrl-D on a terminal. */
         STDIN(0),
         STDOUT(1),
         STDERR(2),
+        /** The server's last frame, with the exit code in one byte. */
         EXIT(3),
+        /** From the client: rows and columns, 16 bits each, big-endian. */
         RESIZE(4),
+        /** Each side sends one, without a payload, for each STDIN, STDOUT or STDERR frame that it has consumed. */
         ACK(5),
+        /** From the server, without a payload. The client must send nothing before it. */
         STARTED(6),
+        /** The server's last frame after a failure, with UTF-8 text. */
         ERROR(7),
+        /** Each side sends one at every heartbeat interval, without a payload. */
         HEARTBEAT(8);
 
         private final int code;

@@ -7,7 +7,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
 
-/** Connects the outputs of a workflow's steps to the inputs of later steps. */
+/**
+ * Connects the outputs of a workflow's steps to the inputs of later steps.
+ *
+ * <p>The leader relays the files between its agent connections and stores none, so agents need no route to each other.
+ */
 record StepFiles(BatchState state) {
     /** How often a task is rerun for lost outputs, beyond its attempts. */
     static final int RERUNS_MAX = 5;

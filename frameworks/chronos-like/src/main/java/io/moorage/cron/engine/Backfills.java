@@ -10,7 +10,11 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Runs past slots one at a time. A slot starts when the previous one and its dependent runs have finished. */
+/**
+ * Runs past slots one at a time. A slot starts when the previous one and its dependent runs have finished.
+ *
+ * <p>Backfill runs and other runs never skip or replace each other. They wait for each other unless overlap is allowed.
+ */
 final class Backfills {
     static final int OF_JOB_MAX = 20;
     private static final int STARTS_PER_TURN_MAX = 100;

@@ -9,7 +9,12 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
-/** Applies a definition to a stored job without causing, repeating or dropping a run. */
+/**
+ * Applies a definition to a stored job without causing, repeating or dropping a run.
+ *
+ * <p>There is one exception, for Chronos' clients: an interval without a start runs at once if it has a single slot or
+ * the stored schedule has ended.
+ */
 final class JobEdit {
     private JobEdit() {}
 

@@ -14,6 +14,9 @@ import java.util.stream.Stream;
 /**
  * Reads cron lines: five fields of stars, numbers, names, ranges, lists and steps, and the names with an at sign that stand for
  * some of them.
+ *
+ * <p>It also accepts 0/15, L as the day of the month, and ranges that wrap, such as FRI-MON. Six or seven fields are
+ * accepted if a day is ?, the second is 0, the year is a star and weekdays are names.
  */
 final class CronParser {
     private static final Map<String, String> NAMED = Map.of(
