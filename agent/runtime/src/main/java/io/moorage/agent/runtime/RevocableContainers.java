@@ -7,7 +7,12 @@ import io.moorage.api.containerizer.ContainerConfig;
 import io.moorage.api.containerizer.ContainerEvent;
 import java.util.Optional;
 
-/** What both runtimes do alike for containers that hold revocable resources. */
+/**
+ * What both runtimes do alike for containers that hold revocable resources.
+ *
+ * <p>The priority is chosen at launch, so an executor that started with regular resources keeps its priority when it
+ * later gets a revocable task.
+ */
 public final class RevocableContainers {
     /** The kernel's maximum, which outweighs any amount of memory that another process uses. */
     public static final int OOM_SCORE_ADJ = 1000;

@@ -31,6 +31,9 @@ import org.slf4j.LoggerFactory;
  * {@code message} stands beside a status that is no success. What frameworks do with their tasks is written to {@code DATA/audit-tasks.log} in the same
  * form, so that a busy one does not push out what operators did. For the same reason, failed requests that need no token are written to
  * {@code DATA/audit-anonymous.log}.
+ *
+ * <p>Bodies sent to plugins and a plugin's reason for a rejection are omitted, because they may hold secrets. A request
+ * may have no line if it is rejected for its token, origin or URL encoding, or is an invalid scheduler call.
  */
 public final class AuditLog implements AutoCloseable {
     /** Of each file. */

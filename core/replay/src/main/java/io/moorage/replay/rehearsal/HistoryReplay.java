@@ -21,7 +21,12 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-/** One replay of a scenario through the production engine and frameworks. */
+/**
+ * One replay of a scenario through the production engine and frameworks.
+ *
+ * <p>It takes time in proportion to its jobs times its agents with free room, because each new job gets offers from all
+ * of them.
+ */
 final class HistoryReplay {
     static final Duration BOOT = Duration.ofMinutes(2);
 

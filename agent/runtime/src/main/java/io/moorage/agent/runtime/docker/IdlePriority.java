@@ -16,7 +16,12 @@ import java.util.OptionalLong;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 
-/** Gives revocable Docker containers only idle CPU and makes them the kernel's first victims. Blocks; thread-safe. */
+/**
+ * Gives revocable Docker containers only idle CPU and makes them the kernel's first victims. Blocks; thread-safe.
+ *
+ * <p>A kill by the kernel does not count as an eviction if the agent was down, or if another container ran out at its
+ * own limit meanwhile, because the cause is then unknown.
+ */
 final class IdlePriority {
     private static final int SHARES_MIN = 2;
     private static final int KILLED = 128 + EngineWork.SIGKILL;

@@ -15,7 +15,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** The account of a role's user in a process task. Its home is the sandbox. */
+/**
+ * The account of a role's user in a process task. Its home is the sandbox.
+ *
+ * <p>The task has no such account if the agent may not create mount namespaces, or if {@code nscd} answers lookups on
+ * the host.
+ */
 record ProcessAccount(RoleAccount account, ContainerConfig container) {
     static Optional<ProcessAccount> of(ContainerConfig container, Optional<HostUser> user) throws IOException {
         var name = user.map(HostUser::name).orElse("");

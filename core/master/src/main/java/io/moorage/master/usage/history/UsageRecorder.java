@@ -13,7 +13,12 @@ import java.util.List;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
-/** Cuts the leader's ledger into blocks of the finest resolution. Thread-safe; does no I/O. */
+/**
+ * Cuts the leader's ledger into blocks of the finest resolution. Thread-safe; does no I/O.
+ *
+ * <p>A crash loses at most the last 10 seconds, and a power failure of all masters the last minute or two. No instant
+ * counts twice after a failover, provided that the masters' clocks agree.
+ */
 public final class UsageRecorder {
     /** A leader that was silent for longer was suspended, and another master may have led meanwhile. */
     static final long SILENCE_MILLIS_MAX = 60_000;
