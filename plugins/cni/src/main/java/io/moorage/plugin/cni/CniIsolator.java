@@ -25,7 +25,12 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 import org.pf4j.Extension;
 
-/** Connects process tasks to named networks through plugins of the Container Network Interface. */
+/**
+ * Connects process tasks to named networks through plugins of the Container Network Interface.
+ *
+ * <p>Configurations are read at each launch, and the members of a task group share one namespace. Host ports are mapped
+ * into the task's first network, which needs the CNI plugin {@code portmap}.
+ */
 @Extension
 public final class CniIsolator implements Isolator, Configurable {
     private static final System.Logger LOG = System.getLogger(CniIsolator.class.getName());

@@ -26,7 +26,11 @@ import java.util.List;
 import java.util.Map;
 import org.pf4j.Extension;
 
-/** Stores each object as a file that only the master's user can read. Several processes may share the directory. */
+/**
+ * Stores each object as a file that only the master's user can read. Several processes may share the directory.
+ *
+ * <p>Calls have no timeout of their own, so a hung NFS mount blocks them.
+ */
 @Extension
 public final class DirectoryStore implements ObjectStore {
     /** No key starts with a dot, so no call reaches the temporary files in this directory. */

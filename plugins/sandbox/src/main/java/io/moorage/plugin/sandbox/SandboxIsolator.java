@@ -16,7 +16,11 @@ import java.util.ArrayList;
 import java.util.List;
 import org.pf4j.Extension;
 
-/** Gives every task private pid, IPC and mount namespaces, a read-only root file system and no capabilities. */
+/**
+ * Gives every task private pid, IPC and mount namespaces, a read-only root file system and no capabilities.
+ *
+ * <p>A process task that dies from signal N is reported with the exit code 128 + N.
+ */
 @Extension
 public final class SandboxIsolator implements Isolator, Configurable {
     private static final System.Logger LOG = System.getLogger(SandboxIsolator.class.getName());

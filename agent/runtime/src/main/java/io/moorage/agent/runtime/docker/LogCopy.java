@@ -11,6 +11,9 @@ import java.util.Optional;
  * <p>A followed log silently skips and repeats entries when Docker rotates it, and {@code since} drops entries whose times are out of order.
  * Only a snapshot of the last N entries is reliable. So N grows until the snapshot contains the last copied entry. If the whole log does not
  * contain it, Docker has discarded output, and the gap is marked.
+ *
+ * <p>With the driver {@code local}, the copy has two inaccuracies: an unterminated last line of over 16 KiB gains a
+ * newline, and parts of a line of over 128 MiB can be lost or repeated.
  */
 final class LogCopy {
     /** The value of {@code tail} that selects the whole log. */

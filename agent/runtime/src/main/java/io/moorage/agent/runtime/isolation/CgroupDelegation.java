@@ -13,6 +13,9 @@ import java.util.Objects;
  *
  * <p>Tasks that outlive the agent cannot be in the agent's service. On a restart systemd puts the new process into the
  * service's own cgroup, and the kernel rejects that while controllers are enabled for the cgroup's children.
+ *
+ * <p>The scope competes with the other units of its slice, with a CPU weight of 100 per CPU of the host. Operators can
+ * change that with {@code systemctl set-property UNIT CPUWeight=N}.
  */
 final class CgroupDelegation {
     private static final String SERVICE = ".service";

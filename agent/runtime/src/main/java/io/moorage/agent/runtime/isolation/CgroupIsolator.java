@@ -28,6 +28,9 @@ import org.slf4j.LoggerFactory;
  * Gives every container cgroups of its own: they bound its memory, processes and share of the processors, tell when memory ran
  * out, and find each of its processes, whatever session or parent it took. To be asked last, when all limits are known. Where
  * the host gives no cgroups it does nothing, and {@link #shortfall} says so.
+ *
+ * <p>A task with {@code MOORAGE_MEMORY_MONITOR=true} sees its own memory cgroup, read-only, if the agent is root. At
+ * its limit, the kernel kills one process, where cgroup v2 would otherwise kill all of them.
  */
 public final class CgroupIsolator implements Isolator, IsolatorChain.KillCounter, IsolatorChain.MemoryView {
     private static final Logger LOG = LoggerFactory.getLogger(CgroupIsolator.class);
