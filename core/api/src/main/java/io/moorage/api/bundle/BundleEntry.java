@@ -13,6 +13,9 @@ import java.util.stream.Stream;
  * The header of one entry of a bundle: a type byte, the path's length in 2 bytes, the path in UTF-8, and the content's length
  * in 8 bytes. Numbers are big-endian. The content follows, which for a link is its target.
  *
+ * <p>A bundle is a sequence of entries, with each directory before its content. The type byte is {@code d} for a
+ * directory, {@code f} for a file, {@code x} for an executable file and {@code l} for a link.
+ *
  * @param path relative to the bundle, with forward slashes
  * @since 0.4
  */

@@ -4,7 +4,11 @@ import com.fasterxml.jackson.databind.JsonNode;
 import java.net.HttpURLConnection;
 import java.util.Optional;
 
-/** Calls a framework's dry-run route. */
+/**
+ * Calls a framework's dry-run route.
+ *
+ * <p>Cluster-wide limits, such as the number of apps, are checked for each definition separately.
+ */
 public final class DryRun {
     private DryRun() {}
 

@@ -13,7 +13,12 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
-/** The latest changes to everything but tasks. Standbys record them too, so they survive a failover. Thread-safe. */
+/**
+ * The latest changes to everything but tasks. Standbys record them too, so they survive a failover. Thread-safe.
+ *
+ * <p>Only the master that served a DELETE request to a plugin lists it, and not for tenants. Edits of cron jobs and
+ * engines are not listed; the audit log has them.
+ */
 public final class RecentChanges {
     public static final int ENTRIES_MAX = 1_000;
 

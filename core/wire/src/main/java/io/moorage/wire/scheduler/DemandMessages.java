@@ -26,7 +26,13 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 
-/** Mesos' REQUEST call as a report of all of a framework's demand, and the labels with which a framework takes part in sharing. */
+/**
+ * Mesos' REQUEST call as a report of all of a framework's demand, and the labels with which a framework takes part in
+ * sharing.
+ *
+ * <p>An empty list withdraws the demand, and the demand of a suppressed role has no effect. Node pools rent machines
+ * only for requests without an agent ID, and in a remote region only for a REGION_AWARE framework.
+ */
 final class DemandMessages {
     /** The framework label that gives REQUEST an effect. */
     static final String DEMAND = "moorage.demand";

@@ -6,7 +6,11 @@ import io.moorage.api.OfferTerms;
 import io.moorage.api.OfferTerms.Holding;
 import java.util.SortedMap;
 
-/** What Mesos has no field for: a framework asks for it by labels in its {@code FrameworkInfo}, for all of its roles. */
+/**
+ * What Mesos has no field for: a framework asks for it by labels in its {@code FrameworkInfo}, for all of its roles.
+ *
+ * <p>{@code idle-only} differs from {@code idle} in that the master preempts no tasks for the framework.
+ */
 final class OfferLabels {
     /** The size of the offers that it wants, such as {@code cpus:1;mem:256}. */
     static final String SLICE = "moorage.offers.slice";

@@ -29,7 +29,13 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 
-/** What an ACCEPT does with its offers. What cannot be done is in error one by one; the rest goes on. */
+/**
+ * What an ACCEPT does with its offers. What cannot be done is in error one by one; the rest goes on.
+ *
+ * <p>RESERVE with {@code source} replaces a reservation, and needs permission to remove the old one and to create the
+ * new one. Within {@code source} and within {@code resources}, all reservations must be equal, and volumes are
+ * rejected.
+ */
 final class OperationMessages {
     /** As whom a task runs that names nobody: as its agent does, which may be root. */
     private static final String NOBODY_NAMED = "root";

@@ -17,7 +17,12 @@ import java.util.function.ToLongFunction;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/** Writes what one app publishes through Traefik, and its public URLs. Only validated label values are written. */
+/**
+ * Writes what one app publishes through Traefik, and its public URLs. Only validated label values are written.
+ *
+ * <p>A proxy requests this form with {@code view=ingress}. While a response has {@code needsDescription}, the proxy may
+ * repeat its registration with {@code httpPort}, {@code httpsPort} and {@code groups}, which determine the URLs.
+ */
 final class IngressJson {
     /** Traefik would read a wildcard or a final dot as a match for other host names. */
     private static final Pattern HOST = Pattern.compile("(?=.{1,253}$)[a-z0-9_-]{1,63}(\\.[a-z0-9_-]{1,63})*");

@@ -27,7 +27,12 @@ import io.moorage.workload.spec.SharedFields;
 import java.util.List;
 import java.util.Optional;
 
-/** The extensions {@code /v2/definition} and {@code /v2/dry-run}, with which clients edit and validate definitions. */
+/**
+ * The extensions {@code /v2/definition} and {@code /v2/dry-run}, with which clients edit and validate definitions.
+ *
+ * <p>{@code POST /v2/definition} returns 412 if the stored definition has another {@code revision} than the request, or
+ * exists although the request names none.
+ */
 record DefinitionRoutes(ServiceEngine engine) {
     /** Reads or replaces an app or pod without losing concurrent changes. */
     Response handle(Turn turn, Call call, List<String> path) {

@@ -7,7 +7,11 @@ import io.moorage.framework.model.Timestamps;
 import java.time.Instant;
 import java.util.Optional;
 
-/** An entry of Marathon's {@code healthCheckResults}, which is also the stored form. */
+/**
+ * An entry of Marathon's {@code healthCheckResults}, which is also the stored form.
+ *
+ * <p>The history of results restarts with the agent. Custom executors report one {@code alive} for all checks.
+ */
 public final class HealthResultJson {
     private HealthResultJson() {}
 

@@ -20,6 +20,8 @@ import java.util.stream.Collectors;
 /**
  * The terminal of a task with {@code tty_info}. It must outlive the agent, so script(1) holds it inside the task: input
  * comes from a named pipe, and output goes to the stdout file. Attaching runs commands with the task's own privileges.
+ *
+ * <p>An attached client may miss what the task prints as it exits.
  */
 public final class TaskTerminal {
     private static final byte CTRL_D = 4;

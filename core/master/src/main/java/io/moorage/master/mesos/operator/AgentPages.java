@@ -15,7 +15,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 
-/** Agents as Mesos' older endpoints tell of them. */
+/**
+ * Agents as Mesos' older endpoints tell of them.
+ *
+ * <p>Unlike in Mesos, the resources of {@code recovered_agents} are unreserved, as the agent first registered them.
+ */
 final class AgentPages {
 
     private final ClassicJson out;
