@@ -8,6 +8,8 @@ import java.util.stream.Stream;
  * When a member of a task group starts and stops, as its {@link #LABEL} specifies. The agent enforces this for the
  * groups of a built-in executor. On any other task the label has no meaning.
  *
+ * <p>If an init task fails, the tasks that waited get TASK_FAILED. A sidecar that the agent stops gets TASK_KILLED.
+ *
  * @since 0.3
  */
 @Experimental(since = "0.3")

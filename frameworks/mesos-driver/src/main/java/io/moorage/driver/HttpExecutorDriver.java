@@ -21,7 +21,12 @@ import org.apache.mesos.Protos.TaskState;
 import org.apache.mesos.Protos.TaskStatus;
 import org.jspecify.annotations.Nullable;
 
-/** An executor driver over the v1 executor API. Callbacks run in order on the thread that reads the events. */
+/**
+ * An executor driver over the v1 executor API. Callbacks run in order on the thread that reads the events.
+ *
+ * <p>If the agent is lost, the executor gets {@code shutdown}: at once without checkpointing, and otherwise after
+ * {@code MESOS_RECOVERY_TIMEOUT}. An update that the agent rejects aborts the driver.
+ */
 public class HttpExecutorDriver implements ExecutorDriver {
     private static final Logger LOG = Logger.getLogger(HttpExecutorDriver.class.getName());
     private static final long RETRY_MILLIS = 250;

@@ -24,7 +24,12 @@ import org.apache.mesos.SchedulerDriver;
 import org.apache.mesos.scheduler.Protos.OfferConstraints;
 import org.jspecify.annotations.Nullable;
 
-/** The methods of {@link SchedulerDriver} as v1 HTTP calls. Frameworks use its subclass {@code MesosSchedulerDriver}. */
+/**
+ * The methods of {@link SchedulerDriver} as v1 HTTP calls. Frameworks use its subclass {@code MesosSchedulerDriver}.
+ *
+ * <p>An operation with an ID, or an explicit acknowledgement in implicit mode, throws where libmesos kills the process.
+ * The driver logs through {@code java.util.logging} as {@code io.moorage.driver}.
+ */
 public class HttpSchedulerDriver implements InverseOfferDriver {
     private final Map<String, String> environment = System.getenv();
     private final String master;

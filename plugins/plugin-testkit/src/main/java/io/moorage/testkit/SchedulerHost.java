@@ -79,6 +79,10 @@ import org.jspecify.annotations.Nullable;
  * A test host that simulates the master, agents and clock for a scheduler plugin and serializes every message. It
  * verifies that each offer is accepted or declined once and immediately, that launches fit their offers, and that each
  * launched task is stored. {@code HostContract} runs the same tests against this class and the production engines.
+ *
+ * <p>Unlike a master, it ignores the minimum offer size, quotas, the rules for GPUs and regions, and the resources of
+ * executors. Without {@code strictOffers}, it also ignores filters and offers agents that have not recovered.
+ * Unacknowledged updates are repeated only by {@code resend}, a restart or the return of their agent.
  */
 public final class SchedulerHost {
     /** The result of a request when the master fails before responding. */

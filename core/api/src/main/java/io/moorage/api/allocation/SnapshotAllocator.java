@@ -13,6 +13,9 @@ import org.pf4j.ExtensionPoint;
  * state, read a clock or use randomness. The snapshot contains the history they need, such as the number of offers made
  * to each claimant.
  *
+ * <p>With N claimants, each eligible one must get an offer within 4 * N cycles. The zip's {@code plugin.properties}
+ * must contain {@code plugin.kind=allocator}.
+ *
  * @since 0.1
  */
 @Experimental(since = "0.1")

@@ -12,6 +12,9 @@ import java.util.Optional;
  * The waiting tasks of one workload. The master holds resources for them, and asks other frameworks to make room, within the
  * role's quota and fair share. An offer that it makes for them names the demand in {@link io.moorage.api.Offer#heldFor}.
  *
+ * <p>Launch only this workload on such an offer, and set no filter. The library's {@code OfferRound} does so if
+ * {@code Placement.demandId} returns the ID.
+ *
  * @param id the workload, unique within the framework
  * @param shapes the tasks; exactly one shape unless they start together
  * @param together whether all tasks start at once or not at all

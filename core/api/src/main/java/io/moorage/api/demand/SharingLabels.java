@@ -18,7 +18,11 @@ public final class SharingLabels {
     /** If {@code true}, tasks end by themselves, so the master may hold their resources for work that needs them next. */
     public static final String FINITE = "moorage.tasks.finite";
 
-    /** For how many seconds the master holds the resources of a terminated task for its replacement. */
+    /**
+     * For how many seconds the master holds the resources of a terminated task for its replacement.
+     *
+     * <p>Name the task with {@code Demand.replacing} in the batch that acknowledges its terminal status.
+     */
     public static final String HOLD_SECONDS = "moorage.tasks.hold-seconds";
 
     /** If {@code true}, the master may ask for tasks to be stopped. Plugins can list such tasks with {@link ElasticTasks} instead. */

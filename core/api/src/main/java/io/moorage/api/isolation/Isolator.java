@@ -19,6 +19,12 @@ import org.pf4j.ExtensionPoint;
  * timeouts. An exception from {@link #prepare}, {@link #isolate} or {@link #watch} fails the task, and one from
  * {@link #recover} fails the plugin. Other exceptions are logged.
  *
+ * <p>Resource types prepare a launch first, then isolators in the order of their names. {@code isolate} and
+ * {@code watch} are called only for containers that this isolator prepared, so installing it kills no running task.
+ *
+ * <p>A task that an extension fails has the reason {@code CONTAINER_LAUNCH_FAILED} before its start, and
+ * {@code CONTAINER_LIMITATION} afterwards.
+ *
  * @since 0.1
  */
 @Experimental(since = "0.1")
@@ -66,7 +72,11 @@ public interface Isolator extends AgentExtension, ExtensionPoint {
         return false;
     }
 
-    /** Returns statistics of a running container, shown as {@code ISOLATOR/KEY}. Called about once a second. */
+    /**
+     * Returns statistics of a running container, shown as {@code ISOLATOR/KEY}. Called about once a second.
+     *
+     * <p>They appear in the agent's {@code /monitor/statistics}.
+     */
     default Map<String, Number> usage(ContainerId containerId) {
         return Map.of();
     }

@@ -12,6 +12,9 @@ import java.util.TreeMap;
 /**
  * A container that is about to start.
  *
+ * <p>The image of a Docker task is pulled first if it determines the user. {@code uid} and {@code gid} do not follow an
+ * isolator's Docker option {@code user}.
+ *
  * @param limits the limits derived from the container's resources and tightened by earlier extensions
  * @param uid the user that a process task switches to after the exec prefixes; empty if it keeps the agent's user.
  *     Since 0.3 also the user of a Docker task, from its parameter {@code user} or its image; empty if the image lacks

@@ -7,6 +7,10 @@ import java.util.regex.Pattern;
  * A host file or directory that is bind-mounted for one container. For a process task this needs an agent that runs as
  * root. An absolute target need not exist on the host, and is never created there.
  *
+ * <p>If the target is missing, a process task sees the entries that the nearest existing directory had at its start.
+ * That directory must have at most 4,096 entries, must not be writable by everyone or belong to the task's user, and
+ * must not be in {@code /dev}, {@code /proc} or {@code /sys}.
+ *
  * @param hostPath an absolute path
  * @param containerPath an absolute path, or a path relative to the sandbox
  * @since 0.2

@@ -19,6 +19,10 @@ public sealed interface Preparation {
     /**
      * An isolator's contribution to the launch of a container.
      *
+     * <p>A process task joins its cgroup, gets its mounts, runs the exec prefixes, switches its user, and then runs the
+     * command prefixes. If an extension adds more than variables and limits, command checks run inside the task, like
+     * {@code moor exec}.
+     *
      * @param environment variables to add. They replace the task's, unless they are
      *     {@linkplain Isolator#enforcesVariables defaults}
      * @param execPrefix a wrapper command that executes the arguments following it, like {@code prlimit},
@@ -69,7 +73,12 @@ public sealed interface Preparation {
             return new Isolation(new TreeMap<>(), execPrefix, limits);
         }
 
-        /** Adds an environment variable. */
+        /**
+         * Adds an environment variable.
+         *
+         * <p>Unless it is a default, it replaces the task's variable, secret or {@code env} parameter of that name,
+         * also in command checks and {@code moor exec}.
+         */
         public Isolation withVariable(String name, String value) {
             return new Isolation(
                     merge(Map.of(name, value), environment),
@@ -82,12 +91,22 @@ public sealed interface Preparation {
                     addresses);
         }
 
-        /** Sets the privileged wrapper of a process task. */
+        /**
+         * Sets the privileged wrapper of a process task.
+         *
+         * <p>It gets a standard {@code PATH} and none of the task's variables. It must pass on its environment and
+         * working directory, and keep {@code CAP_SETUID} and {@code CAP_SETGID} if the task switches users.
+         */
         public Isolation withExecPrefix(List<String> prefix) {
             return new Isolation(environment, prefix, limits, commandPrefix, mounts, devices, dockerOptions, addresses);
         }
 
-        /** Tightens the limits. */
+        /**
+         * Tightens the limits.
+         *
+         * <p>A Docker task fails if its {@code pids-limit}, {@code memory-swap}, {@code cpu-quota} or
+         * {@code cpu-period} would lift them.
+         */
         public Isolation withLimits(Limits stricter) {
             return new Isolation(
                     environment,
@@ -100,12 +119,22 @@ public sealed interface Preparation {
                     addresses);
         }
 
-        /** Sets the wrapper that runs as the task's user. */
+        /**
+         * Sets the wrapper that runs as the task's user.
+         *
+         * <p>In a process task it gets the task's variables, except the task's {@code PATH} and those that make the
+         * loader or a shell run other code, such as {@code LD_PRELOAD}.
+         */
         public Isolation withCommandPrefix(List<String> prefix) {
             return new Isolation(environment, execPrefix, limits, prefix, mounts, devices, dockerOptions, addresses);
         }
 
-        /** Adds a mount. */
+        /**
+         * Adds a mount.
+         *
+         * <p>A Docker task fails if it has a volume or {@code tmpfs} at that path, or below it if the mount is
+         * read-only.
+         */
         public Isolation withMount(Mount mount) {
             return new Isolation(
                     environment,
@@ -131,7 +160,14 @@ public sealed interface Preparation {
                     addresses);
         }
 
-        /** Adds an option of {@code docker run}. */
+        /**
+         * Adds an option of {@code docker run}.
+         *
+         * <p>It may be {@code gpus}, with comma-separated IDs, or any parameter of a task except {@code name},
+         * {@code network}, {@code memory}, {@code cpus} and {@code cpu-shares}. It replaces the task's parameter. With
+         * {@code cap-drop} or {@code security-opt}, a privileged task fails, as does one that adds a dropped
+         * capability.
+         */
         public Isolation withDockerOption(String name, String value) {
             return new Isolation(
                     environment,
@@ -144,7 +180,13 @@ public sealed interface Preparation {
                     addresses);
         }
 
-        /** Claims a named network and reports the task's IP address in it. */
+        /**
+         * Claims a named network and reports the task's IP address in it.
+         *
+         * <p>A process task starts only if all of its networks are claimed. The isolator must publish the container's
+         * {@code portMappings()}, and keep one namespace per {@code networkOwner()}, which a task group shares. The
+         * address in the first network appears in the task's status, and checks of unpublished ports use it.
+         */
         public Isolation withAddress(String network, String ip) {
             return new Isolation(
                     environment,

@@ -6,6 +6,9 @@ import java.util.List;
 /**
  * A request to start one machine.
  *
+ * <p>Its token admits one agent until the pool's join timeout, and is the same in a repeated request. In a cluster
+ * without a secret, the agent needs {@code --insecure-listen} to listen beyond loopback.
+ *
  * @param id see {@link Machine#id}
  * @param agentArguments the arguments that follow {@code moor agent}. They start with {@code join} and a single-use token, or with
  *     {@code --master=} in a cluster without a secret. Each flag is one argument. The provider adds those that depend on the host,

@@ -16,7 +16,12 @@ import org.pf4j.ExtensionPoint;
 public interface NodeProvider extends ExtensionPoint {
     Duration TIMEOUT = Duration.ofMinutes(2);
 
-    /** Returns the name by which a pool selects this provider. */
+    /**
+     * Returns the name by which a pool selects this provider.
+     *
+     * <p>Use it as the zip's {@code plugin.id} too, or the master loads other providers while it searches. The zip
+     * replaces a shipped provider with that ID, and is loaded when a pool first uses it.
+     */
     String name();
 
     /**
@@ -36,7 +41,13 @@ public interface NodeProvider extends ExtensionPoint {
      */
     Machine create(ProviderContext context, MachineRequest request) throws ProviderException;
 
-    /** Returns all machines that have the tags of this cluster and pool. It may omit terminated ones. It throws rather than return a part. */
+    /**
+     * Returns all machines that have the tags of this cluster and pool. It may omit terminated ones. It throws
+     * rather than return a part.
+     *
+     * <p>Report an interruption notice as {@code INTERRUPTED}, and give a terminated machine a {@code reason} if it is
+     * known.
+     */
     List<Machine> list(ProviderContext context) throws ProviderException;
 
     /** Terminates the machine with this ID. It does nothing if there is none, or if the machine lacks the tags of this cluster and pool. */

@@ -9,6 +9,9 @@ import java.util.OptionalLong;
 /**
  * The usage of an agent during one sampling interval.
  *
+ * <p>At most 128 containers are measured per sample, and the others keep their previous usage. A regular container that
+ * has not been measured has the age zero.
+ *
  * @param time the end of the interval, on a monotonic clock with an arbitrary origin
  * @param interval the time since the previous sample; positive
  * @param capacity the agent's scalar resources, as plain amounts

@@ -12,6 +12,8 @@ import org.pf4j.ExtensionPoint;
  * <p>The agent calls it from one thread at a time, in the order of the samples. An exception, a timeout or an invalid
  * result turns reclaim off on the agent.
  *
+ * <p>A call may take 10 seconds. While a controller is active, the agent itself evicts nothing for CPUs or memory.
+ *
  * @since 0.3
  */
 @Experimental(since = "0.3")

@@ -13,6 +13,9 @@ import org.pf4j.ExtensionPoint;
  * <p>The agent calls it from one thread at a time, in the order of the samples. An exception, a timeout or an invalid
  * result turns reclaim off on the agent.
  *
+ * <p>A call may take 10 seconds. The master receives a decrease of 2% of the requests at once; smaller decreases, and
+ * increases of that size, are sent at most every 10 seconds.
+ *
  * @since 0.3
  */
 @Experimental(since = "0.3")

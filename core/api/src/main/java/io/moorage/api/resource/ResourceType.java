@@ -18,6 +18,9 @@ import org.pf4j.ExtensionPoint;
  * {@link #detect} for a plain amount. The agent records the assignments, so implementations need no state.
  * {@link AgentExtension} describes threads and timeouts.
  *
+ * <p>When the amount changes, the agent registers again, which rescinds its offers and drops launches in transit. A
+ * positive amount in {@code --resources} replaces a detected amount, and is the maximum for units.
+ *
  * @since 0.1
  */
 @Experimental(since = "0.1")
@@ -38,6 +41,9 @@ public interface ResourceType extends AgentExtension, ExtensionPoint {
     /**
      * Returns the units on the host, including those in use. The agent offers the number of healthy units as a scalar.
      * Called like {@link #detect}.
+     *
+     * <p>At most 100,000 are offered. If an assigned unit fails or disappears, the total shrinks when its task
+     * terminates. A dynamic reservation does not shrink, so a task in it fails if no unit is free.
      */
     default List<ResourceUnit> units(HostFacts host) {
         return List.of();
@@ -61,6 +67,9 @@ public interface ResourceType extends AgentExtension, ExtensionPoint {
     /**
      * Chooses {@code count} units for a container. Calls do not overlap. An exception or any other number of free units
      * fails the task.
+     *
+     * <p>The task is already placed, so the choice cannot affect placement. A custom executor keeps its units until it
+     * exits, and is killed if a later task needs more, so request them in the executor's resources.
      *
      * @param free the IDs of at least {@code count} healthy, unassigned units, in the order of {@link #units}. Under
      *     {@link UnitPolicy#ONE_DEVICE} they are on one device. A shared unit is chosen once, for its first task

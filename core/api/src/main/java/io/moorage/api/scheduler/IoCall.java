@@ -56,7 +56,12 @@ public sealed interface IoCall {
         }
     }
 
-    /** Responds with status 200 and keeps the response open. Use it instead of {@link SchedulerCall.Respond}. */
+    /**
+     * Responds with status 200 and keeps the response open. Use it instead of {@link SchedulerCall.Respond}.
+     *
+     * <p>On a {@code text/event-stream}, the master sends a comment every 15 seconds. Other streams close after 180
+     * idle seconds.
+     */
     @TypeName("OpenStream")
     record OpenStream(RequestId requestId, Map<String, String> headers) implements IoCall {
         /** The open streams of one plugin. Further clients get status 503. */
@@ -91,6 +96,8 @@ public sealed interface IoCall {
     /**
      * Sends a request to a destination that the operator allows. Redirects are not followed. The result is one
      * {@link IoEvent.HttpResponded} or {@link IoEvent.HttpFailed}, unless the incarnation ends first.
+     *
+     * <p>HTTPS trusts the master's certificate authorities.
      *
      * @param id any text; the result repeats it
      * @param timeout the limit for the whole exchange

@@ -11,6 +11,8 @@ import java.util.stream.Stream;
  * The current value of one Prometheus series. The master serves it as {@code moorage_plugin_PLUGIN_NAME} and adds the
  * label {@code plugin}.
  *
+ * <p>A counter is served as {@code untyped} if it is negative or its name does not end in {@code _total}.
+ *
  * @since 0.2
  */
 @Experimental(since = "0.2")

@@ -20,6 +20,9 @@ public interface Scheduler {
      *
      * <p>If this method throws, the event is not redelivered, the error is shown to the operator, and delivery
      * continues with the next event.
+     *
+     * <p>An offer that is unanswered for ten seconds is rescinded and filtered for a minute, doubling up to ten
+     * minutes.
      */
     Batch on(Delivery delivery);
 }

@@ -238,6 +238,9 @@ public sealed interface SchedulerCall {
      * ServiceAddresses#LABEL}, and publishes all its services after each subscription. Until then, agents keep the earlier
      * addresses. The master ignores a service outside the framework's roles, and a name while another framework holds it.
      *
+     * <p>Send each changed service whole, including its instances on agents that have not reregistered yet. The master
+     * sends a change before the kills of the same batch.
+     *
      * @param changed new and changed services
      * @param removed the names of services that no longer exist
      * @param complete whether the framework has now published all its services since it subscribed, in one call or several. The

@@ -40,6 +40,9 @@ import java.util.function.UnaryOperator;
  *
  * <p>Pass every event to {@link #on} and offers to {@link #offered}. End each turn with {@link #settle}, and set a timer
  * for {@link #wakeAt}. Waiting gangs are not stored, so submit them again after a restart.
+ *
+ * <p>Members are spread over the agents if possible, and packed otherwise. After a hold, the placer pauses for twice
+ * its length, so that a blocked gang leaves the resources to others.
  */
 @Experimental(since = "0.2")
 public final class GangPlacer {

@@ -13,6 +13,9 @@ import java.util.Optional;
  * The operations behind {@code moor run}, {@code ps}, {@code describe}, {@code logs}, {@code scale}, {@code explain} and
  * {@code rm} for one kind of workload. {@link KindRoutes} handles HTTP, unknown IDs, dry runs and the caller's role.
  * Methods run in the scheduler's turn, must not block and may throw {@link RejectedException}.
+ *
+ * <p>Name tasks {@code ID} or {@code ID.COMPONENT-N}, so that the task list finds their workload. To serve several
+ * kinds, implement this interface for each and call {@code KindRoutes.answer}.
  */
 @Experimental(since = "0.2")
 public interface WorkloadKind {

@@ -11,6 +11,10 @@ import java.util.List;
 /**
  * The policy for a revocable task that is evicted repeatedly, and the counter of a framework's evictions. Spark's cluster manager
  * runs on Java 17, and repeats the policy in its class {@code Replacement}.
+ *
+ * <p>To run revocable work, register a {@code RoleClaim.withRevocable(true)} with {@code RoleUse.add}. When a status is
+ * {@code preempted()}, launch the task again, and store the number of evictions for which {@code counts} is true.
+ * Switch to a regular claim at {@code MAX}, and accept revocable offers again after {@code regularWait}.
  */
 @Experimental(since = "0.3")
 public final class Evictions {

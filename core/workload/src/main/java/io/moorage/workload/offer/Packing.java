@@ -17,6 +17,8 @@ import java.util.stream.Stream;
  * Whether the {@link OfferRound}s of one scheduler fill the agents in use before empty ones. It remembers the sizes of recent tasks
  * with GPUs or other units, so that it can leave gaps which such tasks fit.
  *
+ * <p>Keep one {@code Packing.of(start)}, pass it to each round, and implement {@code Placement.size}.
+ *
  * @since 0.4
  */
 @Experimental(since = "0.4")

@@ -11,6 +11,8 @@ import java.util.Optional;
 /**
  * A report on a waiting workload and the offers evaluated for it.
  *
+ * <p>Pass the specification's {@code placementNeeds()}, so that the master can name a blocking quota or agent.
+ *
  * @param frameworkId the ID of the workload's framework, once assigned
  * @param waiting the number of tasks waiting for an offer
  * @param claim the role and reservations that the tasks may use

@@ -11,6 +11,11 @@ import java.util.Map;
 /**
  * The machines that a workload may use besides the dependable ones in the masters' region.
  *
+ * <p>To support these fields, a framework needs the capability REGION_AWARE and the label
+ * {@code MachineLabels.INTERRUPTIBLE}, and overrides {@code SpecReader.machines}. It matches offers with
+ * {@code HomeRegion.decider}, and passes that region to {@code ShapeBuilder.from} and
+ * {@code GangPlacer.keepInOneRegion}.
+ *
  * @param remoteRegions whether it may run in other regions; see {@link HomeRegion}
  * @param interruptible whether it may run on machines that their provider can take back
  */

@@ -41,6 +41,9 @@ import java.util.stream.Stream;
  * <p>A {@code GangPlacer} drives this class by itself. With an {@link OfferRound}, pass events to {@link #on} and offers
  * through {@link #cleanUp}, match with {@link #deciders}, launch with {@link #attach}, and end each turn with
  * {@link #settle}.
+ *
+ * <p>A volume without a stored binding is never deleted. If the plugin is removed, the master unreserves only CPUs and
+ * memory; after a new installation, the volumes go to the instances with the same key and role.
  */
 @Experimental(since = "0.2")
 public final class PersistentVolumes {

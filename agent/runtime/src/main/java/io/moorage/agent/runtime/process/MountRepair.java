@@ -19,6 +19,8 @@ import org.slf4j.LoggerFactory;
  * Restores the mounts over system files in running tasks. Linux removes such a mount from every namespace when the host
  * replaces the file, as {@code useradd} and DHCP clients do. {@link MountTree} keeps a spare mount in the task's staging
  * directory, so an agent that has restarted needs no record of its own. Thread-safe.
+ *
+ * <p>It does not restore them in further mount namespaces of a task, such as those of the {@code sandbox} plugin.
  */
 final class MountRepair implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(MountRepair.class);
