@@ -14,6 +14,9 @@ import java.util.regex.Pattern;
  * The options of {@code docker run} that a task can have as Docker parameters. Frameworks, the launch policy and agents
  * share this list.
  *
+ * <p>{@code network} replaces the host's or the bridge network, but discovery still lists the agent's address, so a
+ * service that sets it needs bridge mode and port mappings.
+ *
  * @since 0.2
  */
 @Experimental(since = "0.2")

@@ -21,7 +21,12 @@ import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/** The records of the domain {@code mesos}, named as by Mesos-DNS. Names are in lower case and omit the domain. */
+/**
+ * The records of the domain {@code mesos}, named as by Mesos-DNS. Names are in lower case and omit the domain.
+ *
+ * <p>Names below {@code marathon.slave} give a service's agents and host ports, also on a named network. Healthy tasks
+ * of other frameworks are {@code TASK.FRAMEWORK} if they have ports or {@code DiscoveryInfo}.
+ */
 final class Zone {
     private static final int CANONICAL_PREFIX_MAX = 40;
     private static final List<String> PROTOCOLS = List.of("tcp", "udp");

@@ -31,6 +31,9 @@ import org.slf4j.LoggerFactory;
 /**
  * The certificate of each host name, in memory only. The masters validate certificates; one is replaced only by a valid
  * one. Thread-safe.
+ *
+ * <p>Where the temporary directory forbids executables, {@code MOOR_JAVA_OPTS=-Dio.netty.native.workdir=DIR} lets
+ * BoringSSL load.
  */
 public final class HostCertificates {
     static final String PATH = "/moorage/v1/certificates";

@@ -12,6 +12,8 @@ import java.util.stream.Collectors;
 /**
  * The state of the certificates that Traefik orders. Traefik repeats a failed order at each change of any route, and
  * never otherwise. All tenants share the account's rate limits, so a host name that failed gets a pause. Thread-safe.
+ *
+ * <p>Traefik orders no certificate for a host name that a wildcard certificate covers, whichever role has that.
  */
 final class AcmeHosts {
     private static final Duration FIRST_PAUSE = Duration.ofMinutes(1);

@@ -28,6 +28,8 @@ import javax.net.ssl.X509TrustManager;
  * The certificates from secrets that Traefik may have. Traefik uses a certificate for every name in it, whichever router
  * brought it. So a certificate needs a trusted issuer, or else a grant of all its names. Neither depends on other apps.
  *
+ * <p>To trust a private authority, start the ingress with {@code MOOR_JAVA_OPTS=-Djavax.net.ssl.trustStore=FILE}.
+ *
  * @param problems by host name
  */
 record SecretCertificates(List<Pem> served, Map<String, String> problems) {

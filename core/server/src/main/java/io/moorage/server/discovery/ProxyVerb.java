@@ -71,7 +71,10 @@ public final class ProxyVerb extends BalancerVerb {
                     "keep the X-Forwarded-* headers of clients in these networks (default: none with --https, else all)")
     private List<String> trusted = List.of();
 
-    @Option(names = "--access-log", paramLabel = "FILE", description = "append a JSON line for each HTTP request")
+    @Option(
+            names = "--access-log",
+            paramLabel = "FILE",
+            description = "append a JSON line for each HTTP request; rotate the file with copytruncate")
     private Optional<Path> accessLog = Optional.empty();
 
     @Option(names = "--metrics", paramLabel = "HOST:PORT", description = "serve request counts to Prometheus")

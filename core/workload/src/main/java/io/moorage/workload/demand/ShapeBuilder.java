@@ -31,6 +31,8 @@ import java.util.stream.Stream;
 /**
  * The builder of a {@link Shape} from a specification. The shape never allows an agent that the specification rules out.
  * If the master cannot check a requirement, the shape has fewer tasks, or names the {@link SeenAgents} that meet it.
+ *
+ * <p>A node pool rents nothing for a shape that names its agents, because a new machine is not among them.
  */
 @Experimental(since = "0.3")
 public final class ShapeBuilder {

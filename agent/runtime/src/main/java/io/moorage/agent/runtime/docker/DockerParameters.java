@@ -21,7 +21,13 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Translates {@link DockerOptions} for the engine's API. An invalid parameter causes {@link IllegalArgumentException}. */
+/**
+ * Translates {@link DockerOptions} for the engine's API. An invalid parameter causes {@link IllegalArgumentException}.
+ *
+ * <p>{@code security-opt} takes a seccomp profile as JSON, not as a file name, and with {@code pid} a kill sends
+ * SIGTERM only to the container's first process. A remote {@code log-driver} needs Docker 20.10 for the sandbox's copy
+ * of the output.
+ */
 final class DockerParameters {
     private final Map<String, List<String>> byOption;
 
