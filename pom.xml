@@ -149,7 +149,7 @@
       -Xep:RxReturnValueIgnored:OFF -Xep:TruthAssertExpected:OFF -Xep:TruthIncompatibleType:OFF
     </errorprone.unusedChecks>
 
-    <!-- JUnit tags and test tiers: docs/extend/development.md. -->
+    <!-- JUnit tags and test tiers: docs/contributing/development.md. -->
     <moorage.test.excludedGroups>full</moorage.test.excludedGroups>
     <!-- The first leaves out tests and fixtures, the second only tests. -->
     <moorage.test.skipCompile>false</moorage.test.skipCompile>

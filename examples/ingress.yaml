@@ -8,11 +8,11 @@
 #   moor logs /ingress
 #
 # Repeat the first command before the token expires, or the routes stop following your apps. That restarts Traefik.
-# With tenants, first read "With tenants" in docs/workloads/ingress.md.
+# With tenants, first read "With tenants" in docs/workloads/networking.md.
 id: /ingress
 role: ingress
 user: root # for ports 80 and 443
-instances: 1 # for more, see "Several instances" in docs/workloads/ingress.md
+instances: 1 # for more, see "Several instances" in docs/workloads/networking.md
 constraints: [[ingress, IS, "true"], [hostname, UNIQUE]]
 cpus: 1
 mem: 1024

@@ -1,4 +1,4 @@
-# The dispatcher that Spark 3.5 needs for --deploy-mode cluster. Adjust the variables. See docs/workloads/spark-cluster-mode.md.
+# The dispatcher that Spark 3.5 needs for --deploy-mode cluster. Adjust the variables. See docs/workloads/spark.md.
 # Its ports have no authentication: whoever reaches them can run code on the cluster.
 id: spark-dispatcher
 cpus: 0.2

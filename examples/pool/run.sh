@@ -1,5 +1,5 @@
 #!/bin/sh
-# Runs a service, Ray, Spark and a batch job in one pool of four CPUs. See docs/operate/pool.md.
+# Runs a service, Ray, Spark and a batch job in one pool of four CPUs. See docs/operate/sharing.md.
 # It needs moor and Spark 4's spark-submit on the PATH.
 set -eu
 cd "$(dirname "$0")"

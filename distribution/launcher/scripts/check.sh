@@ -4,7 +4,7 @@
 check_usage() {
   cat <<'TEXT'
 Usage: ./moor check [--no-setup]
-Run the linters, the type checkers, the format check and the architecture rules (docs/extend/development.md).
+Run the linters, the type checkers, the format check and the architecture rules (docs/contributing/development.md).
 It compiles into each module's target/check, and analyses only what has changed since its last run.
   --no-setup  do not install shellcheck, ruff or mypy
 TEXT

@@ -1,5 +1,5 @@
 # shellcheck shell=bash
-# "./moor test": selects a tier of tests and runs it (see docs/extend/development.md). Sourced by ./moor.
+# "./moor test": selects a tier of tests and runs it (see docs/contributing/development.md). Sourced by ./moor.
 
 # shellcheck source=distribution/launcher/scripts/test-setup.sh
 . "$root/distribution/launcher/scripts/test-setup.sh"
@@ -16,7 +16,7 @@ SUITES="simulation faults soak scenarios console replay packaging upgrade spark 
 test_usage() {
   cat <<'TEXT'
 Usage: ./moor test [MODULE [TEST]] [flags]
-Run tests in a source checkout (docs/extend/development.md).
+Run tests in a source checkout (docs/contributing/development.md).
   test                    run the quick tier: the tests that start no server process, and one run of the product
   test --system           run the system tier: the tests with server processes, Docker, a browser or several hosts
   test MODULE [TEST]      run one module's tests of both tiers, or one class or Class#method

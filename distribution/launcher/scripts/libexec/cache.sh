@@ -1,6 +1,6 @@
 # shellcheck shell=bash
 # What all startup caches share, and the class archive of commands that have no cache of their own.
-# See "Startup caches" in docs/operate/operations.md.
+# See "Startup caches" in docs/operate/setup.md.
 
 # The first JDK with ahead-of-time caches. Earlier ones get class data archives.
 AOT_CACHE_FROM=25

@@ -5,7 +5,7 @@ classpath_usage() {
   cat <<'TEXT'
 Usage: moor classpath NAME
 Print the path of a jar that connects a framework to Moorage.
-  mesos    replaces libmesos, for Spark 3 and other JVM frameworks (docs/extend/mesos-driver.md)
+  mesos    replaces libmesos, for Spark 3 and other JVM frameworks (docs/extend/mesos-frameworks.md)
   spark    is the cluster manager for Spark 4 (docs/workloads/spark.md)
 TEXT
 }

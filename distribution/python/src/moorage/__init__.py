@@ -1,4 +1,4 @@
-"""A client for Moorage's batch jobs. See docs/workloads/python.md."""
+"""A client for Moorage's batch jobs. See docs/workloads/local-code.md."""
 
 from ._client import Client, Job
 from ._errors import ApiError, JobFailedError, MoorageError, RemoteError, UnavailableError

@@ -137,7 +137,7 @@ public final class DockerOptions {
                     .formatted(
                             parameter.key(),
                             replacement == null
-                                    ? "see docs/reference/docker-parameters.md"
+                                    ? "see docs/workloads/tasks.md"
                                     : "set the task's " + replacement + " instead"));
         }
         return syntax.values().matcher(parameter.value()).matches()

@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
 
 /**
- * The sequences of section 7 of docs/extend/consistency.md that one master can show, with another that follows it. Each is a script over the production engines; it
+ * The sequences of section 7 of docs/contributing/consistency.md that one master can show, with another that follows it. Each is a script over the production engines; it
  * holds over several seeds, and a bug seeded into an edge turns it red.
  */
 @Tag("simulation")

@@ -15,7 +15,7 @@ import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
 import java.util.Set;
 
-/** Who may see whom: R1, R4, R5, R6, R7 and R8 of docs/extend/development.md. A rule about a module that is not there yet passes. */
+/** Who may see whom: R1, R4, R5, R6, R7 and R8 of docs/contributing/development.md. A rule about a module that is not there yet passes. */
 @AnalyzeClasses(packages = "io.moorage", importOptions = WithoutTests.class)
 class DependencyRulesTest {
     private static final String[] PLUGINS = {

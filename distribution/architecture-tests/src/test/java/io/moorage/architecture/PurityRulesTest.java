@@ -7,7 +7,7 @@ import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
 
-/** R2 of docs/extend/development.md: the engines get everything from their arguments, or simulation could not replay them from a seed. */
+/** R2 of docs/contributing/development.md: the engines get everything from their arguments, or simulation could not replay them from a seed. */
 @AnalyzeClasses(packages = "io.moorage", importOptions = WithoutTests.class)
 class PurityRulesTest {
     static final String[] PURE = {

@@ -7,7 +7,7 @@ import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
 
 /**
- * R3 of docs/extend/development.md: only appliers mutate state. The state is made of immutable values in {@code io.moorage.engine.state},
+ * R3 of docs/contributing/development.md: only appliers mutate state. The state is made of immutable values in {@code io.moorage.engine.state},
  * so "mutate" means: make the next version of one, by a constructor or a method named {@code with...}.
  */
 @AnalyzeClasses(packages = "io.moorage", importOptions = WithoutTests.class)

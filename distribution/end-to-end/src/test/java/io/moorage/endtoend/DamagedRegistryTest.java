@@ -13,7 +13,7 @@ import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Follows "Damaged data" in docs/operate/backup.md, while a task uses a volume that the registry has lost. */
+/** Follows "Damaged data" in docs/operate/recovery.md, while a task uses a volume that the registry has lost. */
 @EnabledOnOs(value = OS.LINUX, disabledReason = "agents need Linux")
 @Tag("system")
 class DamagedRegistryTest {

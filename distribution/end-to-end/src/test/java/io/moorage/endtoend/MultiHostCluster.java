@@ -16,7 +16,7 @@ import java.util.stream.IntStream;
 
 /**
  * A cluster as a site runs it: three masters with TLS, two agents with a Docker engine each, a proxy with DNS, and a team
- * with a confined token. Every host is a network namespace, and the commands are those of docs/operate/cluster-hosts.md.
+ * with a confined token. Every host is a network namespace, and the commands are those of docs/operate/setup.md.
  *
  * <p>Tests that use it need the tags {@code root}, {@code docker} and {@code hosts}.
  */

@@ -20,7 +20,7 @@ import java.util.function.UnaryOperator;
 
 /**
  * The one link to a master, from HELLO to REGISTERED. The agent refuses what an older leadership or another cluster says, and
- * composes the list of its tasks only after it has heard whom it lists them for (docs/extend/consistency.md, section 6).
+ * composes the list of its tasks only after it has heard whom it lists them for (docs/contributing/consistency.md, section 6).
  */
 final class Session {
     private enum Phase {

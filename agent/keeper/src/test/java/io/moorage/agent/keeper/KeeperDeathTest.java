@@ -27,7 +27,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A keeper killed between any two of its steps, and the same START asked of the next one: sequence 11 of docs/extend/consistency.md, with real processes. */
+/** A keeper killed between any two of its steps, and the same START asked of the next one: sequence 11 of docs/contributing/consistency.md, with real processes. */
 @Timeout(60)
 @Tag("system")
 class KeeperDeathTest {

@@ -108,7 +108,7 @@ public final class ClusterVerb extends Verb {
         say("Wrote the cluster secret to '%s'. Anyone who can read it has full access to the cluster."
                 .formatted(secretFile()));
         var secretFlag = file.isPresent() ? " --secret " + secretFile() : "";
-        say("Next steps, where ADDRESS is this host's IP address (see docs/operate/cluster-hosts.md):");
+        say("Next steps, where ADDRESS is this host's IP address (see docs/operate/setup.md):");
         say("  Start a master:      moor master --http ADDRESS:5050 --cluster-secret %s".formatted(secretFile()));
         say("  In another shell:    export MOOR_MASTER=https://ADDRESS:5050");
         say("  Sign in:             moor token create admin --ttl 30d --save" + secretFlag);

@@ -369,7 +369,7 @@ components:
           properties:
             parameters: {type: array, items: {$ref: '#/components/schemas/BatchParameter'}}
     BatchWork:
-      description: See docs/workloads/batch.md and docs/reference/task-fields.md.
+      description: See docs/workloads/batch.md and docs/workloads/tasks.md.
       type: object
       properties:
         command: {type: string}

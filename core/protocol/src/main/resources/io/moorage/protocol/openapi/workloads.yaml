@@ -79,7 +79,7 @@ paths:
       summary: Get a bundled engine template
       responses:
         '200':
-          description: The template; docs/workloads/engine-templates.md describes its fields.
+          description: The template; docs/extend/engine-templates.md describes its fields.
           content:
             application/json:
               schema:

@@ -83,7 +83,7 @@ public final class CgroupIsolator implements Isolator, IsolatorChain.KillCounter
     }
 
     private static String missing(Cgroups cgroups) {
-        return "Limits are not enforced for cgroup controllers %s: they are not available to the agent on this host. Enable or delegate them; see docs/operate/cgroups.md."
+        return "Limits are not enforced for cgroup controllers %s: they are not available to the agent on this host. Enable or delegate them; see docs/operate/agents.md."
                 .formatted(cgroups.missing());
     }
 
@@ -108,7 +108,7 @@ public final class CgroupIsolator implements Isolator, IsolatorChain.KillCounter
                 .filter(controller -> cgroups.flatMap(it -> it.base(controller)).isEmpty())
                 .findFirst()
                 .map(
-                        "The agent cannot use the cgroup controller '%s'. Run it as root or delegate the controller; see docs/operate/cgroups.md."
+                        "The agent cannot use the cgroup controller '%s'. Run it as root or delegate the controller; see docs/operate/agents.md."
                                 ::formatted);
     }
 

@@ -143,7 +143,7 @@ final class CgroupSearch {
 
     private static Absent absent(IOException cause) {
         return new Absent(("Tasks run without cgroups (%s): memory and CPU limits are not enforced. "
-                        + "Run the agent as root with a writable cgroupfs, or delegate cgroups to it; see docs/operate/cgroups.md.")
+                        + "Run the agent as root with a writable cgroupfs, or delegate cgroups to it; see docs/operate/agents.md.")
                 .formatted(cause instanceof FileSystemException ? cause : cause.getMessage()));
     }
 

@@ -42,7 +42,7 @@ public record ServiceMove(Move move, Marathon old, Marathon here, SwitchCommand 
                     service.id(),
                     "It has persistent or external volumes, and their data does not move.",
                     "Move it by hand: scale it to 0 in the cluster where it runs, copy the data or detach the volume, "
-                            + "scale it up in the other, and switch its traffic. See docs/reference/import.md#volumes.");
+                            + "scale it up in the other, and switch its traffic. See docs/start/from-mesos.md#volumes.");
         }
         if (!hostPathsReady && !service.writableHostPaths().isEmpty()) {
             throw move.failure(

@@ -67,14 +67,14 @@ final class SiteCautions {
         var text = spec.json().toString();
         if (text.contains("\"VIP_")) {
             notes.add(
-                    "Its DC/OS service addresses do not exist here. Clients must use %s; see docs/workloads/discovery.md."
+                    "Its DC/OS service addresses do not exist here. Clients must use %s; see docs/workloads/networking.md."
                             .formatted(ServiceHostName.of(spec.id())
                                     .map("the name '%s'"::formatted)
                                     .orElse("its service port")));
         }
         if (text.contains(".thisdcos.directory")) {
             notes.add(
-                    "It uses an address in 'thisdcos.directory', which does not exist here. Use a service name; see docs/workloads/discovery.md.");
+                    "It uses an address in 'thisdcos.directory', which does not exist here. Use a service name; see docs/workloads/networking.md.");
         }
         return notes;
     }

@@ -173,7 +173,7 @@ public final class ComposeRun implements DefinitionFile.Translator {
                         what,
                         definition.json().has("user") && answer.reason().contains("'users'")
                                 ? "Remove 'user' to run as the role's own user, or ask an operator to add it to 'users' in the launch policy."
-                                : "Remove the setting from the service, or ask an operator to allow it (docs/operate/tenancy.md).");
+                                : "Remove the setting from the service, or ask an operator to allow it (docs/operate/teams.md).");
             }
             Rejections.check(answer, definition, what, "Fix the file and retry. --dry-run prints the definitions.");
             if (!definition.json().has("user")

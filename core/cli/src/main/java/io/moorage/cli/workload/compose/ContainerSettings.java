@@ -182,7 +182,7 @@ final class ContainerSettings {
             var setting = service.get(names.getFirst());
             if (entry.matches("ipc|pid") && setting.optional().orElse("").matches("(service|container):.*")) {
                 throw setting.invalid(
-                        "cannot refer to another service, which can run on another agent; use a pod (docs/workloads/pods.md)");
+                        "cannot refer to another service, which can run on another agent; use a pod (docs/workloads/services.md)");
             }
             setting.texts().forEach(value -> service.parameter(names.getLast().replace('_', '-'), value));
         }

@@ -123,7 +123,7 @@ final class Mounts {
         if (owner != null || service.job()) {
             throw mount.from()
                     .invalid(
-                            "%s, but a volume belongs to one long-running container; use the absolute path of storage that all agents mount, or a pod (docs/workloads/pods.md)"
+                            "%s, but a volume belongs to one long-running container; use the absolute path of storage that all agents mount, or a pod (docs/workloads/services.md)"
                                     .formatted(
                                             owner == null
                                                     ? "is in a service that runs once"
