@@ -5,7 +5,11 @@ import java.io.IOException;
 import java.security.SecureRandom;
 import java.util.Locale;
 
-/** The cluster-mode drivers of a cluster, which are batch jobs. Each method returns the text for the user. */
+/**
+ * The cluster-mode drivers of a cluster, which are batch jobs. Each method returns the text for the user.
+ *
+ * <p>If the host of a driver's last attempt is lost, its executors can stay until the failover timeout.
+ */
 record Drivers(MasterApi master) {
     private static final String JOBS = "/moorage/v1/batch";
     private static final int NAME_LENGTH_MAX = 24;

@@ -33,6 +33,9 @@ import org.apache.mesos.SchedulerDriver;
  * The Mesos scheduler that keeps an application's executors at their target number.
  *
  * <p>Spark calls in while it holds its own locks, so exits, failures and releases are reported outside this object's monitor.
+ *
+ * <p>Demand states only CPUs and memory, so the master may make room on an agent that Spark has excluded or that lacks
+ * Docker.
  */
 final class ExecutorScheduler implements InverseOfferScheduler {
     private static final Set<TaskState> ACTIVE =

@@ -19,7 +19,12 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 
-/** Delivers tasks and kills to custom executors, and records the statuses of their tasks. */
+/**
+ * Delivers tasks and kills to custom executors, and records the statuses of their tasks.
+ *
+ * <p>The agent sets the statuses' timestamps. An executor's CPU limit follows its tasks, but its memory limit and disk
+ * quota never shrink, because that could kill the remaining tasks.
+ */
 final class ExecutorTasks {
     /** Limits are lowered at most this often, so that short tasks do not each cost two calls to the runtime. */
     static final Duration SHRINK_DELAY = Duration.ofSeconds(1);

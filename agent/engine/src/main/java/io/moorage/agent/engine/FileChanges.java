@@ -14,6 +14,8 @@ import java.util.function.BiConsumer;
 /**
  * Reacts to rewritten configuration files and changed secrets: it signals the task, or reports the files as stale.
  * A report that is not due yet is not journalled, because the runtime repeats the change after a restart of the agent.
+ *
+ * <p>A signal is lost if the agent stops just as it sends it, and may be repeated after a restart.
  */
 final class FileChanges {
     /** Stale files are reported once they have not changed for this long, so that a burst causes one restart. */

@@ -22,7 +22,11 @@ import java.util.function.LongSupplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 
-/** The task list of a registration, which must fit one frame. It limits launches by their encoded size. */
+/**
+ * The task list of a registration, which must fit one frame. It limits launches by their encoded size.
+ *
+ * <p>A workflow's inputs count only while the task starts, and only if one is on another agent.
+ */
 final class TaskList {
     /** The rest of the frame is for the agent's own description. */
     static final long BYTES_MAX = LinkProtocol.FRAME_BYTES_MAX - 2L * 1024 * 1024;

@@ -14,6 +14,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>The alert is encrypted, so only its length identifies it. Data of the same length can only begin another request,
  * and is passed on with the next bytes.
+ *
+ * <p>With TLS 1.2, and on a WebSocket, the alert still closes both directions.
  */
 final class CloseNotifyDelay extends ChannelInboundHandlerAdapter {
     private static final int HEADER_BYTES = 5;

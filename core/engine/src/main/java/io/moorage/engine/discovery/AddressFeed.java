@@ -30,6 +30,9 @@ import java.util.TreeSet;
 /**
  * The sender of published addresses. An agent gets all services when it registers, and then the changes, combined. All agents
  * get the same message objects, so that the edge encodes each once. Nothing is sent in a cluster that has never had a publisher.
+ *
+ * <p>A starting agent gets no addresses until every publishing plugin has sent its list, or while a restore awaits
+ * confirmation.
  */
 public final class AddressFeed {
     /** The shortest time between two rounds of changes. */

@@ -16,7 +16,11 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Gives the first blocked demand of each role its turn during one pass, by holding what running tasks will free. */
+/**
+ * Gives the first blocked demand of each role its turn during one pass, by holding what running tasks will free.
+ *
+ * <p>Holds leave free the unused guarantee of a framework without demand, so a gang that needs it keeps waiting.
+ */
 final class HoldPlanner {
     /** Each search goes through all finite tasks. */
     private static final int FAILED_SEARCHES_MAX = 32;

@@ -23,6 +23,9 @@ import java.util.function.Predicate;
  * Finds the revocable tasks to evict for revocable work, and counts the room and the shares as if they had gone. A victim's role is
  * above its share. Afterwards the receiver has less of its share than that role had, and that role more than the receiver had, so no
  * eviction is reversed.
+ *
+ * <p>A role that holds all idle resources in one task or gang therefore keeps them. Room under a parent role's limit is
+ * made only if one eviction suffices for a task.
  */
 final class RevocableSearch {
     /** How many agents with possible victims are compared for one task. */

@@ -23,6 +23,9 @@ import java.util.stream.Stream;
 /**
  * Makes room for work that fits nowhere. From the cheapest, the means are tasks that are already stopping, elastic tasks, a new
  * machine if the victims of a preemption would need one anyway, and preemption.
+ *
+ * <p>Room is made for one waiting task at a time, so single tasks can be preempted just before a gang that would have
+ * sufficed.
  */
 final class RoomPlanner {
     /** After this many victims, the rest waits for the next pass. */

@@ -19,7 +19,11 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Turns holds into the amounts that each agent keeps out of ordinary offers. These grow as awaited tasks end. */
+/**
+ * Turns holds into the amounts that each agent keeps out of ordinary offers. These grow as awaited tasks end.
+ *
+ * <p>If a killed task never stops, the other resources that are held for the waiting work stay idle.
+ */
 final class Withholding {
     private Map<AgentId, List<Hold>> planned = Map.of();
     private final Map<AgentId, Resources> current = new HashMap<>();

@@ -27,7 +27,11 @@ import java.net.URI;
 import java.time.InstantSource;
 import java.util.Optional;
 
-/** Starts and finishes a single sign-on, and signs out. Nothing is stored until the provider has confirmed a user. */
+/**
+ * Starts and finishes a single sign-on, and signs out. Nothing is stored until the provider has confirmed a user.
+ *
+ * <p>If the leader fails after it has redeemed a code, the user must sign in again.
+ */
 public final class LoginRoutes implements Feature {
     private static final int PORT_MAX = 65_535;
 

@@ -5,6 +5,8 @@ import java.time.Duration;
 /**
  * The clock for a plugin's deadlines. It counts the time that the plugin computes or blocks, and discounts time lost
  * to a busy host, garbage collection, class loading or a suspended process. The watchdog advances it; any thread may read it.
+ *
+ * <p>Allocators and plugin hosts that an operator starts get no discount for CPU waits.
  */
 final class PluginClock {
     /** A longer gap between two samples means that the watchdog could not run either. */

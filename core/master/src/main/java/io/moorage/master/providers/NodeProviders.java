@@ -26,7 +26,11 @@ import java.util.concurrent.SynchronousQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 
-/** Performs calls to node providers. Each has its own thread, so a hung provider delays only its own pools. Thread-safe. */
+/**
+ * Performs calls to node providers. Each has its own thread, so a hung provider delays only its own pools. Thread-safe.
+ *
+ * <p>A replaced provider zip stays in memory until the master stops.
+ */
 public final class NodeProviders implements AutoCloseable {
     static final int MACHINES_MAX = 10_000;
 

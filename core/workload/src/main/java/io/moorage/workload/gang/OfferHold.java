@@ -14,6 +14,9 @@ import java.util.Optional;
 /**
  * The offers that one gang of a role is collecting. Each hold has a random length, so when gangs of two frameworks each
  * have a part of the cluster, one releases its part while the other is still collecting.
+ *
+ * <p>Such a gang spans only as many agents as are offered at once: at most {@code --offers-max}, and one with the
+ * bin-packing allocator.
  */
 final class OfferHold {
     private static final Duration FIRST = Duration.ofSeconds(2);

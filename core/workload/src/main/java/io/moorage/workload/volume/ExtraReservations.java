@@ -30,6 +30,8 @@ import java.util.stream.Stream;
  * <p>Whenever a scheduler plans an instance, it calls {@link #request}, {@link #keep} or {@link #release}. None of that
  * is stored: extra reservations have a label, and offers show which exist. The table only lists the bindings that may
  * have one, so that the scheduler asks for offers until each is gone.
+ *
+ * <p>Resources that are already reserved for the role cannot be set aside, so another of its tasks may take them.
  */
 @Experimental(since = "0.3")
 public final class ExtraReservations {

@@ -20,7 +20,11 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** Reports the workers that a cluster can do without, and drains them when the master requests their resources. */
+/**
+ * Reports the workers that a cluster can do without, and drains them when the master requests their resources.
+ *
+ * <p>A worker's idle report is up to 2 s old, or 3 s in Docker. Work that it took meanwhile is drained as usual.
+ */
 final class HandOvers {
     private static final Filters ASK_AGAIN = new Filters(Duration.ofSeconds(5));
     private static final Comparator<Instance> CHEAPEST_FIRST = Comparator.comparing((Instance task) -> !task.idle())

@@ -25,6 +25,8 @@ import java.util.stream.Stream;
 /**
  * The planning of apps with {@code everyAgent}. Such an app is planned like one with an instance for each active matching
  * agent. Instances on inactive agents are left alone, because they could not be replaced.
+ *
+ * <p>After a failover, updates wait until every agent has reregistered or is marked unreachable.
  */
 final class EveryAgentApps {
     private static final int NAMED_AGENTS_MAX = 3;

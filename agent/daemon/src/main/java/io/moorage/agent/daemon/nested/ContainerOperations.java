@@ -17,7 +17,12 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 
-/** Performs authorized container calls. Each future completes when the response can be ended. */
+/**
+ * Performs authorized container calls. Each future completes when the response can be ended.
+ *
+ * <p>In Docker, LAUNCH_CONTAINER and REMOVE_CONTAINER need {@code sh}, {@code mkdir} and {@code rm} in the image. The
+ * output of a nested container with {@code tty_info} is not saved.
+ */
 final class ContainerOperations {
     private static final Refused NO_STREAMS =
             new Refused(500, "I/O switchboard server was disabled for this container");

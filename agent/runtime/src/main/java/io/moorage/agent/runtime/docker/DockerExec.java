@@ -25,6 +25,9 @@ import org.slf4j.LoggerFactory;
 /**
  * A command in a Docker container. The engine cannot signal an exec, so a root agent on the engine's host does that
  * itself, and any other agent runs a shell in the container.
+ *
+ * <p>That cleanup needs {@code sh} and {@code cat} in the image, misses processes that clear their environment, and may
+ * not happen after an agent crash.
  */
 final class DockerExec implements ExecProcess {
     private static final Logger LOG = LoggerFactory.getLogger(DockerExec.class);

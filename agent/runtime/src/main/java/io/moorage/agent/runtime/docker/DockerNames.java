@@ -24,7 +24,12 @@ import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Gives containers the names of services, in the hosts file that Docker mounts. Blocks; used by several threads. */
+/**
+ * Gives containers the names of services, in the hosts file that Docker mounts. Blocks; used by several threads.
+ *
+ * <p>In a private network, the forwarder starts listening while Docker starts the container, so an overloaded host can
+ * refuse the container's first connections.
+ */
 final class DockerNames {
     private static final Logger LOG = LoggerFactory.getLogger(DockerNames.class);
     private static final String HOST = "host";

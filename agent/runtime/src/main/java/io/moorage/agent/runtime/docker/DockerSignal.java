@@ -11,6 +11,8 @@ import java.util.concurrent.locks.LockSupport;
 /**
  * Signals the main process of a Docker container. The engine signals only PID 1, which for a shell command is the shell.
  * A second shell in the container therefore finds the programs, by the same rules as the process runtime.
+ *
+ * <p>In a shared PID namespace, the shell gets the signal instead of its programs.
  */
 final class DockerSignal {
     /** The task can stop the second shell, which must not hold up other tasks' signals for long. */

@@ -9,6 +9,9 @@ import java.util.function.Consumer;
 /**
  * Reads a Docker exec's output ahead of its consumer. The engine discards what is unread shortly after the command exits,
  * so back pressure applies only while the command runs.
+ *
+ * <p>If the agent cannot see the engine's processes, a consumer that stalls for seconds at the exit can lose the end of
+ * the output.
  */
 final class ExecOutput {
     private static final int AHEAD_BYTES = 256 * 1024;

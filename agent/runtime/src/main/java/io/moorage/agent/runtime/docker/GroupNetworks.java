@@ -19,6 +19,9 @@ import org.slf4j.LoggerFactory;
  * Gives the members of a task group one network namespace. An idle holder container owns the namespace, its address and
  * its published ports, so any member can exit first. The holder runs the host's {@code sleep} in an empty image: nothing
  * is pulled, and the members' images need no shell. Blocks; used by several threads.
+ *
+ * <p>Members get no {@code MESOS_CONTAINER_IP}, and cannot use the parameters {@code hostname}, {@code dns} or
+ * {@code add-host}. A later group cannot change a running executor's network.
  */
 final class GroupNetworks {
     /** The prefix of Docker's network mode that joins another container. */

@@ -14,6 +14,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * The settings of an image in a container of type MESOS, which Mesos combines with a command differently from Docker.
  *
+ * <p>With a command's {@code value}, the process is named after that value, not after the first argument.
+ *
  * @param workingDirectory empty if the image has none
  */
 record MesosImage(List<String> entrypoint, List<String> cmd, String workingDirectory) {

@@ -29,6 +29,9 @@ import org.slf4j.LoggerFactory;
 /**
  * A runtime whose launches and events pass through the agent's extensions. Each container has its own queue of steps, so
  * its events keep their order and a blocked extension call delays only that container. Signals bypass the queue.
+ *
+ * <p>Neither {@code moor down} nor the removal of a plugin calls an isolator's {@code cleanup}. Its next
+ * {@code recover} must clean up.
  */
 final class IsolatingContainerizer extends ForwardingContainerizer {
     private static final Logger LOG = LoggerFactory.getLogger(IsolatingContainerizer.class);

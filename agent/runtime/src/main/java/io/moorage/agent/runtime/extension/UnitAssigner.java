@@ -15,7 +15,12 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.LockSupport;
 import java.util.concurrent.locks.ReentrantLock;
 
-/** Validates a container's requests and assigns its units. Thread-safe; blocks. */
+/**
+ * Validates a container's requests and assigns its units. Thread-safe; blocks.
+ *
+ * <p>The master chooses no device for an executor's own resources or for a group in a custom executor. Such a launch
+ * fails if no device has room.
+ */
 final class UnitAssigner {
     private static final Duration EXIT_TIMEOUT = Duration.ofSeconds(10);
     private static final Duration POLL_INTERVAL = Duration.ofMillis(50);

@@ -19,6 +19,8 @@ import java.util.stream.Stream;
  * Runs the host's {@code hadoop} program. It never gets the task's variables, which could make it run the task's code
  * outside the task's container.
  *
+ * <p>If the agent is killed, the program runs until it finishes.
+ *
  * @param environment the agent's variables
  */
 record HadoopClient(Optional<Path> home, Duration timeout, Map<String, String> environment) {

@@ -20,7 +20,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
-/** Extracts the bundles of a starting task into its sandbox. Their manifests and parts go through the fetcher cache. Blocks. */
+/**
+ * Extracts the bundles of a starting task into its sandbox. Their manifests and parts go through the fetcher cache. Blocks.
+ *
+ * <p>A bundle ID that was sent directly to the API is checked only now, not at submission.
+ */
 public final class TaskBundles {
     private static final String EXTRACT =
             "mkdir -p \"$0\" && exec tar -xmf - -C \"$0\" --no-same-owner --no-same-permissions";

@@ -19,6 +19,8 @@ import org.slf4j.LoggerFactory;
 /**
  * Keeps the files of an agent's running tasks up to date. A trigger marks tasks with {@link #invalidate}, and one pass
  * then refreshes all of them, so a burst of changes causes few rewrites. Thread-safe.
+ *
+ * <p>A task that has replaced a file's directory with a link keeps the old file.
  */
 public final class FileRefresher {
     /** The wait for further changes after a quiet time. */

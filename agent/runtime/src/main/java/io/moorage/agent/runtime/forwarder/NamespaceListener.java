@@ -14,7 +14,12 @@ import java.util.concurrent.FutureTask;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 
-/** The socket that accepts all connections to virtual addresses in one network namespace. */
+/**
+ * The socket that accepts all connections to virtual addresses in one network namespace.
+ *
+ * <p>While a connection to a port is open or closing, a task in this namespace can bind that port only with
+ * {@code SO_REUSEADDR}.
+ */
 final class NamespaceListener {
     /** No service uses this port, and it is outside the ranges for tasks and for outgoing connections. */
     private static final int PORT = 1;

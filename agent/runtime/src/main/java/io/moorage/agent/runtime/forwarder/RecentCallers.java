@@ -10,6 +10,8 @@ import java.util.stream.Stream;
  * The users that last connected to virtual addresses. A closed socket has no owner but keeps its cookie, a number that
  * the kernel never reuses. A BPF program on the root cgroup therefore records the user by cookie during connect(2). The
  * kernel removes the program when this process exits. Thread-safe.
+ *
+ * <p>This needs cgroup v2 at {@code /sys/fs/cgroup} or {@code /sys/fs/cgroup/unified}.
  */
 final class RecentCallers {
     /** Several times the connections that can wait to be accepted. The oldest entries are dropped. */

@@ -10,7 +10,11 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Signals the main process of a task. A shell would die of the signal, so the programs that it runs get it instead. */
+/**
+ * Signals the main process of a task. A shell would die of the signal, so the programs that it runs get it instead.
+ *
+ * <p>In a task with {@code tty_info}, the {@code script} process gets the signal instead of the program.
+ */
 final class MainProcess {
     private static final String CAUGHT = "SigCgt:";
 

@@ -20,6 +20,8 @@ import java.util.TreeMap;
  *
  * <p>The task has no such account if the agent may not create mount namespaces, or if {@code nscd} answers lookups on
  * the host.
+ *
+ * <p>The task sees the accounts that the host had when the task started.
  */
 record ProcessAccount(RoleAccount account, ContainerConfig container) {
     static Optional<ProcessAccount> of(ContainerConfig container, Optional<HostUser> user) throws IOException {

@@ -24,6 +24,8 @@ import java.util.function.Consumer;
 /**
  * A command in a process task. Running the task's wrappers again would create new namespaces, so the restrictions are
  * copied from the running task instead.
+ *
+ * <p>If the task has its own {@code /dev/pts}, the command's terminal has no name, and {@code tty} prints "not a tty".
  */
 final class ProcessExec implements ExecProcess {
     private static final String TOOL_PATH = "/usr/bin:/bin:/usr/sbin:/sbin";

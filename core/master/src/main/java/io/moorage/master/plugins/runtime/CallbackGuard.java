@@ -4,7 +4,11 @@ import java.time.Duration;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
-/** Calls a plugin's code on the plugin's thread, and knows for how long it has not returned. */
+/**
+ * Calls a plugin's code on the plugin's thread, and knows for how long it has not returned.
+ *
+ * <p>A callback that never returns keeps its thread until the process exits.
+ */
 public final class CallbackGuard {
     private final LongSupplier deadlineClock;
     private @Nullable Thread inside;

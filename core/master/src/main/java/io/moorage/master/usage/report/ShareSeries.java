@@ -22,7 +22,11 @@ import java.util.TreeMap;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.Collectors;
 
-/** The dominant shares of roles over time, from the usage history. Revocable work counts in no share. */
+/**
+ * The dominant shares of roles over time, from the usage history. Revocable work counts in no share.
+ *
+ * <p>Points are means over at least 10 s. Custom resources and past fair shares are omitted.
+ */
 final class ShareSeries {
     /** A plot with more lines is unreadable. */
     static final int ROLES_MAX = 6;

@@ -15,6 +15,8 @@ import java.util.function.Function;
 /**
  * Rejects an app that would restart forever, because its restart changes addresses that lead to its next restart.
  *
+ * <p>Only the current definitions of one service plugin are checked.
+ *
  * @param apps finds a definition as it will be after the change
  */
 public record RestartCycles(Function<AppId, Optional<AppDefinition>> apps) {
