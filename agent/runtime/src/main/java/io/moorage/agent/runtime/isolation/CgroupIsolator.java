@@ -28,6 +28,9 @@ import org.slf4j.LoggerFactory;
  * Gives every container cgroups of its own: they bound its memory, processes and share of the processors, tell when memory ran
  * out, and find each of its processes, whatever session or parent it took. To be asked last, when all limits are known. Where
  * the host gives no cgroups it does nothing, and {@link #shortfall} says so.
+ *
+ * <p>A task with {@code MOORAGE_MEMORY_MONITOR=true} sees its own memory cgroup, read-only, if the agent is root. At
+ * its limit, the kernel kills one process, where cgroup v2 would otherwise kill all of them.
  */
 public final class CgroupIsolator implements Isolator, IsolatorChain.KillCounter, IsolatorChain.MemoryView {
     private static final Logger LOG = LoggerFactory.getLogger(CgroupIsolator.class);
@@ -80,7 +83,7 @@ public final class CgroupIsolator implements Isolator, IsolatorChain.KillCounter
     }
 
     private static String missing(Cgroups cgroups) {
-        return "Limits are not enforced for cgroup controllers %s: they are not available to the agent on this host. Enable or delegate them; see docs/operate/cgroups.md."
+        return "Limits are not enforced for cgroup controllers %s: they are not available to the agent on this host. Enable or delegate them; see docs/operate/agents.md."
                 .formatted(cgroups.missing());
     }
 
@@ -105,7 +108,7 @@ public final class CgroupIsolator implements Isolator, IsolatorChain.KillCounter
                 .filter(controller -> cgroups.flatMap(it -> it.base(controller)).isEmpty())
                 .findFirst()
                 .map(
-                        "The agent cannot use the cgroup controller '%s'. Run it as root or delegate the controller; see docs/operate/cgroups.md."
+                        "The agent cannot use the cgroup controller '%s'. Run it as root or delegate the controller; see docs/operate/agents.md."
                                 ::formatted);
     }
 
