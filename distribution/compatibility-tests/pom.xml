@@ -43,6 +43,18 @@
       <version>${project.version}</version>
       <scope>test</scope>
     </dependency>
+    <dependency>
+      <groupId>io.moorage</groupId>
+      <artifactId>moorage-engines</artifactId>
+      <version>${project.version}</version>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.moorage</groupId>
+      <artifactId>moorage-pools</artifactId>
+      <version>${project.version}</version>
+      <scope>test</scope>
+    </dependency>
     <!-- The upgrade test runs its moor.jar. -->
     <dependency>
       <groupId>io.moorage</groupId>

@@ -14,7 +14,8 @@ document_readers() {
   cat <<'TABLE'
 MarkdownLinksTest   .
 ArchiveTest         .
-MesosArgumentsTest  ^docs/reference/mesos-flags[.]md
+GeneratedReferenceTest ^docs/reference/generated/
+ManualLengthTest    ^docs/
 MonitoringTest      ^docs/operate/monitoring[.]md
 PluginTutorialsTest ^docs/extend/your-first-
 TenantIsolationTest ^docs/workloads/spark[.]md

@@ -44,6 +44,7 @@ import io.moorage.cli.workload.ScaleVerb;
 import io.moorage.cli.workload.batch.BatchRunVerb;
 import io.moorage.cli.workload.batch.BatchVerb;
 import io.moorage.cli.workload.cron.JobsVerb;
+import io.moorage.cli.workload.definition.FieldsVerb;
 import io.moorage.cli.workload.definition.InitVerb;
 import io.moorage.cli.workload.deployments.DeploymentControlVerb;
 import io.moorage.cli.workload.deployments.DeploymentsVerb;
@@ -60,9 +61,9 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
-import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
+import picocli.CommandLine;
 
 /** The command line. */
 @Command(name = "moor")
@@ -231,6 +232,7 @@ public final class Moor {
     private static Map<String, Function<Surroundings, Object>> verbs() {
         var verbs = new LinkedHashMap<String, Function<Surroundings, Object>>();
         verbs.put("init", InitVerb::new);
+        verbs.put("fields", FieldsVerb::new);
         verbs.put("run", RunVerb::new);
         verbs.put("ps", PsVerb::new);
         verbs.put("top", TopVerb::new);

@@ -5,14 +5,22 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.moorage.api.Role;
 import io.moorage.batch.model.StoredDefinition;
 import io.moorage.batch.model.WorkflowReader;
 import io.moorage.cli.workload.definition.Definition;
+import io.moorage.cli.workload.definition.FieldDescriptions;
 import io.moorage.cron.model.JobReader;
+import io.moorage.engines.model.ClusterReader;
+import io.moorage.pools.model.PoolReader;
 import io.moorage.service.model.AppReader;
 import io.moorage.service.model.PodReader;
+import io.moorage.workload.json.Cursor;
+import io.moorage.workload.json.Dialect;
+import io.moorage.workload.json.Problems;
 import java.io.IOException;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -21,7 +29,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-/** Compares the CLI's {@code fields.json} with the fields that the frameworks' definition readers look up. */
+/** Compares the CLI's {@code fields.json} and descriptions with the fields that the frameworks' readers look up. */
 class DefinitionFieldsTest {
     private static final int DEPTH_MAX = 4;
 
@@ -104,6 +112,47 @@ class DefinitionFieldsTest {
                 "/steps/after",
                 "/steps/outputs");
         fields.assertUnread("/networks/labels");
+    }
+
+    @Test
+    void shouldDescribeTheFieldsOfEngines() {
+        var known = knownKeys(json -> ClusterReader.read(Trees.JSON.createObjectNode(), json.node(), json.problems()));
+        var described = describedKeys(FieldDescriptions.engine);
+        described.addAll(describedKeys(FieldDescriptions.task));
+        // The description of "components" names these exceptions.
+        described.removeAll(Set.of("executor", "image"));
+        // The CLI and KindRoutes remove these before the reader sees them.
+        described.removeAll(Set.of("passEnv", "notify"));
+
+        assertThat(described).containsExactlyInAnyOrderElementsOf(known);
+    }
+
+    @Test
+    void shouldDescribeTheFieldsOfPools() {
+        var known = knownKeys(json -> {
+            List.of("kind", "id", "role").forEach(json::get);
+            PoolReader.read("pool", Role.DEFAULT, json);
+            json.rejectUnknown();
+        });
+
+        assertThat(describedKeys(FieldDescriptions.pool)).containsExactlyInAnyOrderElementsOf(known);
+    }
+
+    /** Returns the top-level keys that a reader lists when it rejects an unknown one. */
+    private static List<String> knownKeys(Consumer<Cursor> reader) {
+        var problems = new Problems(Dialect.NATIVE);
+        reader.accept(new Cursor(Trees.JSON.createObjectNode().put("unknown", 1), problems));
+        return problems.all().stream()
+                .filter(problem -> problem.path().equals("/unknown"))
+                .map(problem -> problem.message().replaceAll(".*\\[|].*", ""))
+                .flatMap(keys -> Stream.of(keys.split(", ", -1)))
+                .toList();
+    }
+
+    private static Set<String> describedKeys(FieldDescriptions kind) {
+        var keys = new TreeSet<String>();
+        kind.read().keySet().forEach(path -> keys.add(path.replaceFirst("\\..*", "")));
+        return keys;
     }
 
     private record Comparison(JsonNode catalog, Set<String> read) {

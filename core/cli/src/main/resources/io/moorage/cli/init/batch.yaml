@@ -1,5 +1,5 @@
 # A batch job: Moorage runs its command once per index and records each result.
-# Submit it with 'moor run FILE', then see 'moor batch results NAME'. All fields: docs/workloads/batch.md
+# Submit it with 'moor run FILE', then see 'moor batch results NAME'. All fields: 'moor fields batch'
 id: "{{name}}"
 
 # A shell command. A task succeeds if it exits with 0.

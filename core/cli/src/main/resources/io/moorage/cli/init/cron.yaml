@@ -1,5 +1,5 @@
 # A cron job: Moorage runs its command on a schedule.
-# Create or update it with 'moor run FILE', and try it with 'moor jobs NAME --now'. All fields: docs/workloads/cron.md
+# Create or update it with 'moor run FILE', and try it with 'moor jobs NAME --now'. All fields: 'moor fields cron'
 name: "{{name}}"
 
 # Minute, hour, day of month, month, day of week. This one runs every five minutes.

@@ -1,5 +1,5 @@
 # A service: Moorage keeps its instances running and replaces any that exit.
-# Create or update it with 'moor run FILE'. All fields: docs/workloads/services.md
+# Create or update it with 'moor run FILE'. All fields: 'moor fields service'
 id: "{{name}}"
 
 # A shell command that stays in the foreground. A server should listen on $MOORAGE_HOST_IP:$PORT0.

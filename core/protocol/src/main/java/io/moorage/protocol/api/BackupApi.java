@@ -4,6 +4,7 @@ import static io.moorage.protocol.Consistency.DECISIONS;
 import static io.moorage.protocol.Consistency.LEADER;
 import static io.moorage.protocol.Consistency.TASKS;
 import static io.moorage.protocol.Content.media;
+import static io.moorage.protocol.Content.schema;
 import static io.moorage.protocol.Permission.MANAGE_BACKUPS;
 import static io.moorage.protocol.Permission.READ;
 import static io.moorage.protocol.Permission.WRITE;
@@ -21,6 +22,7 @@ public final class BackupApi {
     public static final Operation<Empty, Void> CREATE_BACKUP = Operation.post(
                     "/backup", MANAGE_BACKUPS, "Download a backup")
             .needs(TASKS)
+            .or(503, "Another backup is being written, or some tasks are still unknown.", schema("Message"))
             .returns(media("application/octet-stream"));
 
     public static final Operation<Empty, RestoreStatus> GET_RESTORE_STATUS = Operation.get(
@@ -41,6 +43,8 @@ public final class BackupApi {
                     "/restore/confirm", WRITE, "Confirm a restore")
             .needs(LEADER)
             .with(Parameter.text("code", "The code of the reviewed report."))
+            .or(409, "The code is wrong or outdated.", schema("Message"))
+            .or(503, "A plugin with volumes does not respond.", schema("Message"))
             .commits();
 
     public record RestoreStatus(

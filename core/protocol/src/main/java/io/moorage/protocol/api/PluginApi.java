@@ -15,6 +15,9 @@ import java.util.Optional;
 
 /** The plugins of the master and its agents. */
 public final class PluginApi {
+    private static final String CHANGED = "The change has taken effect.";
+    private static final String UNCHANGED = "The change was rejected, and the plugins run as before.";
+
     public static final Operation<Empty, PluginList> LIST_PLUGINS = Operation.get(
                     "/plugins", READ, "List the plugins of the master and the agents")
             .with(Parameter.flag("agents", "Whether to fill agent_plugins.").with("default", true))
@@ -23,16 +26,19 @@ public final class PluginApi {
     public static final Operation<InstallRequest, Plugin> INSTALL_PLUGIN = Operation.post(
                     "/plugins", MANAGE_PLUGINS, "Install a zip from the master's plugin directory")
             .accepts(InstallRequest.class)
-            .returns(Plugin.class);
+            .or(409, UNCHANGED, schema("Message"))
+            .returns(200, CHANGED, Plugin.class);
 
     public static final Operation<Empty, Plugin> REMOVE_PLUGIN = Operation.delete(
                     "/plugins/{pluginId}", MANAGE_PLUGINS, "Remove a plugin")
-            .returns(Plugin.class);
+            .or(409, UNCHANGED, schema("Message"))
+            .returns(200, CHANGED, Plugin.class);
 
     public static final Operation<RestartRequest, Plugin> RESTART_PLUGIN = Operation.post(
                     "/plugins/{pluginId}/restart", MANAGE_PLUGINS, "Reload a plugin; its tasks keep running")
             .accepts(RestartRequest.class)
-            .returns(Plugin.class);
+            .or(409, UNCHANGED, schema("Message"))
+            .returns(200, CHANGED, Plugin.class);
 
     public record PluginList(
             List<Plugin> plugins,

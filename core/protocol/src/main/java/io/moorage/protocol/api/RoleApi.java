@@ -2,6 +2,7 @@ package io.moorage.protocol.api;
 
 import static io.moorage.protocol.Consistency.DECISIONS;
 import static io.moorage.protocol.Consistency.TASKS;
+import static io.moorage.protocol.Content.schema;
 import static io.moorage.protocol.Permission.READ;
 import static io.moorage.protocol.Permission.WRITE;
 import static io.moorage.protocol.StandbyMode.COPY;
@@ -28,6 +29,7 @@ public final class RoleApi {
     public static final Operation<QuotaRequest, Empty> SET_QUOTA = Operation.put(
                     "/quota/{role*}", WRITE, "Set a role's quota")
             .accepts(QuotaRequest.class)
+            .or(409, "The guarantees would exceed the cluster's capacity.", schema("Message"))
             .commits();
 
     public static final Operation<Empty, Empty> REMOVE_QUOTA =

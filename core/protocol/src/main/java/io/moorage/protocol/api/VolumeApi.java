@@ -14,6 +14,7 @@ import java.util.List;
 
 /** Reservations and persistent volumes. */
 public final class VolumeApi {
+    private static final String UNAVAILABLE = "Tasks hold the resources, or the agent is disconnected.";
     public static final int IDS_MAX = 2_000;
     public static final String IDS = "a list of 1 to " + IDS_MAX + " volume IDs";
     public static final String VOLUME = "a disk resource with a volume, in Mesos JSON format";
@@ -25,31 +26,37 @@ public final class VolumeApi {
     public static final Operation<ResourcesRequest, Empty> RESERVE = Operation.post(
                     "/agents/{agentId}/reserve", WRITE, "Reserve resources for a role")
             .accepts(ResourcesRequest.class)
+            .or(409, UNAVAILABLE, schema("Message"))
             .commits();
 
     public static final Operation<ResourcesRequest, Empty> UNRESERVE = Operation.post(
                     "/agents/{agentId}/unreserve", WRITE, "Release a reservation")
             .accepts(ResourcesRequest.class)
+            .or(409, UNAVAILABLE, schema("Message"))
             .commits();
 
     public static final Operation<VolumesRequest, Empty> CREATE_VOLUMES = Operation.post(
                     "/agents/{agentId}/volumes/create", WRITE, "Create persistent volumes")
             .accepts(VolumesRequest.class)
+            .or(409, UNAVAILABLE, schema("Message"))
             .commits();
 
     public static final Operation<VolumesRequest, Empty> DESTROY_VOLUMES = Operation.post(
                     "/agents/{agentId}/volumes/destroy", WRITE, "Delete persistent volumes and their data")
             .accepts(VolumesRequest.class)
+            .or(409, UNAVAILABLE, schema("Message"))
             .commits();
 
     public static final Operation<GrowRequest, Empty> GROW_VOLUME = Operation.post(
                     "/agents/{agentId}/volumes/grow", WRITE, "Grow a persistent volume")
             .accepts(GrowRequest.class)
+            .or(409, UNAVAILABLE, schema("Message"))
             .commits();
 
     public static final Operation<ShrinkRequest, Empty> SHRINK_VOLUME = Operation.post(
                     "/agents/{agentId}/volumes/shrink", WRITE, "Shrink a persistent volume")
             .accepts(ShrinkRequest.class)
+            .or(409, UNAVAILABLE, schema("Message"))
             .commits();
 
     public static final Operation<Empty, Void> PAGE_VOLUMES = Operation.get(

@@ -28,6 +28,12 @@ paths:
         '201':
           description: The workload was created.
           content: {application/json: {schema: {$ref: '#/components/schemas/SubmittedWorkload'}}}
+        '400':
+          description: The definition is invalid. `details` lists the invalid fields, if any.
+          content: {application/json: {schema: {$ref: '#/components/schemas/Message'}}}
+        '422':
+          description: The definition is invalid, as for 400.
+          content: {application/json: {schema: {$ref: '#/components/schemas/Message'}}}
   /workloads/{kind}/{workloadId}:
     parameters:
       - {name: kind, in: path, required: true, schema: {type: string}}

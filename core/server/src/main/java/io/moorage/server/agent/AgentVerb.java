@@ -30,7 +30,7 @@ import picocli.CommandLine.Parameters;
             "moor agent join TOKEN    on a new host, obtain a cluster certificate and start the agent. After that,",
             "                         'moor agent' is enough. Get a token with 'moor cluster token'.",
             "",
-            "Also accepts mesos-agent flags; see docs/reference/mesos-flags.md."
+            "Also accepts mesos-agent flags; see docs/reference/generated/mesos-flags.md."
         })
 public final class AgentVerb extends HostVerb {
     enum Action {

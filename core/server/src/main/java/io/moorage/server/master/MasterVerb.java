@@ -34,7 +34,7 @@ import picocli.CommandLine.Option;
 @Command(
         name = "master",
         description = "Run a master in the foreground; SIGTERM or Ctrl-C stops it cleanly.",
-        footer = {"", "Also accepts mesos-master flags; see docs/reference/mesos-flags.md."})
+        footer = {"", "Also accepts mesos-master flags; see docs/reference/generated/mesos-flags.md."})
 public final class MasterVerb extends HostVerb {
     @Mixin
     private MasterOptions options = new MasterOptions();

@@ -84,7 +84,7 @@ public final class MesosArguments {
             throw FailedException.usage(
                     "'moor %s' has no flag '--%s'.".formatted(verb, name),
                     "It is neither a Moorage flag nor a recognized Mesos flag.",
-                    "Remove the flag. See docs/reference/mesos-flags.md for the Mesos flags.");
+                    "Remove the flag. See docs/reference/generated/mesos-flags.md for the Mesos flags.");
         }
     }
 

@@ -13,9 +13,9 @@ import java.util.stream.Stream;
  * @param isSwitch whether it is said without a value
  * @param words the end of a sentence that says why
  */
-record MesosFlag(String who, List<String> names, boolean isSwitch, Fate fate, String words) {
+public record MesosFlag(String who, List<String> names, boolean isSwitch, Fate fate, String words) {
     /** What happens when it is said. */
-    sealed interface Fate {
+    public sealed interface Fate {
         /**
          * It becomes a flag of ours.
          *
@@ -37,7 +37,7 @@ record MesosFlag(String who, List<String> names, boolean isSwitch, Fate fate, St
         record Refused() implements Fate {}
     }
 
-    MesosFlag {
+    public MesosFlag {
         names = List.copyOf(names);
     }
 

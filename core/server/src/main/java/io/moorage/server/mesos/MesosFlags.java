@@ -29,7 +29,8 @@ public final class MesosFlags {
         return new MesosFlags(rows().stream().filter(flag -> flag.of(verb)).toList());
     }
 
-    private static List<MesosFlag> rows() {
+    /** Returns the whole table, in the order of its file. */
+    public static List<MesosFlag> rows() {
         try (var in = MesosFlags.class.getResourceAsStream(TABLE)) {
             if (in == null) {
                 throw new IllegalStateException("Resource '%s' is missing from the classpath.".formatted(TABLE));

@@ -16,7 +16,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /** How the value of one of Mesos' flags is read, as the value of one of ours. */
-enum MesosValue {
+public enum MesosValue {
     /** Left as it is. */
     text {
         @Override

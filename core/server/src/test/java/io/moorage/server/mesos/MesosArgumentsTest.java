@@ -172,21 +172,4 @@ class MesosArgumentsTest {
         assertThat(ours).noneMatch(argument -> argument.contains("_") && !argument.contains("{WORK_DIR}"));
         assertThat(ours).contains(verb, "--http=127.0.0.1:" + (verb.equals("master") ? 15050 : 15051));
     }
-
-    @Test
-    void shouldBeDocumentedRowByRow() throws IOException {
-        // given
-        var page = Path.of("../../docs/reference/mesos-flags.md");
-        var text = Files.readString(page);
-        int begin = text.indexOf(MesosFlagsPage.FIRST_HEADING);
-
-        // when
-        var table = MesosFlagsPage.table();
-
-        // then
-        var written = Files.writeString(Path.of("target/mesos-flags-table.md"), table);
-        assertThat(text.substring(begin))
-                .as("The tables of '%s' are made from the table of the code. Copy '%s' in their place.", page, written)
-                .isEqualTo(table);
-    }
 }

@@ -16,7 +16,7 @@ import java.util.stream.Stream;
 /** Extracts the definitions from a file's documents, lists, groups and API exports. */
 public final class DefinitionFile {
     static final List<String> GROUP_MEMBERS = List.of("apps", "pods", "groups", "jobs", "*");
-    private static final List<String> GROUP_KEYS =
+    static final List<String> GROUP_KEYS =
             List.of("id", "apps", "groups", "jobs", "*", "pods", "dependencies", "enforceRole", "version");
 
     /** Converts a file of another format. */
