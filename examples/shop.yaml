@@ -11,7 +11,6 @@ apps:
     cpus: 0.1
     mem: 64
     # Standard input keeps the password out of the process list.
-    # A process title would overwrite the environment from which the health check gets it.
     cmd: |
       exec redis-server - <<END
       bind $MOORAGE_HOST_IP
@@ -19,7 +18,6 @@ apps:
       requirepass "$REDISCLI_AUTH"
       dir data
       appendonly yes
-      set-proc-title no
       maxmemory 32mb
       END
     container:

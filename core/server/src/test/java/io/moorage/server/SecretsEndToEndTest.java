@@ -123,7 +123,7 @@ class SecretsEndToEndTest {
         set("blue");
         var common = SHARED + ",\"container\":{\"type\":\"MESOS\"," + VOLUMES + "}";
         run("""
-{"id":"web","cmd":"%s; sleep 600","user":"nobody",%s,%s,"healthChecks":[{"protocol":"COMMAND",
+{"id":"web","cmd":"%s; exec perl -e '$0 = q(title) x 9999; sleep 600'","user":"nobody",%s,%s,"healthChecks":[{"protocol":"COMMAND",
  "delaySeconds":0,"intervalSeconds":1,"command":{"value":"test x$PW = x$(cat in/pw) -a x$PW != x"}}]}""".formatted(PROVE, common, ENV));
         run("{\"id\":\"once\",\"array\":1,\"command\":\"%s\",%s,%s}".formatted(PROVE, common, ENV));
         run("{\"id\":\"cancelled\",\"cmd\":\"%s\",%s,%s}".formatted(PROVE, common, ENV));
@@ -166,6 +166,8 @@ class SecretsEndToEndTest {
                         .run("exec", "web", "--", "cat", "in/pw")
                         .output()
                         .equals(VALUE));
+        assertThat(terminal().run("exec", "web", "--", "printenv", "PW").output())
+                .isEqualTo(VALUE + "\n");
         moor("rm", "web");
         assertThat(links).hasSize(4);
         await("the secret files are deleted", () -> links.stream().noneMatch(Files::exists));

@@ -26,13 +26,18 @@ public record HandedOver(List<String> argv, SortedMap<String, String> environmen
     /** Variables that shells set by themselves. */
     private static final List<String> OF_SHELLS = List.of("PWD", "OLDPWD", "SHLVL");
 
+    /** Returns whether a variable travels in the environment. Others are arguments, which every user can see. */
+    public static boolean carries(String name) {
+        return SHELL_NAME.matcher(name).matches() && !KEPT.contains(name);
+    }
+
     /** Wraps a command. {@code opening} is a line that the shell runs first, or empty. */
     public static HandedOver of(String opening, List<String> argv, Map<String, String> environment) {
         var carried = new TreeMap<String, String>();
         var script = new StringBuilder(opening);
         var others = new ArrayList<String>();
         new TreeMap<>(environment).forEach((name, value) -> {
-            if (SHELL_NAME.matcher(name).matches() && !KEPT.contains(name)) {
+            if (carries(name)) {
                 var carrier = CARRIER + carried.size();
                 carried.put(carrier, name + "=" + value);
                 script.append("export \"$%1$s\"; unset %1$s\n".formatted(carrier));

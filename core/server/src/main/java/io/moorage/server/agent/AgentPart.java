@@ -83,7 +83,8 @@ public final class AgentPart {
         var processes = cgroups.map(cgroup -> new ProcessContainerizer(
                 ProcessConfig.in(data.resolve("keeper")).with(users).with(names.source()),
                 List.of(new PortsIsolator(), cgroup),
-                secrets.addVariables(plugins.prepared())));
+                secrets.addVariables(plugins.prepared()),
+                secrets::variables));
         if (keeperAhead) {
             processes.ifPresent(ProcessContainerizer::startKeeperAhead);
         }

@@ -41,6 +41,13 @@ import org.slf4j.LoggerFactory;
  * back to the loop.
  */
 public final class ProcessContainerizer implements Containerizer {
+    /** The provider of a running task's secret variables. */
+    public interface Secrets {
+        Map<String, String> variables(ContainerConfig container) throws IOException;
+    }
+
+    public static final String NAME = "process";
+
     /** Of which the keeper remembers as many: running, and ended but not yet removed. */
     public static final int CONTAINERS_MAX = 4000;
 
@@ -51,6 +58,7 @@ public final class ProcessContainerizer implements Containerizer {
 
     private final KeeperLink link;
     private final HostUsers users;
+    private final Secrets secrets;
     private final IsolatorChain isolators;
     private final ContainerStart containerStart;
     private final ContainerEnding ending;
@@ -71,6 +79,12 @@ public final class ProcessContainerizer implements Containerizer {
 
     /** Creates a runtime that also applies the result of {@code plugins.prepare}, inside the other isolators. */
     public ProcessContainerizer(ProcessConfig config, List<Isolator> isolators, Isolator plugins) {
+        this(config, isolators, plugins, container -> Map.of());
+    }
+
+    /** Creates a runtime that also gives {@code secrets} to the commands that run in its tasks. */
+    public ProcessContainerizer(ProcessConfig config, List<Isolator> isolators, Isolator plugins, Secrets secrets) {
+        this.secrets = secrets;
         this.isolators = new IsolatorChain(isolators);
         this.link = new KeeperLink(
                 config,
@@ -102,7 +116,7 @@ public final class ProcessContainerizer implements Containerizer {
 
     @Override
     public String name() {
-        return "process";
+        return NAME;
     }
 
     @Override
@@ -478,7 +492,7 @@ public final class ProcessContainerizer implements Containerizer {
 
     @Override
     public ExecProcess exec(ContainerConfig container, long pid, ExecRequest request) throws IOException {
-        return new ProcessExec(container, pid, users.of(container.task()), request);
+        return new ProcessExec(container, pid, users.of(container.task()), secrets.variables(container), request);
     }
 
     @Override

@@ -35,12 +35,18 @@ final class ProcessExec implements ExecProcess {
     private final ExecMarker marker;
     private final ProcessHandle handle;
 
-    ProcessExec(ContainerConfig container, long pid, Optional<HostUser> user, ExecRequest request) throws IOException {
+    ProcessExec(
+            ContainerConfig container,
+            long pid,
+            Optional<HostUser> user,
+            Map<String, String> secrets,
+            ExecRequest request)
+            throws IOException {
         var task = ConfinedProcess.below(pid);
         marker = ExecMarker.create(container);
         child = new AttachedChild(request.terminal().isPresent());
         try {
-            var environment = environment(container, task, request);
+            var environment = environment(container, secrets, task, request);
             // Servers overwrite their initial environment with a process title.
             ProcessAccount.of(container, user)
                     .ifPresent(account -> account.variables().forEach(environment::putIfAbsent));
@@ -66,9 +72,11 @@ final class ProcessExec implements ExecProcess {
         }
     }
 
-    private Map<String, String> environment(ContainerConfig container, ConfinedProcess task, ExecRequest request)
+    private Map<String, String> environment(
+            ContainerConfig container, Map<String, String> secrets, ConfinedProcess task, ExecRequest request)
             throws IOException {
         var environment = new TreeMap<>(container.environment());
+        environment.putAll(secrets);
         environment.putAll(task.environment());
         // A command prefix that stays as the parent of the command has the agent's path instead of the task's.
         if (StartupVariables.AGENT_PATH.equals(environment.get("PATH"))) {

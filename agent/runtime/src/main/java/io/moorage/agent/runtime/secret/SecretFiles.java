@@ -56,18 +56,9 @@ public final class SecretFiles {
     List<ContainerInfo.Volume> write(
             ContainerConfig container, Map<String, Blob> byPath, Map<String, Blob> entries, Optional<HostUser> user)
             throws IOException {
-        if (!Files.isDirectory(TMPFS) || !Files.getFileStore(TMPFS).type().equals("tmpfs")) {
-            throw new IOException("secret files need a tmpfs at " + TMPFS);
-        }
-        // This fails if another user has taken the name.
-        var directory = Files.createDirectory(
-                directory(container.containerId()),
-                PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
+        var directory = createDirectory(container.containerId());
         for (var entry : entries.entrySet()) {
-            var file = Files.createFile(
-                    file(container.containerId(), entry.getKey()),
-                    PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
-            Files.write(file, entry.getValue().toBytes());
+            add(container.containerId(), entry.getKey(), entry.getValue());
         }
         var volumes = new ArrayList<ContainerInfo.Volume>();
         for (var entry : byPath.entrySet()) {
@@ -89,6 +80,30 @@ public final class SecretFiles {
             Files.setPosixFilePermissions(directory, PosixFilePermissions.fromString("rwx--x--x"));
         }
         return volumes;
+    }
+
+    private Path createDirectory(ContainerId id) throws IOException {
+        if (!Files.isDirectory(TMPFS) || !Files.getFileStore(TMPFS).type().equals("tmpfs")) {
+            throw new IOException("secret files need a tmpfs at " + TMPFS);
+        }
+        // This fails if another user has taken the name.
+        return Files.createDirectory(
+                directory(id), PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
+    }
+
+    /** Creates an entry, which only the agent can read. */
+    void add(ContainerId id, String key, Blob value) throws IOException {
+        if (!isOwn(directory(id))) {
+            createDirectory(id);
+        }
+        var file = Files.createFile(
+                file(id, key), PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
+        Files.write(file, value.toBytes());
+    }
+
+    /** Reads an entry that may not exist. If the container has no directory, any user can create one of that name. */
+    Optional<Blob> find(ContainerId id, String key) throws IOException {
+        return isOwn(directory(id)) && Files.exists(file(id, key)) ? Optional.of(read(id, key)) : Optional.empty();
     }
 
     Blob read(ContainerId id, String key) throws IOException {
@@ -142,9 +157,7 @@ public final class SecretFiles {
     private static void delete(Path directory) {
         try {
             // Another user could replace a directory of their own with a link.
-            if (Files.isDirectory(directory, LinkOption.NOFOLLOW_LINKS)
-                    && Files.getOwner(directory, LinkOption.NOFOLLOW_LINKS)
-                            .equals(Files.getOwner(Path.of("/proc/self")))) {
+            if (isOwn(directory)) {
                 try (var files = Files.newDirectoryStream(directory)) {
                     for (var file : files) {
                         Files.deleteIfExists(file);
@@ -155,6 +168,11 @@ public final class SecretFiles {
         } catch (IOException e) {
             LOG.warn("Cannot delete the secret files in '{}': {}", directory, e.toString());
         }
+    }
+
+    private static boolean isOwn(Path directory) throws IOException {
+        return Files.isDirectory(directory, LinkOption.NOFOLLOW_LINKS)
+                && Files.getOwner(directory, LinkOption.NOFOLLOW_LINKS).equals(Files.getOwner(Path.of("/proc/self")));
     }
 
     private Path directory(ContainerId id) {

@@ -3,6 +3,7 @@ package io.moorage.agent.runtime.secret;
 import io.moorage.agent.runtime.HostUsers;
 import io.moorage.agent.runtime.files.FileRefresher;
 import io.moorage.agent.runtime.files.FileUpdates;
+import io.moorage.agent.runtime.process.ProcessContainerizer;
 import io.moorage.api.Blob;
 import io.moorage.api.ContainerId;
 import io.moorage.api.SecretReference;
@@ -40,6 +41,7 @@ public final class TaskSecrets {
 
     private final Map<ContainerId, ResolvedSecrets> starting = new ConcurrentHashMap<>();
     private final SecretFiles files;
+    private final SecretVariables variables;
     private final HostUsers users;
     private final FileUpdates updates;
     private volatile Source source = (container, references) -> {
@@ -52,6 +54,7 @@ public final class TaskSecrets {
     public TaskSecrets(Path agentData, HostUsers users, FileUpdates updates) {
         this.updates = updates;
         this.files = new SecretFiles(agentData);
+        this.variables = new SecretVariables(files.ofRuntime(ProcessContainerizer.NAME));
         this.users = users;
     }
 
@@ -83,11 +86,21 @@ public final class TaskSecrets {
             public Preparation prepare(ContainerConfig config, Limits limits) {
                 var preparation = prepared.prepare(config, limits);
                 var secrets = starting.get(config.containerId());
-                return secrets != null && preparation instanceof Preparation.Isolation isolation
-                        ? isolation.plus(Preparation.Isolation.environment(secrets.variables(), limits))
-                        : preparation;
+                if (secrets == null || !(preparation instanceof Preparation.Isolation isolation)) {
+                    return preparation;
+                }
+                var added = isolation.plus(Preparation.Isolation.environment(secrets.variables(), limits));
+                if (!config.hasImage()) {
+                    variables.save(config, added.environment());
+                }
+                return added;
             }
         };
+    }
+
+    /** Returns the secret variables with which a running process task was started. */
+    public Map<String, String> variables(ContainerConfig container) throws IOException {
+        return variables.read(container);
     }
 
     /** Returns the Docker configuration with which to pull a starting container's image. */

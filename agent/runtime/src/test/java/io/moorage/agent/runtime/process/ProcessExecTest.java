@@ -120,6 +120,6 @@ class ProcessExecTest {
                 sandbox.toString(),
                 new TreeMap<>(),
                 UUID.randomUUID().toString());
-        return new ProcessExec(config, tasks.getLast().pid(), user, request);
+        return new ProcessExec(config, tasks.getLast().pid(), user, Map.of(), request);
     }
 }
