@@ -20,6 +20,8 @@ mkdir -p lib/empty; echo 'def twice(n): return 2 * n' > helpers.py; head -c 9000
 for i in $(seq 30); do head -c 100000 /dev/urandom > lib/$i; done; ln -s ../helpers.py lib/link; touch é secret a.log
 printf '#!/bin/sh\nls; echo done >&2; mkdir out; echo 0.9 > out/score' > run; chmod +x run
 echo '*.log' > .gitignore; echo secret > .moorignore
+touch lib/kept.log lib/.env; git init -q; git add -f lib/kept.log
+echo .env > .git/excludes; git config core.excludesFile .git/excludes
 """
 
 

@@ -1,5 +1,6 @@
 """Tests that need no cluster."""
 
+import contextlib
 import http.server
 import io
 import os
@@ -15,6 +16,13 @@ from unittest import mock
 
 import moorage
 from moorage import _bundle, _outputs, _settings
+
+PROJECT = """
+git config --global core.excludesFile '~/excludes'; echo .env > excludes; git init -q p; cd p
+for d in app build data module; do mkdir $d; touch $d/.env; done; printf '*.log\nbuild/\ndata/' > .gitignore
+touch app/a.log app/kept.log app/new build/main data/kept.log data/rows module/a.log
+git init -q module; git add -f app/kept.log data/kept.log
+"""
 
 
 class LocalTest(unittest.TestCase):
@@ -38,8 +46,34 @@ class LocalTest(unittest.TestCase):
                 globs = ["/".join(pick(words) for _ in range(pick([1, 1, 2, 3]))) for _ in range(3)]
                 lines = [pick(["", "", "!", "/", "#"]) + glob + pick(["", "", "", "/", "/", "[c"]) for glob in globs]
                 (self.root / file).write_text("\n".join(lines))
-            listed = {entry.path for entry in _bundle.scan(self.root) if entry.kind != b"d"}
-            self.assertEqual(listed, set(self.shell("git ls-files -o --exclude-standard").split()), f"seed {seed}")
+            expected = sorted(self.shell("git ls-files -o --exclude-standard").split())
+            self.assertEqual(self.files("."), expected, f"seed {seed}")
+            with self.without_git():
+                self.assertEqual(self.files("."), expected, f"seed {seed}")
+
+    def test_upload_has_what_git_regards_as_the_project(self):
+        self.shell(PROJECT)
+        self.assertEqual(self.files("p"), [".gitignore", "app/kept.log", "app/new", "data/kept.log", "module/a.log"])
+        self.assertEqual(self.files("p/app"), ["kept.log", "new"])
+        self.assertEqual(self.files("p/build"), ["main"])
+
+    def test_moorignore_overrules_git(self):
+        self.shell(PROJECT)
+        (self.root / "p/.moorignore").write_text(".*ignore\nmodule\napp/kept.log\n!app/.env\n!build\n!data")
+        self.assertEqual(self.files("p"), ["app/.env", "app/new", "build/main", "data/kept.log", "data/rows"])
+
+    def test_global_excludes_apply_without_git(self):
+        self.shell(PROJECT + "mkdir -p ~/.config/git; mv ~/excludes ~/.config/git/ignore")
+        with self.without_git():
+            self.assertEqual(self.files("p/app"), ["new"])
+
+    def files(self, directory):
+        return sorted(entry.path for entry in _bundle.scan(self.root / directory) if entry.kind != b"d")
+
+    @contextlib.contextmanager
+    def without_git(self):
+        with mock.patch.dict(os.environ, PATH=str(self.root)), self.assertWarnsRegex(UserWarning, "git status"):
+            yield
 
     def save(self, *members, overwrite=False):
         archive = io.BytesIO()

@@ -14,8 +14,8 @@ from collections.abc import Iterator, Sequence
 from pathlib import Path
 from typing import NamedTuple
 
-from . import _ignore
 from ._errors import MoorageError
+from ._exclusions import Exclusions
 from ._transport import Transport, url
 
 ENTRIES_MAX = 200_000
@@ -41,23 +41,13 @@ class Entry(NamedTuple):
 
 
 def scan(directory: Path, omitted: Sequence[str] = ()) -> list[Entry]:
-    """Lists a directory without what its ignore files exclude. It follows no link."""
+    """Lists a directory without what git and .moorignore exclude. It follows no link."""
     root = directory.resolve()
     if not root.is_dir():
         raise MoorageError(f"Cannot upload '{directory}': it is not a directory. Name a local directory, such as '.'.")
-    top = next((one for one in (root, *root.parents) if (one / ".git").exists()), root)
-    rules = _read_file(top / ".git/info/exclude", "")
-    prefix = ""
-    for name in root.relative_to(top).parts:
-        rules += _read_rules(top / prefix, prefix)
-        if _ignore.excludes(rules, prefix + name, True):
-            rules = []  # The user named this directory, so the rules that exclude it do not count.
-        prefix += name + "/"
     omitted = [Path(path).as_posix() for path in omitted]
-    literal = ["/" + re.sub(r"[^\w/]", r"\\\g<0>", path) for path in omitted]
-    rules += _ignore.parse(prefix, "\n".join(["/moor-outputs-*/", *literal]))
     entries = []
-    for entry in _visit(root, prefix, "", rules):
+    for entry in _visit(root, "", Exclusions(root, omitted)):
         entries.append(entry)
         if len(entries) > ENTRIES_MAX:
             raise _refused(directory, f"it has more than {ENTRIES_MAX} files and directories")
@@ -86,24 +76,11 @@ def _refused(path: Path, cause: str) -> MoorageError:
     return MoorageError(f"Cannot upload {str(path)!r}: {cause}. Leave files out with .moorignore.")
 
 
-def _read_rules(directory: Path, base: str) -> list[_ignore.Rule]:
-    """As in git, no .gitignore can include .git."""
-    git, moor = (_read_file(directory / name, base) for name in (".gitignore", ".moorignore"))
-    return git + _ignore.parse(base, ".git") + moor
-
-
-def _read_file(file: Path, base: str) -> list[_ignore.Rule]:
-    text = file.read_bytes() if file.is_file() else b""
-    encoding = "utf-16" if text[:2] in (b"\xff\xfe", b"\xfe\xff") else "utf-8"  # PowerShell writes UTF-16.
-    return _ignore.parse(base, text.decode(encoding, "replace"))
-
-
-def _visit(root: Path, prefix: str, base: str, outer: list[_ignore.Rule]) -> Iterator[Entry]:
-    rules = outer + _read_rules(root / base, prefix + base)
+def _visit(root: Path, base: str, exclusions: Exclusions) -> Iterator[Entry]:
     for name in sorted(os.listdir(root / base), key=lambda one: one.encode("utf-16-be", "replace")):
         path, file = base + name, root / base / name
         info = file.lstat()
-        if _ignore.excludes(rules, prefix + path, stat.S_ISDIR(info.st_mode)):
+        if exclusions.excludes(name, stat.S_ISDIR(info.st_mode)):
             continue
         if re.search("[\ud800-\udfff]", path) or len(path.encode()) > PATH_BYTES_MAX:
             raise _refused(file, f"its path is not UTF-8 or exceeds {PATH_BYTES_MAX} bytes")
@@ -113,7 +90,7 @@ def _visit(root: Path, prefix: str, base: str, outer: list[_ignore.Rule]) -> Ite
             yield Entry(b"x" if _is_executable(file, info) else b"f", path, info.st_size, file)
         elif stat.S_ISDIR(info.st_mode) and not getattr(info, "st_reparse_tag", 0) & 0x20000000:  # not a junction
             yield Entry(b"d", path, 0, b"")
-            yield from _visit(root, prefix, path + "/", rules)
+            yield from _visit(root, path + "/", exclusions.inside(file))
         elif file.is_symlink() and (to := Path(os.path.normpath(file.parent / file.readlink()))).is_relative_to(root):
             target = os.path.relpath(to, file.parent).replace(os.sep, "/").encode()
             yield Entry(b"l", path, len(target), target)

@@ -55,11 +55,16 @@ def parse(base: str, text: str) -> list[Rule]:
 
 
 def excludes(rules: list[Rule], path: str, directory: bool) -> bool:
+    rule = last_match(rules, path, directory)
+    return rule is not None and not rule.negated
+
+
+def last_match(rules: list[Rule], path: str, directory: bool) -> Rule | None:
     for rule in reversed(rules):
         applies = (directory or not rule.directory_only) and path.startswith(rule.base)
         if applies and rule.matches(path[len(rule.base) :].split("/")):
-            return not rule.negated
-    return False
+            return rule
+    return None
 
 
 def _compile(glob: str) -> re.Pattern[str]:

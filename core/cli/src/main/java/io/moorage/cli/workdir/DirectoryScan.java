@@ -20,25 +20,17 @@ import java.util.Optional;
 import java.util.StringJoiner;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
-import java.util.stream.Stream;
 
 /** Lists what a directory's bundle contains, in a fixed order. It follows no link. */
 final class DirectoryScan {
-    private static final String GIT = ".git";
-
     /** The time stamps of some file systems are this coarse, so a newer file could change again without a trace. */
     private static final Duration TIME_RESOLUTION = Duration.ofSeconds(2);
 
     private final List<LocalEntry> entries = new ArrayList<>();
-    private final List<IgnoreRule> rules = new ArrayList<>();
-    private final List<IgnoreRule> builtIn = new ArrayList<>();
     private final Instant settledBefore;
     private final Path root;
     private final Consumer<String> warnings;
     private final boolean unix;
-
-    /** The root as rules see it: relative to its git repository, with a final slash. */
-    private String prefix = "";
 
     private int links;
 
@@ -50,11 +42,15 @@ final class DirectoryScan {
     }
 
     /** Lists a directory, without the {@code omitted} paths unless a {@code .moorignore} includes them again. */
-    static List<LocalEntry> of(Path directory, List<String> omitted, Instant now, Consumer<String> warnings)
+    static List<LocalEntry> of(
+            Path directory,
+            List<String> omitted,
+            Map<String, String> environment,
+            Instant now,
+            Consumer<String> warnings)
             throws IOException {
         var scan = new DirectoryScan(directory.toRealPath(), now, warnings);
-        scan.readOuterRules(omitted);
-        scan.visit(scan.root, "");
+        scan.visit(scan.root, "", Exclusions.of(scan.root, omitted, new Git(environment, warnings)));
         omitted.forEach(scan::addDirectoriesOf);
         return scan.entries;
     }
@@ -76,63 +72,21 @@ final class DirectoryScan {
         }
     }
 
-    /** A directory inside a repository also obeys the ignore files above it, unless they exclude the directory itself. */
-    private void readOuterRules(List<String> omitted) throws IOException {
-        var top = Stream.iterate(root, Objects::nonNull, Path::getParent)
-                .filter(directory -> Files.exists(directory.resolve(GIT)))
-                .findFirst()
-                .orElse(root);
-        read(top.resolve(GIT).resolve("info").resolve("exclude"), "");
-        var directory = top;
-        for (var name : top.equals(root) ? List.<Path>of() : top.relativize(root)) {
-            readIgnoreFiles(directory, prefix);
-            if (IgnoreRule.excludes(rules, prefix + name, true)) {
-                rules.clear();
-            }
-            directory = directory.resolve(name);
-            prefix += name + "/";
-        }
-        builtIn.addAll(IgnoreRule.parse(prefix, GIT + "\n/" + OutputCopy.DIRECTORY_PREFIX + "*/"));
-        omitted.forEach(path -> builtIn.addAll(IgnoreRule.parse(prefix, "/" + path.replaceAll("[^\\w/]", "\\\\$0"))));
-    }
-
-    /** The built-in rules follow each {@code .gitignore}, whose exceptions must not upload the repository. */
-    private void readIgnoreFiles(Path directory, String base) throws IOException {
-        if (read(directory.resolve(".gitignore"), base) || base.equals(prefix)) {
-            rules.addAll(builtIn);
-        }
-        read(directory.resolve(".moorignore"), base);
-    }
-
-    /** Returns whether the file has added rules. */
-    private boolean read(Path file, String base) throws IOException {
-        return Files.isRegularFile(file) && rules.addAll(IgnoreRule.parse(base, decode(Files.readAllBytes(file))));
-    }
-
-    /** PowerShell writes UTF-16, and ignoring such a file would upload what it is meant to exclude. */
-    private static String decode(byte[] text) {
-        boolean marked = text.length > 1 && Byte.toUnsignedInt(text[0]) + Byte.toUnsignedInt(text[1]) == 0xFF + 0xFE;
-        return new String(text, marked ? StandardCharsets.UTF_16 : StandardCharsets.UTF_8);
-    }
-
-    private void visit(Path directory, String base) throws IOException {
-        int outerRules = rules.size();
-        readIgnoreFiles(directory, prefix + base);
+    private void visit(Path directory, String base, Exclusions exclusions) throws IOException {
         List<Path> children;
         try (var listed = Files.list(directory)) {
             children = listed.sorted(Comparator.comparing(Path::toString)).toList();
         }
         for (var child : children) {
-            var path = base + child.getFileName();
+            var name = String.valueOf(child.getFileName());
             var attributes = Files.readAttributes(child, BasicFileAttributes.class, LinkOption.NOFOLLOW_LINKS);
-            if (!IgnoreRule.excludes(rules, prefix + path, attributes.isDirectory())) {
-                add(child, path, attributes);
+            if (!exclusions.excludes(name, attributes.isDirectory())) {
+                add(child, base + name, attributes, exclusions);
             }
         }
-        rules.subList(outerRules, rules.size()).clear();
     }
 
-    private void add(Path file, String path, BasicFileAttributes attributes) throws IOException {
+    private void add(Path file, String path, BasicFileAttributes attributes, Exclusions exclusions) throws IOException {
         if (entries.size() >= BundleEntry.ENTRIES_MAX) {
             throw new IOException("it has more than %d files and directories".formatted(BundleEntry.ENTRIES_MAX));
         } else if (path.contains("\uFFFD")) {
@@ -143,7 +97,7 @@ final class DirectoryScan {
                 && (!attributes.isOther() || file.toRealPath().equals(file))) { // not a junction on Windows
             entries.add(
                     new LocalEntry(new BundleEntry(BundleEntry.Type.DIRECTORY, path, 0), file, "", Optional.of("")));
-            visit(file, path + "/");
+            visit(file, path + "/", exclusions.inside(file));
         } else if (attributes.isSymbolicLink()) {
             addLink(file, path);
         } else if (attributes.isRegularFile()) {

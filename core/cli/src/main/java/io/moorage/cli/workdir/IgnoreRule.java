@@ -58,14 +58,18 @@ record IgnoreRule(String base, List<String> segments, boolean negated, boolean d
 
     /** Returns whether the last of the rules that match the path excludes it. */
     static boolean excludes(List<IgnoreRule> rules, String path, boolean directory) {
+        return lastMatch(rules, path, directory).filter(rule -> !rule.negated).isPresent();
+    }
+
+    static Optional<IgnoreRule> lastMatch(List<IgnoreRule> rules, String path, boolean directory) {
         for (var rule : rules.reversed()) {
             if ((directory || !rule.directoryOnly)
                     && path.startsWith(rule.base)
                     && rule.matches(path.substring(rule.base.length()).split("/", -1))) {
-                return !rule.negated;
+                return Optional.of(rule);
             }
         }
-        return false;
+        return Optional.empty();
     }
 
     /** Tracks how many names the segments so far can cover, so that no pattern takes exponential time. */

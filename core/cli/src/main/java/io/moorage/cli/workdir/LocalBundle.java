@@ -60,7 +60,8 @@ public final class LocalBundle {
         limits = readLimits();
         cache = new DigestCache(verb.surroundings().moorHome(), directory);
         try {
-            var entries = DirectoryScan.of(directory, omitted, Instant.now(), verb::warn);
+            var environment = verb.surroundings().environment();
+            var entries = DirectoryScan.of(directory, omitted, environment, Instant.now(), verb::warn);
             checkSize(entries);
             segments = Segment.split(entries);
         } catch (IOException | UncheckedIOException | IllegalArgumentException e) {
@@ -73,7 +74,7 @@ public final class LocalBundle {
 
     /** Returns the relative paths of the files and links that a directory's bundle would have. */
     public static List<String> files(Path directory) throws IOException {
-        return DirectoryScan.of(directory, List.of(), Instant.now(), warning -> {}).stream()
+        return DirectoryScan.of(directory, List.of(), System.getenv(), Instant.now(), warning -> {}).stream()
                 .map(LocalEntry::header)
                 .filter(header -> header.type() != BundleEntry.Type.DIRECTORY)
                 .map(BundleEntry::path)

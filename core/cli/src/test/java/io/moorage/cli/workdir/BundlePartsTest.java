@@ -13,6 +13,7 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.stream.Collectors;
@@ -99,7 +100,7 @@ class BundlePartsTest {
     }
 
     private Segment segment(Instant now) throws IOException {
-        return new Segment(DirectoryScan.of(root, List.of(), now, warning -> {}));
+        return new Segment(DirectoryScan.of(root, List.of(), Map.of(), now, warning -> {}));
     }
 
     private List<BundleManifest.Part> parts(Segment segment) throws IOException {

@@ -9,7 +9,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -50,6 +52,7 @@ class DirectoryScanTest {
             "a\\ ");
 
     private final List<String> warnings = new ArrayList<>();
+    private final Map<String, String> environment = new HashMap<>();
 
     @TempDir
     private Path root;
@@ -60,17 +63,53 @@ class DirectoryScanTest {
 
     @ParameterizedTest
     @MethodSource("seeds")
-    void shouldListTheSameFilesAsGit(long seed) throws Exception {
-        git("init", "-q", "--template=");
+    void shouldListTheSameFilesAsGitWithoutARepository(long seed) throws Exception {
         var rules = new ArrayList<String>();
         fill(new Random(seed), "", 3, rules);
+        var withoutRepository = files(root);
+        git("init", "-q", "--template=");
 
         var expected = git("ls-files", "-z", "--others", "--exclude-standard").split("\0", -1);
 
-        assertThat(files(root))
+        assertThat(withoutRepository)
                 .as("%s", rules)
                 .containsExactlyInAnyOrderElementsOf(
                         Stream.of(expected).filter(path -> !path.isEmpty()).toList());
+    }
+
+    @Test
+    void shouldSendWhatGitRegardsAsTheProject(@TempDir Path home) throws Exception {
+        createProject(home);
+
+        assertThat(files(root))
+                .containsExactly(".gitignore", "app/kept.log", "app/new", "data/kept.log", "module/a.log");
+        assertThat(files(root.resolve("app"))).containsExactly("kept.log", "new");
+        assertThat(files(root.resolve("build"))).containsExactly("main");
+        assertThat(warnings).isEmpty();
+    }
+
+    @Test
+    void shouldLetMoorignoreOverruleGit(@TempDir Path home) throws Exception {
+        createProject(home);
+
+        write(".moorignore", ".*ignore\nmodule\napp/kept.log\n!app/.env\n!build\n!data");
+
+        assertThat(files(root)).containsExactly("app/.env", "app/new", "build/main", "data/kept.log", "data/rows");
+    }
+
+    @Test
+    void shouldObeyTheGlobalExcludesWithoutAWorkingRepository() throws Exception {
+        environment.put("HOME", root.toString());
+        write(".config/git/ignore", ".env");
+        write("app/.env", "");
+        write("app/main", "");
+        assertThat(files(root.resolve("app"))).containsExactly("main");
+        assertThat(warnings).isEmpty();
+
+        git("init", "-q", "--template=");
+        write("app/.git/damaged", "");
+        assertThat(files(root.resolve("app"))).containsExactly("main");
+        assertThat(warnings).singleElement().asString().contains("Cannot run 'git status'");
     }
 
     @Test
@@ -87,7 +126,8 @@ class DirectoryScanTest {
     }
 
     @Test
-    void shouldObeyTheRepositoryAboveUnlessItExcludesTheDirectoryItself() throws IOException {
+    void shouldObeyTheRepositoryAboveUnlessItExcludesTheDirectoryItself() throws Exception {
+        git("init", "-q", "--template=");
         write(".git/info/exclude", "*.log");
         Files.writeString(root.resolve(".gitignore"), ".env\r\n/build\r\n", StandardCharsets.UTF_16);
         for (var path : List.of("app/.env", "app/a.log", "app/main", "build/main")) {
@@ -105,13 +145,30 @@ class DirectoryScanTest {
         Files.createSymbolicLink(app.resolve("in"), app.resolve("lib/x"));
         Files.createSymbolicLink(app.resolve("out"), Path.of("../secret"));
 
-        assertThat(DirectoryScan.of(app, List.of(), Instant.EPOCH, warnings::add))
+        assertThat(DirectoryScan.of(app, List.of(), Map.of(), Instant.EPOCH, warnings::add))
                 .map(LocalEntry::target)
                 .containsExactly("lib/x");
         assertThat(warnings)
                 .satisfiesExactly(
                         link -> assertThat(link).contains("'out'", "leads out"),
                         name -> assertThat(name).contains("'stdout'", "reserved"));
+    }
+
+    private void createProject(Path home) throws IOException, InterruptedException {
+        environment.putAll(Map.of("HOME", home.toString(), "GIT_INDEX_FILE", "of-another-repository"));
+        Files.writeString(home.resolve(".gitconfig"), "[core]\nexcludesFile = ~/excludes\n");
+        Files.writeString(home.resolve("excludes"), ".env\n");
+        write(".gitignore", "*.log\nbuild/\ndata/");
+        for (var directory : List.of("app", "build", "data", "module")) {
+            write(directory + "/.env", "");
+        }
+        for (var path : List.of(
+                "app/a.log", "app/kept.log", "app/new", "build/main", "data/kept.log", "data/rows", "module/a.log")) {
+            write(path, "");
+        }
+        git("init", "-q", "--template=");
+        git("init", "-q", "--template=", "module");
+        git("add", "-f", "app/kept.log", "data/kept.log");
     }
 
     private void fill(Random random, String directory, int depth, List<String> rules) throws IOException {
@@ -141,7 +198,7 @@ class DirectoryScanTest {
     }
 
     private List<String> files(Path directory, String... omitted) throws IOException {
-        return DirectoryScan.of(directory, List.of(omitted), Instant.EPOCH, warnings::add).stream()
+        return DirectoryScan.of(directory, List.of(omitted), environment, Instant.EPOCH, warnings::add).stream()
                 .map(LocalEntry::header)
                 .filter(header -> header.type() != BundleEntry.Type.DIRECTORY)
                 .map(BundleEntry::path)

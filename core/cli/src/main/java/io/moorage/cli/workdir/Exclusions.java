@@ -1,0 +1,135 @@
+package io.moorage.cli.workdir;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/**
+ * Decides which entries of one directory an upload leaves out: by {@code .moorignore} first, and then by git. Git's
+ * ignore files are applied here only where git has no answer: outside a repository, and inside an ignored directory that
+ * the user wants anyway. The Python client's {@code _exclusions.py} must decide alike.
+ */
+final class Exclusions {
+    private final Git git;
+    private final List<IgnoreRule> moorRules = new ArrayList<>();
+    private final List<IgnoreRule> gitRules = new ArrayList<>();
+    private Optional<Predicate<String>> ignoredByGit = Optional.empty();
+
+    /** Whether git's answer may stem from a rule for an outer directory that {@code .moorignore} has overruled. */
+    private boolean overruled;
+
+    /** The directory as rules see it: relative to the upload's repository, with a final slash. */
+    private String base = "";
+
+    private Exclusions(Git git) {
+        this.git = git;
+    }
+
+    /** The root of an upload also obeys the ignore files above it in its repository, unless they exclude the root. */
+    static Exclusions of(Path root, List<String> omitted, Git git) throws IOException {
+        var top = Stream.iterate(root, Objects::nonNull, Path::getParent)
+                .filter(Exclusions::isRepository)
+                .findFirst()
+                .orElse(root);
+        var exclusions = new Exclusions(git);
+        var globalFile = git.globalExcludes(top);
+        var global = globalFile.isPresent() ? exclusions.parse(read(globalFile.get())) : List.<IgnoreRule>of();
+        exclusions.gitRules.addAll(global);
+        exclusions.readRepository(top, root);
+        var directory = top;
+        for (var name : top.equals(root) ? List.<Path>of() : top.relativize(root)) {
+            exclusions.readIgnoreFiles(directory);
+            exclusions.dropRulesAgainst(exclusions.base + name, global);
+            exclusions.moveTo(exclusions.base + name);
+            directory = directory.resolve(name);
+        }
+        var builtIn = new ArrayList<>(List.of(Git.DIRECTORY, "/" + OutputCopy.DIRECTORY_PREFIX + "*/"));
+        omitted.forEach(path -> builtIn.add("/" + path.replaceAll("[^\\w/]", "\\\\$0")));
+        exclusions.moorRules.addAll(IgnoreRule.parse(exclusions.base, String.join("\n", builtIn)));
+        exclusions.readIgnoreFiles(root);
+        return exclusions;
+    }
+
+    boolean excludes(String name, boolean directory) {
+        var path = base + name;
+        return IgnoreRule.lastMatch(moorRules, path, directory)
+                .map(rule -> !rule.negated())
+                .or(() -> ignoredByGit.map(test -> test.test(path)).filter(ignored -> !(ignored && overruled)))
+                .orElseGet(() -> IgnoreRule.excludes(gitRules, path, directory));
+    }
+
+    /** Returns the exclusions of a subdirectory that is not excluded itself. */
+    Exclusions inside(Path directory) throws IOException {
+        var path = base + directory.getFileName();
+        var inner = new Exclusions(git);
+        inner.moorRules.addAll(moorRules);
+        inner.gitRules.addAll(gitRules);
+        inner.ignoredByGit = ignoredByGit;
+        inner.overruled = overruled
+                || (IgnoreRule.lastMatch(moorRules, path, true).isPresent()
+                        && IgnoreRule.excludes(gitRules, path, true));
+        inner.moveTo(path);
+        inner.readRepository(directory, directory);
+        inner.readIgnoreFiles(directory);
+        return inner;
+    }
+
+    private void dropRulesAgainst(String path, List<IgnoreRule> global) {
+        if (IgnoreRule.excludes(moorRules, path, true)) {
+            moorRules.clear();
+        }
+        if (IgnoreRule.excludes(gitRules, path, true)) {
+            gitRules.clear();
+            global.stream()
+                    .filter(rule -> !IgnoreRule.excludes(List.of(rule), path, true))
+                    .forEach(gitRules::add);
+        }
+    }
+
+    private void moveTo(String path) {
+        ignoredByGit = ignoredByGit.filter(ignored -> !ignored.test(path));
+        base = path + "/";
+    }
+
+    private void readRepository(Path top, Path wanted) throws IOException {
+        if (isRepository(top)) {
+            gitRules.addAll(parse(read(top.resolve(Git.DIRECTORY + "/info/exclude"))));
+            ignoredByGit = git.ignored(top, wanted, base);
+            overruled = false;
+        }
+    }
+
+    private void readIgnoreFiles(Path directory) throws IOException {
+        var gitignore = read(directory.resolve(".gitignore"));
+        if (isUtf16(gitignore)) {
+            ignoredByGit = Optional.empty();
+        }
+        gitRules.addAll(parse(gitignore));
+        moorRules.addAll(parse(read(directory.resolve(".moorignore"))));
+    }
+
+    private List<IgnoreRule> parse(byte[] text) {
+        var charset = isUtf16(text) ? StandardCharsets.UTF_16 : StandardCharsets.UTF_8;
+        return IgnoreRule.parse(base, new String(text, charset));
+    }
+
+    /** PowerShell writes UTF-16. Git cannot read such a file, and would upload what it is meant to exclude. */
+    private static boolean isUtf16(byte[] text) {
+        return text.length > 1 && Byte.toUnsignedInt(text[0]) + Byte.toUnsignedInt(text[1]) == 0xFF + 0xFE;
+    }
+
+    private static byte[] read(Path file) throws IOException {
+        return Files.isRegularFile(file) ? Files.readAllBytes(file) : new byte[0];
+    }
+
+    private static boolean isRepository(Path directory) {
+        return Files.exists(directory.resolve(Git.DIRECTORY));
+    }
+}

@@ -1,0 +1,98 @@
+package io.moorage.cli.workdir;
+
+import java.io.IOException;
+import java.io.InterruptedIOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.text.Normalizer;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** The user's installation of git, which knows the tracked files and all settings. It changes no repository. */
+record Git(Map<String, String> environment, Consumer<String> warnings) {
+    static final String DIRECTORY = ".git";
+
+    private static final String IGNORED = "!! ";
+    private static final String STATUS = "--no-optional-locks -c core.fsmonitor=false status --porcelain -z"
+            + " --no-renames --ignored=matching --untracked-files=all --ignore-submodules=all .";
+
+    /** Inside a hook, these name the hook's repository. */
+    private static final Set<String> REPOSITORY_VARIABLES =
+            Set.of("GIT_DIR", "GIT_WORK_TREE", "GIT_INDEX_FILE", "GIT_COMMON_DIR");
+
+    /**
+     * Returns a test for the paths that git ignores in a directory of the repository at {@code top}, or empty if git
+     * fails. It accepts an ignored directory, but not its contents.
+     *
+     * @param base the start of the tested paths that stands for {@code top}
+     */
+    Optional<Predicate<String>> ignored(Path top, Path directory, String base) throws IOException {
+        var status = run(top, directory, STATUS);
+        if (status.isEmpty()) {
+            warnings.accept(
+                    "Cannot run 'git status' in '%s', so tracked files that match an ignore rule are left out."
+                            .formatted(directory));
+            return Optional.empty();
+        }
+        var paths = Stream.of(status.get().split("/?\0", -1))
+                .filter(line -> line.startsWith(IGNORED))
+                .map(line -> composed(base + line.substring(IGNORED.length())))
+                .collect(Collectors.toSet());
+        return Optional.of(path -> paths.contains(composed(path)));
+    }
+
+    /** On macOS, git and the file system can spell an accented letter differently. */
+    private static String composed(String path) {
+        return Normalizer.normalize(path, Normalizer.Form.NFC);
+    }
+
+    /** Returns the file of the user's global excludes, which need not exist. */
+    Optional<Path> globalExcludes(Path top) throws IOException {
+        return run(top, top, "config --path core.excludesFile")
+                .map(String::strip)
+                .or(() -> variable("XDG_CONFIG_HOME").map(config -> config + "/git/ignore"))
+                .or(() -> variable("HOME").or(() -> variable("USERPROFILE")).map(home -> home + "/.config/git/ignore"))
+                .map(top::resolve);
+    }
+
+    private Optional<String> variable(String name) {
+        return Optional.ofNullable(environment.get(name)).filter(value -> !value.isEmpty());
+    }
+
+    private Optional<String> run(Path top, Path directory, String arguments) throws InterruptedIOException {
+        var builder = new ProcessBuilder("git")
+                .directory(directory.toFile())
+                .redirectError(ProcessBuilder.Redirect.DISCARD);
+        builder.command().addAll(List.of(arguments.split(" ", -1)));
+        var variables = builder.environment();
+        variables.keySet().retainAll(environment.keySet());
+        environment.forEach((name, value) -> {
+            if (!value.equals(variables.get(name))) { // Windows has variables that cannot be set, such as "=C:".
+                variables.put(name, value);
+            }
+        });
+        variables.keySet().removeAll(REPOSITORY_VARIABLES);
+        // Git would skip a damaged repository, and print the paths of one further up.
+        variables.put("GIT_CEILING_DIRECTORIES", Objects.toString(top.getParent(), ""));
+        try {
+            var git = builder.start();
+            git.getOutputStream().close();
+            try (var output = git.getInputStream()) {
+                var text = new String(output.readAllBytes(), StandardCharsets.UTF_8);
+                return git.waitFor() == 0 ? Optional.of(text) : Optional.empty();
+            }
+        } catch (IOException notInstalled) {
+            return Optional.empty();
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new InterruptedIOException("the wait for git was interrupted");
+        }
+    }
+}

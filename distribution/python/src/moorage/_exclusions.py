@@ -1,0 +1,84 @@
+"""Decides what an upload leaves out: by .moorignore first, and then by git. `Exclusions` in `moor` decides alike."""
+
+from __future__ import annotations
+
+import copy
+import os
+import re
+from collections.abc import Callable, Sequence
+from pathlib import Path
+
+from . import _git, _ignore
+
+_UTF_16 = (b"\xff\xfe", b"\xfe\xff")  # PowerShell writes it, and git cannot read it.
+
+
+class Exclusions:
+    """The decisions for one directory. Git's ignore files are applied here only where git has no answer."""
+
+    def __init__(self, root: Path, omitted: Sequence[str]) -> None:
+        top = next((one for one in (root, *root.parents) if (one / ".git").exists()), root)
+        self._base = ""  # the directory, relative to the upload's repository, with a final slash
+        self._ignored_by_git: Callable[[str], bool] | None = None
+        self._overruled = False  # whether .moorignore has overruled git for an outer directory
+        self._moor_rules: list[_ignore.Rule] = []
+        self._git_rules = global_rules = self._parse(_read(_git.global_excludes(top)))
+        self._read_repository(top, root)
+        for name in root.relative_to(top).parts:
+            self._read_ignore_files(top / self._base)
+            path = self._base + name
+            # The user named this directory, so the rules that exclude it do not count.
+            if _ignore.excludes(self._moor_rules, path, True):
+                self._moor_rules = []
+            if _ignore.excludes(self._git_rules, path, True):
+                self._git_rules = [rule for rule in global_rules if not _ignore.excludes([rule], path, True)]
+            self._move_to(path)
+        literal = ["/" + re.sub(r"[^\w/]", r"\\\g<0>", path) for path in omitted]
+        self._moor_rules += _ignore.parse(self._base, "\n".join([".git", "/moor-outputs-*/", *literal]))
+        self._read_ignore_files(root)
+
+    def excludes(self, name: str, directory: bool) -> bool:
+        path = self._base + name
+        if rule := _ignore.last_match(self._moor_rules, path, directory):
+            return not rule.negated
+        if self._ignored_by_git:
+            ignored = self._ignored_by_git(path)
+            if not (ignored and self._overruled):
+                return ignored
+        return _ignore.excludes(self._git_rules, path, directory)
+
+    def inside(self, directory: Path) -> Exclusions:
+        """Returns the exclusions of a subdirectory that is not excluded itself."""
+        path = self._base + directory.name
+        inner = copy.copy(self)
+        if _ignore.last_match(self._moor_rules, path, True) and _ignore.excludes(self._git_rules, path, True):
+            inner._overruled = True
+        inner._move_to(path)
+        inner._read_repository(directory, directory)
+        inner._read_ignore_files(directory)
+        return inner
+
+    def _move_to(self, path: str) -> None:
+        if self._ignored_by_git and self._ignored_by_git(path):
+            self._ignored_by_git = None
+        self._base = path + "/"
+
+    def _read_repository(self, top: Path, wanted: Path) -> None:
+        if (top / ".git").exists():
+            self._git_rules = [*self._git_rules, *self._parse(_read(top / ".git/info/exclude"))]
+            self._ignored_by_git = _git.ignored(top, wanted, self._base)
+            self._overruled = False
+
+    def _read_ignore_files(self, directory: Path) -> None:
+        gitignore = _read(directory / ".gitignore")
+        if gitignore.startswith(_UTF_16):
+            self._ignored_by_git = None
+        self._git_rules = [*self._git_rules, *self._parse(gitignore)]
+        self._moor_rules = [*self._moor_rules, *self._parse(_read(directory / ".moorignore"))]
+
+    def _parse(self, text: bytes) -> list[_ignore.Rule]:
+        return _ignore.parse(self._base, text.decode("utf-16" if text.startswith(_UTF_16) else "utf-8", "replace"))
+
+
+def _read(file: Path | None) -> bytes:
+    return file.read_bytes() if file and os.path.isfile(file) else b""
