@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -64,6 +66,25 @@ class PodVerbsTest {
         var file = Files.writeString(home.resolve("pod.yaml"), "id: /web\ncontainers: [{name: main}]\n");
 
         assertThat(terminal.run("run", file.toString()).output()).contains("Public URL: https://a.test");
+    }
+
+    @Test
+    void shouldFailForAPodThatIsAlwaysReadyButKeepsExiting() throws IOException {
+        var status = "{\"shortestUptimeMillis\":5,\"lastExits\":[%s]}";
+        master.answer("POST " + KINDS + "/pod", 200, "{\"id\":\"/web\"}")
+                .answer("GET " + KINDS + "/pod/web", 200, "{\"id\":\"/web\",\"state\":\"ready\"}")
+                .answer("GET /v2/info", 200, "{\"frameworkId\":\"f\"}");
+        for (var age : List.of("old", "new")) {
+            var exits = Stream.of(1, 2, 3)
+                    .map(number -> "{\"taskId\":\"%s%d\",\"exit\":{\"code\":3}}".formatted(age, number))
+                    .toList();
+            master.answer("GET /v2/status/web", 200, status.formatted(String.join(",", exits)));
+        }
+        var file = Files.writeString(home.resolve("pod.yaml"), "id: /web\ncontainers: [{name: main}]\n");
+
+        var result = terminal.run("run", file.toString(), "--watch", "1h");
+
+        assertThat(result.errors()).contains("'pod:/web' keeps failing", "new1", "exit code 3");
     }
 
     @Test

@@ -2,6 +2,7 @@ package io.moorage.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.moorage.cli.Terminal;
 import io.moorage.cli.client.Answer;
 import io.moorage.cli.client.Json;
@@ -105,6 +106,63 @@ class RunEndToEndTest {
         assertThat(Terminal.at(up).run("diff", "crash").output()).contains("~ cmd: \"sleep 600\" -> ");
         assertThat(Terminal.at(up).run("rollback", "crash").output()).contains("/crash is running: 1 of 1");
         assertThat(get("/v2/apps/crash").json().at("/app/cmd").asText()).isEqualTo("sleep 600");
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "service|command: '%s', cpus: 0.01, mem: 16, backoffSeconds: 0",
+                "pod|containers: [{name: c, resources: {cpus: 0.01, mem: 16}, exec: {command: {shell: '%s'}}}]"
+            })
+    void shouldWatchADefinitionThatNamesItsKind(String kind, String fields) throws IOException {
+        var text = "{kind: " + kind + ", id: watched-" + kind + ", " + fields + "}";
+
+        var crash = run(text.formatted("sleep 1; exit 3"), "--watch", "30s");
+        assertThat(crash.exitCode()).isOne();
+        assertThat(crash.errors()).containsPattern("(code|status) 3");
+
+        var fixed = run(text.formatted("sleep 600"), "--watch", "1s", "--force", "--output=json");
+        assertThat(fixed.json()).isEqualTo(report(kind, "watched-" + kind));
+        var status = get("/v2/status/watched-" + kind + "?embed=moorage.progress");
+        assertThat(status.json().path("shortestUptimeMillis").asLong()).isGreaterThanOrEqualTo(1000);
+    }
+
+    @Test
+    void shouldOrderServicesThatNameTheirKind() throws IOException {
+        var text = """
+                - {kind: service, id: /line/c, command: sleep 600, cpus: 0.01, mem: 16, dependencies: [b]}
+                - {id: /line/b, cmd: sleep 600, cpus: 0.01, mem: 16, dependencies: [a]}
+                - {kind: service, id: /line/a, command: sleep 600, cpus: %s, mem: 16}
+                """;
+
+        assertThat(run(text.formatted("9999"), "--timeout", "1").errors()).contains("waiting for '/line/a'");
+        assertThat(get("/v2/tasks").text()).doesNotContain("/line/");
+
+        var results = run(text.formatted("0.01"), "--force", "--output=json").json();
+        assertThat(results.get(0)).isEqualTo(report("service", "line/c"));
+        assertThat(results.at("/1/tasksRunning").asInt()).isOne();
+        assertThat(results.get(2)).isEqualTo(report("service", "line/a"));
+    }
+
+    @Test
+    void shouldWarnOfTheSharedDnsNameOfAServiceThatNamesItsKind() throws IOException {
+        run("{id: /dns/same, cmd: x, instances: 0}");
+        var text = "{kind: service, id: same-dns, command: x, instances: 0}";
+
+        assertThat(run(text, "--dry-run").errors()).containsOnlyOnce("have the same DNS name");
+        assertThat(run(text).errors()).containsOnlyOnce("have the same DNS name");
+    }
+
+    @Test
+    void shouldStopAtTheCanaryOfAServiceThatNamesItsKind() throws IOException {
+        run("{id: bird, cmd: sleep 600, cpus: 0.01, mem: 16, upgradeStrategy: {canaries: 1, minHealthySeconds: 0}}");
+
+        var result = run("{kind: service, id: bird, command: sleep 601}");
+
+        assertThat(result.exitCode()).as(result.errors()).isZero();
+        assertThat(result.output()).contains("moor promote /bird");
+        Terminal.at(up).run("rm", "/bird", "--force");
     }
 
     @Test
@@ -281,6 +339,10 @@ class RunEndToEndTest {
 
         up.await("the file", () -> Files.exists(volume.resolve("file")));
         assertThat(Files.getOwner(volume.resolve("file")).getName()).isEqualTo("nobody");
+    }
+
+    private JsonNode report(String kind, String id) {
+        return get("/moorage/v1/workloads/" + kind + "/" + id).json();
     }
 
     private Answer get(String path) {

@@ -14,6 +14,7 @@ import io.moorage.cli.workload.definition.DefinitionFile;
 import io.moorage.cli.workload.definition.VariableOptions;
 import io.moorage.cli.workload.kind.ChangeOptions;
 import io.moorage.cli.workload.kind.KindRun;
+import io.moorage.cli.workload.kind.RunHooks;
 import io.moorage.cli.workload.kind.RunRequest;
 import io.moorage.cli.workload.kind.Submission;
 import io.moorage.cli.workload.service.JointDeployment;
@@ -63,7 +64,7 @@ public final class RunVerb extends AskingVerb {
     @Option(
             names = "--watch",
             paramLabel = "TIME",
-            description = "how long a service's new instances must stay up (default: MOOR_WATCH, or 3s)")
+            description = "how long new instances of a service or pod must stay up (default: MOOR_WATCH, or 3s)")
     private Optional<String> watch = Optional.empty();
 
     public RunVerb(Surroundings surroundings) {
@@ -146,11 +147,13 @@ public final class RunVerb extends AskingVerb {
             var siblings = byKind.getOrDefault(definition.kindName(), Map.of());
             var request = new RunRequest(this, definition, siblings, options, replace, watchTime);
             submissions.add(resolver.bundled(definition.kindName())
-                    .filter(kind -> !definition.namesKind() || definition.isStored())
+                    .filter(kind -> !definition.namesKind()
+                            || definition.isStored()
+                            || definition.kind() == Definition.Kind.SERVICE)
                     .map(kind -> kind.submission(request))
                     .orElseGet(() -> definition.kindName().equals("pod")
                             ? Pod.submission(master, request)
-                            : new KindRun(master, request)));
+                            : new KindRun(master, request, RunHooks.NONE)));
         }
         return JointDeployment.combine(master, submissions);
     }

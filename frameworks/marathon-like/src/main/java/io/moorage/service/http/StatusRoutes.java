@@ -24,12 +24,23 @@ import java.util.stream.Collectors;
 /** The extensions {@code /v2/status/ID} and {@code /v2/instances/ID}, whose responses do not grow with the app or pod. */
 record StatusRoutes(ServiceEngine engine) {
     private static final int SENTENCES_MAX = 12;
+    private static final String UPTIME = "shortestUptimeMillis";
     private static final List<String> STATUSES =
             List.of("unreachable", "unhealthy", "staging", "starting", "killing", "running", "healthy");
 
     Response status(Turn turn, Call call, List<String> path) {
         requireMethod(call, "GET");
-        return Answer.json(200, summary(appOrPod(engine.view(turn), path), turn.now()));
+        var app = appOrPod(engine.view(turn), path);
+        var json = summary(app, turn.now());
+        long working = engine.state().instances(app.id()).stream()
+                .filter(Instance::works)
+                .count();
+        if (!AppJson.embeds(call, ProgressJson.EMBED)) {
+            json.remove(UPTIME);
+        } else if (working < engine.desired(app)) {
+            json.put(UPTIME, 0);
+        }
+        return Answer.json(200, json);
     }
 
     Response instances(Turn turn, Call call, List<String> path) {
@@ -43,7 +54,7 @@ record StatusRoutes(ServiceEngine engine) {
         var explanation = engine.explain(app, now);
         var json = ExplainJson.write(explanation, Map.of());
         ProgressJson.explain(json, engine, app, now);
-        json.remove(List.of("agents", "outdatedTasks", "shortestUptimeMillis"));
+        json.remove(List.of("agents", "outdatedTasks"));
         explanation.sentences().stream().limit(SENTENCES_MAX).forEach(json.putArray("sentences")::add);
         json.put("id", app.id().value())
                 .put("kind", definition.isPod() ? PodKind.NAME : "service")

@@ -8,7 +8,7 @@ import io.moorage.cli.volumes.VolumeCommands;
 import io.moorage.cli.workload.definition.Definition;
 import io.moorage.cli.workload.definition.PassedVariables;
 import io.moorage.cli.workload.definition.Rejections;
-import java.util.function.Consumer;
+import java.util.Optional;
 
 /** Submits a definition that names its {@code kind} to the plugin that serves the kind. */
 public final class KindRun implements Submission {
@@ -18,18 +18,11 @@ public final class KindRun implements Submission {
     private final KindClient kind;
     private final VolumeCommands volumes;
     private final boolean needsSibling;
-    private final Consumer<String> warnings;
-    private final Consumer<String> ready;
+    private final RunHooks hooks;
     private String id;
 
-    public KindRun(MasterClient master, RunRequest request) {
-        this(master, request, id -> {}, id -> {});
-    }
-
-    /** Calls {@code warnings} with the workload's ID after a dry run or a submission, and {@code ready} once it runs. */
-    public KindRun(MasterClient master, RunRequest request, Consumer<String> warnings, Consumer<String> ready) {
-        this.warnings = warnings;
-        this.ready = ready;
+    public KindRun(MasterClient master, RunRequest request, RunHooks hooks) {
+        this.hooks = hooks;
         this.request = request;
         verb = request.verb();
         definition = request.definition();
@@ -57,26 +50,35 @@ public final class KindRun implements Submission {
         if (needsSibling) {
             verb.warn("'%s' was not validated: it depends on a job that does not exist yet.".formatted(id));
         }
-        var current = kind.find(id);
-        var stored = current.map(found -> found.json().path("definition")).orElse(Json.object());
+        var current = stored();
+        var stored = current.orElse(Json.object());
         var diff = FieldDiff.between(stored, definition.inStoredSpelling(request.replace() ? Json.object() : stored));
         var json = Json.object()
                 .put("kind", kind.name())
                 .put("id", id)
                 .put("exists", current.isPresent())
                 .put("validated", !needsSibling);
-        warnings.accept(id);
+        hooks.warn(id);
         return FieldDiff.print(verb, (current.isPresent() ? "~ " : "+ ") + kind.reference(id), diff, json);
     }
 
     @Override
     public void submit() {
-        boolean created = send(false).path("created").asBoolean();
+        printSubmitted(send(false).path("created").asBoolean());
+    }
+
+    /** Returns the definition that the master has stored. */
+    public Optional<JsonNode> stored() {
+        return kind.find(id).map(found -> found.json().path("definition"));
+    }
+
+    /** Reports a submission, which may also have been sent in another way. */
+    public void printSubmitted(boolean created) {
         verb.say("%s %s.".formatted(created ? "Created" : "Updated", kind.reference(id)));
         if (created) {
             volumes.warnOfKept(id, definition.json());
         }
-        warnings.accept(id);
+        hooks.warn(id);
     }
 
     @Override
@@ -85,9 +87,9 @@ public final class KindRun implements Submission {
             request.printDetached(kind.reference(id));
             return kind.get(id).json();
         }
-        var workload =
-                ReportFollower.awaitReady(verb, kind, id, request.options().timeout(), () -> false);
-        ready.accept(id);
+        var workload = ReportFollower.awaitReady(
+                verb, kind, id, request.options().timeout(), () -> hooks.onHold(id), () -> hooks.stayedUp(id));
+        hooks.finish(id);
         workload.usage().forEach(verb::say);
         return workload.json();
     }

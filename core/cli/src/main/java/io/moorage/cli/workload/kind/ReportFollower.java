@@ -17,6 +17,8 @@ public final class ReportFollower extends Follower<Optional<WorkloadReport>> {
 
     private final KindClient kind;
     private final Predicate<String> isFinal;
+    private BooleanSupplier stayedUp = () -> true;
+    private boolean watching;
     private String progress = "";
     private Causes causes = Causes.NONE;
 
@@ -30,9 +32,17 @@ public final class ReportFollower extends Follower<Optional<WorkloadReport>> {
     public static WorkloadReport awaitReady(
             Verb verb, KindClient kind, String id, Duration timeout, BooleanSupplier onHold)
             throws InterruptedException {
+        return awaitReady(verb, kind, id, timeout, onHold, () -> true);
+    }
+
+    /** The same, but a workload that is ready is followed further until it has {@code stayedUp}. */
+    static WorkloadReport awaitReady(
+            Verb verb, KindClient kind, String id, Duration timeout, BooleanSupplier onHold, BooleanSupplier stayedUp)
+            throws InterruptedException {
         Predicate<String> isFinal = state -> state.matches("ready|succeeded|failed") || onHold.getAsBoolean();
-        var workload =
-                new ReportFollower(verb, kind, id, timeout, isFinal).await().orElseGet(() -> kind.get(id));
+        var follower = new ReportFollower(verb, kind, id, timeout, isFinal);
+        follower.stayedUp = stayedUp;
+        var workload = follower.await().orElseGet(() -> kind.get(id));
         if (workload.state().equals("failed")) {
             var failed = workload.sandboxes("TASK_FAILED").stream().findFirst();
             var stderr = failed.map(Sandbox::errorLines).orElse(List.of());
@@ -53,11 +63,16 @@ public final class ReportFollower extends Follower<Optional<WorkloadReport>> {
 
     @Override
     protected Optional<WorkloadReport> read() {
-        return kind.find(id);
+        var found = kind.find(id);
+        watching = found.isPresent() && found.get().state().equals("ready") && !stayedUp.getAsBoolean();
+        return found;
     }
 
     @Override
     protected Step update(Optional<WorkloadReport> found, Duration idle) {
+        if (watching) {
+            return Step.PROGRESS;
+        }
         if (found.isEmpty() || isFinal.test(found.get().state())) {
             return Step.DONE;
         }

@@ -110,6 +110,11 @@ public record App(JsonNode json) {
                 .findFirst();
     }
 
+    /** Returns the app's step in its open deployment, or 0. */
+    int step() {
+        return explanation().deployment().map(AppDeployment::step).orElse(0);
+    }
+
     String runningLine() {
         return "%s is running: %d of %s".formatted(id(), running(), Words.count(instances(), "instance"));
     }

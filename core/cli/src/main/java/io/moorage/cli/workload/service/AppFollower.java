@@ -22,7 +22,8 @@ import java.util.stream.Stream;
  * reads the app after every cluster event, and at least once a second.
  */
 public final class AppFollower extends Follower<App> implements AutoCloseable {
-    private static final int EXITS_MAX = 3;
+    static final int EXITS_MAX = 3;
+
     private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
     private static final Duration SLOW = Duration.ofSeconds(5);
 

@@ -8,10 +8,7 @@ import io.moorage.cli.client.MasterClient;
 import io.moorage.cli.workload.kind.Cluster;
 import io.moorage.cli.workload.kind.Submission;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -20,11 +17,11 @@ import java.util.TreeMap;
 public final class JointDeployment {
     private final MasterClient master;
 
-    private final List<ServiceRun> runs;
-    private final SortedMap<Integer, List<ServiceRun>> steps = new TreeMap<>();
-    private final Map<ServiceRun, JsonNode> results = new HashMap<>();
+    private final List<AppSubmission> runs;
+    private final SortedMap<Integer, List<AppSubmission>> steps = new TreeMap<>();
+    private boolean followed;
 
-    private JointDeployment(MasterClient master, List<ServiceRun> runs) {
+    private JointDeployment(MasterClient master, List<AppSubmission> runs) {
         this.master = master;
 
         this.runs = runs;
@@ -33,26 +30,26 @@ public final class JointDeployment {
     /** Joins the services among the submissions if they have dependencies or group settings. */
     public static List<Submission> combine(MasterClient master, List<Submission> submissions) {
         var runs = submissions.stream()
-                .filter(ServiceRun.class::isInstance)
-                .map(ServiceRun.class::cast)
+                .filter(AppSubmission.class::isInstance)
+                .map(AppSubmission.class::cast)
                 .toList();
         boolean related = runs.stream()
-                .map(ServiceRun::definition)
+                .map(run -> run.request().definition())
                 .anyMatch(definition -> !definition.groups().isEmpty()
                         || (runs.size() > 1
                                 && !definition.json().path("dependencies").isEmpty()));
         var joint = new JointDeployment(master, runs);
         return submissions.stream()
-                .map(each -> related && each instanceof ServiceRun run ? new Member(joint, run) : each)
+                .map(each -> related && each instanceof AppSubmission run ? new Member(joint, run) : each)
                 .toList();
     }
 
     private JsonNode body() {
         var body = Json.object();
-        runs.forEach(run -> body.withArrayProperty("apps").add(run.definition().json()));
+        runs.forEach(run -> body.withArrayProperty("apps").add(run.app()));
         body.putArray("groups")
                 .addAll(runs.stream()
-                        .flatMap(run -> run.definition().groups().stream())
+                        .flatMap(run -> run.request().definition().groups().stream())
                         .distinct()
                         .toList());
         return body;
@@ -67,14 +64,14 @@ public final class JointDeployment {
     private void check(Answer answer) {
         answer.orFail(
                 "Cannot deploy the services in '%s'."
-                        .formatted(runs.getFirst().definition().file()),
+                        .formatted(runs.getFirst().request().definition().file()),
                 answer.conflict()
                         ? "Wait for the current deployment ('moor deployments'), or override it with --force."
                         : "Fix the file and retry.");
     }
 
     /** Validates the whole after its last member, because the errors of single members have line numbers. */
-    private void validateAfter(ServiceRun run) {
+    private void validateAfter(AppSubmission run) {
         if (run.equals(runs.getLast())) {
             DryRun.request(master, path(true), body()).ifPresent(this::check);
         }
@@ -90,16 +87,17 @@ public final class JointDeployment {
     }
 
     /** Follows the services in the order of their steps, so that a failure is reported for the service that causes it. */
-    private JsonNode await(ServiceRun wanted) throws InterruptedException {
-        if (results.isEmpty()) {
+    private JsonNode await(AppSubmission wanted) throws InterruptedException {
+        if (!followed) {
             for (var run : steps.values().stream().flatMap(List::stream).toList()) {
-                results.put(run, run.await());
+                run.awaitStep();
             }
+            followed = true;
         }
-        return Objects.requireNonNull(results.get(wanted));
+        return wanted.result();
     }
 
-    private record Member(JointDeployment joint, ServiceRun service) implements Submission {
+    private record Member(JointDeployment joint, AppSubmission service) implements Submission {
         @Override
         public void validate() {
             service.validate();
@@ -126,6 +124,15 @@ public final class JointDeployment {
         @Override
         public JsonNode await() throws InterruptedException {
             return joint.await(service);
+        }
+
+        /** The joint request does not check the fields that a definition has through its {@code kind}. */
+        @Override
+        public JsonNode run() throws InterruptedException {
+            if (service.request().definition().namesKind()) {
+                service.validate();
+            }
+            return Submission.super.run();
         }
     }
 }

@@ -36,18 +36,9 @@ public final class Pod extends WorkloadReport implements Deployable {
         return new Services(client().master());
     }
 
-    /** Adds the warnings and public URLs of services to the submission of a pod. */
+    /** Adds the warnings, the watch and the public URLs of services to the submission of a pod. */
     public static Submission submission(MasterClient master, RunRequest request) {
-        var services = new Services(master);
-        var verb = request.verb();
-        return new KindRun(
-                master,
-                request,
-                id -> services.warnOfDnsConflicts(id, verb),
-                id -> services.discovery(id).ifPresent(service -> {
-                    ProxyRoutes.warnings(service).forEach(verb::warn);
-                    ProxyRoutes.printUrls(service, verb::say);
-                }));
+        return new KindRun(master, request, new PodHooks(new Services(master), request));
     }
 
     @Override

@@ -17,13 +17,12 @@ import io.moorage.cli.workload.kind.ChangeOptions;
 import io.moorage.cli.workload.kind.Cluster;
 import io.moorage.cli.workload.kind.FieldDiff;
 import io.moorage.cli.workload.kind.RunRequest;
-import io.moorage.cli.workload.kind.Submission;
 import io.moorage.workload.spec.LoadBalancerLabels;
 import java.util.List;
 import java.util.Optional;
 
 /** Creates or updates a service for {@code moor run}. */
-final class ServiceRun implements Submission {
+final class ServiceRun implements AppSubmission {
     private final RunRequest request;
     private final Verb verb;
     private final MasterClient master;
@@ -113,25 +112,25 @@ final class ServiceRun implements Submission {
         warnOfIgnoredMappings();
     }
 
-    RunRequest request() {
+    @Override
+    public RunRequest request() {
         return request;
     }
 
-    Definition definition() {
-        return definition;
+    @Override
+    public JsonNode app() {
+        return definition.json();
     }
 
-    /** Takes the place of {@link #submit} after a joint deployment has started. Returns the app's step in it. */
-    int submittedJointly(Cluster cluster) {
+    @Override
+    public int submittedJointly(Cluster cluster) {
         never = cluster.neverFits(merged());
         var app = services.app(id);
         response = app.map(App::json).orElse(response);
         printSubmitted();
         validatedPlan.ifPresent(this::printRetained);
         warnOfIgnoredMappings();
-        return app.flatMap(known -> known.explanation().deployment())
-                .map(AppDeployment::step)
-                .orElse(0);
+        return app.map(App::step).orElse(0);
     }
 
     private void printSubmitted() {
@@ -162,10 +161,15 @@ final class ServiceRun implements Submission {
     }
 
     @Override
-    public JsonNode await() throws InterruptedException {
+    public void awaitStep() throws InterruptedException {
         try (var follower = new AppFollower(services, id, options.timeout(), verb::say)) {
-            return follow(follower);
+            response = follow(follower);
         }
+    }
+
+    @Override
+    public JsonNode result() {
+        return response;
     }
 
     private JsonNode follow(AppFollower follower) throws InterruptedException {

@@ -68,7 +68,7 @@ public record Services(MasterClient master) implements BundledKind {
 
     @Override
     public Submission submission(RunRequest request) {
-        return new ServiceRun(this, request);
+        return request.definition().namesKind() ? new ServiceKindRun(this, request) : new ServiceRun(this, request);
     }
 
     /** Returns whether the caller may not use the service framework. */
@@ -145,6 +145,24 @@ public record Services(MasterClient master) implements BundledKind {
     /** Warns if an app or pod, which need not exist yet, has the same DNS name as another. */
     public void warnOfDnsConflicts(String id, Verb verb) {
         dnsNames(id).warnings().forEach(verb::warn);
+    }
+
+    /** Returns the exits and the uptime of an app or pod. An older master reports no uptime. */
+    Explanation status(String id) {
+        var answer = master.get(MasterClient.path("/v2/status", id) + "?embed=moorage.progress");
+        return new Explanation(
+                answer.notFound()
+                        ? Json.object()
+                        : answer.orFail("Cannot read '%s'.".formatted(id), REMEDY)
+                                .json());
+    }
+
+    /** Prints the public URLs of an app or pod, and warns of its routes that do not work. */
+    void printRoutes(String id, Verb verb) {
+        discovery(id).ifPresent(service -> {
+            ProxyRoutes.warnings(service).forEach(verb::warn);
+            ProxyRoutes.printUrls(service, verb::say);
+        });
     }
 
     Optional<JsonNode> autoscaling(String id) {
