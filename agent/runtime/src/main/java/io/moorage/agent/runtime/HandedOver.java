@@ -26,23 +26,18 @@ public record HandedOver(List<String> argv, SortedMap<String, String> environmen
     /** Variables that shells set by themselves. */
     private static final List<String> OF_SHELLS = List.of("PWD", "OLDPWD", "SHLVL");
 
-    /** Returns whether a variable travels in the environment. Others are arguments, which every user can see. */
-    public static boolean carries(String name) {
-        return SHELL_NAME.matcher(name).matches() && !KEPT.contains(name);
-    }
-
     /** Wraps a command. {@code opening} is a line that the shell runs first, or empty. */
     public static HandedOver of(String opening, List<String> argv, Map<String, String> environment) {
         var carried = new TreeMap<String, String>();
         var script = new StringBuilder(opening);
         var others = new ArrayList<String>();
         new TreeMap<>(environment).forEach((name, value) -> {
-            if (carries(name)) {
-                var carrier = CARRIER + carried.size();
-                carried.put(carrier, name + "=" + value);
+            var carrier = CARRIER + carried.size();
+            carried.put(carrier, name + "=" + value);
+            if (SHELL_NAME.matcher(name).matches() && !KEPT.contains(name)) {
                 script.append("export \"$%1$s\"; unset %1$s\n".formatted(carrier));
             } else {
-                others.add(name + "=" + value);
+                others.add(carrier);
             }
         });
         OF_SHELLS.stream()
@@ -50,8 +45,9 @@ public record HandedOver(List<String> argv, SortedMap<String, String> environmen
                 .forEach(name -> script.append("unset %s\n".formatted(name)));
         var all = new ArrayList<>(List.of("/bin/sh", "-c", script + "exec \"$@\"\n", "hand-over"));
         if (!others.isEmpty()) {
-            all.add("/usr/bin/env");
-            all.addAll(others);
+            // env reads the carriers itself, because every user can see a process's arguments.
+            var words = "-u " + String.join(" -u ", others) + " -- ${" + String.join("} ${", others) + "}";
+            all.addAll(List.of("/usr/bin/env", "-S", words));
         }
         all.addAll(argv);
         return new HandedOver(all, carried);

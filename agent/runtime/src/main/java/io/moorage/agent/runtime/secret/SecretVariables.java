@@ -1,6 +1,5 @@
 package io.moorage.agent.runtime.secret;
 
-import io.moorage.agent.runtime.HandedOver;
 import io.moorage.api.Blob;
 import io.moorage.api.containerizer.ContainerConfig;
 import java.io.IOException;
@@ -23,7 +22,6 @@ record SecretVariables(SecretFiles files) {
     /** Keeps the secret variables among those that a task starts with. The task does not depend on the result. */
     void save(ContainerConfig container, Map<String, String> environment) {
         var text = container.task().secrets().keySet().stream()
-                .filter(HandedOver::carries)
                 .map(name -> name + "=" + environment.get(name) + "\0")
                 .collect(Collectors.joining());
         if (text.isEmpty()) {

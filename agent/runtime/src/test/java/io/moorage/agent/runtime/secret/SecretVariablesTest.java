@@ -92,14 +92,14 @@ class SecretVariablesTest {
 
     @Test
     void shouldHideThemFromOtherUsers() throws IOException {
-        launch(PLAIN, "PW", "passed.as.argument");
+        launch(PLAIN, "PW", "db.password");
 
         try (var files = Files.list(directory().orElseThrow())) {
             assertThat(files.toList())
                     .map(file -> PosixFilePermissions.toString(Files.getPosixFilePermissions(file)))
                     .containsExactly("rw-------");
         }
-        assertThat(secrets.variables(launched.getFirst())).containsOnlyKeys("PW");
+        assertThat(secrets.variables(launched.getFirst())).containsOnlyKeys("PW", "db.password");
     }
 
     @Test
