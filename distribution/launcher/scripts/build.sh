@@ -118,6 +118,11 @@ is_up_to_date() {
     \( -name pom.xml -o -name 'package*.json' -o -path '*/src/*' \) -newer "$stamp" -print 2>/dev/null | head -n 1)" ]
 }
 
+# The console includes the manual. An edit of the manual alone is worth a build only for a release.
+require_current_manual() {
+  [ -z "$(find "$root/docs" -newer "$root/.build/stamp" 2>/dev/null)" ] || rm "$root/.build/stamp"
+}
+
 # Commands run from a copy of the build, because a JVM fails to load classes once its jars are replaced.
 keep_built() {
   local name directory

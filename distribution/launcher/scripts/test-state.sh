@@ -12,6 +12,7 @@ ANALYSIS=analysis
 # The classes that read documents, and which. SuiteTagsTest checks the list.
 document_readers() {
   cat <<'TABLE'
+TenantConsoleTest   ^docs/
 MarkdownLinksTest   .
 ArchiveTest         .
 MesosArgumentsTest  ^docs/reference/mesos-flags[.]md

@@ -27,7 +27,7 @@ plain_page() {
 
 is_up_to_date() {
   [ -f "$stamp" ] && [ -f "$out/files.txt" ] &&
-    [ -z "$(find src/main package.json package-lock.json "$FIELDS" ! -name schema.d.ts -newer "$stamp" -print | head -n 1)" ]
+    [ -z "$(find src/main ../../docs package.json package-lock.json "$FIELDS" ! -name schema.d.ts -newer "$stamp" -print | head -n 1)" ]
 }
 
 if [ -z "${MOOR_CHECK_TYPES:-}" ] && is_up_to_date; then exit 0; fi

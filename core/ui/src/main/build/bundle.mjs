@@ -4,6 +4,7 @@ import { basename, join } from 'node:path';
 import { gzipSync } from 'node:zlib';
 import { build } from 'esbuild';
 import { licenseNotices } from './licenses.mjs';
+import { manualPages } from './manual.mjs';
 
 const WEB = 'src/main/web';
 const PUBLIC_PATH = '/moorage/ui';
@@ -14,6 +15,7 @@ const { outputFiles, metafile } = await build({
   entryNames: '[name]-[hash]',
   publicPath: PUBLIC_PATH,
   loader: { '.svg': 'copy', '.woff2': 'file' },
+  plugins: [manualPages],
   mainFields: ['browser', 'module', 'main'],
   bundle: true,
   splitting: true,

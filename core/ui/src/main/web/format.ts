@@ -1,7 +1,9 @@
-/** Formats amounts, times and identifiers for display. */
+/** Formats amounts, times and identifiers for display. Numbers in a column have a fixed count of decimals, so that they line up. */
 
 const number = new Intl.NumberFormat('en', { maximumFractionDigits: 2 });
 const rounded = new Intl.NumberFormat('en', { maximumFractionDigits: 1 });
+const fixed = (digits: number) => new Intl.NumberFormat('en', { minimumFractionDigits: digits, maximumFractionDigits: digits });
+const [oneDecimal, twoDecimals, fourDecimals] = [fixed(1), fixed(2), fixed(4)];
 const dateTime = new Intl.DateTimeFormat('en', { dateStyle: 'medium', timeStyle: 'medium', hourCycle: 'h23' });
 
 /** The amount of a scalar, or the number of elements in ranges such as "[1-9,20-20]" or in a set such as "{a,b}". */
@@ -16,6 +18,17 @@ export const formatNumber = (value: number): string => number.format(value);
 
 export const formatPercent = (fraction: number): string => `${rounded.format(100 * fraction)}%`;
 
+export const formatPercentCell = (fraction: number): string => `${oneDecimal.format(100 * fraction)}%`;
+
+/** Hours, money, or any fractional number in a column. A dash stands for a value that was not measured. */
+export function formatAmount(value: number | undefined): string {
+  if (value === undefined) return '–';
+  return value > 0 && value < 0.005 ? '< 0.01' : twoDecimals.format(value);
+}
+
+/** A machine's price per hour, which can be less than a cent. */
+export const formatPrice = (value: number): string => fourDecimals.format(value);
+
 export function formatBytes(bytes: number): string {
   const units = ['B', 'KiB', 'MiB', 'GiB', 'TiB', 'PiB'];
   const power = Math.min(units.length - 1, Math.floor(Math.log2(Math.max(1, bytes)) / 10));
@@ -25,6 +38,8 @@ export function formatBytes(bytes: number): string {
 /** Memory and disk are given in MiB. */
 export const formatResource = (name: string, value: number): string =>
   (name === 'mem' || name === 'disk') && value > 0 ? formatBytes(value * 2 ** 20) : formatNumber(value);
+
+export const formatResourceCell = (name: string, value: number): string => (name === 'cpus' || name === 'gpus' ? formatAmount(value) : formatResource(name, value));
 
 export function formatDuration(seconds: number): string {
   if (seconds < 10) return `${formatNumber(seconds)} s`;

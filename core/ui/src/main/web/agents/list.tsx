@@ -1,4 +1,5 @@
-import { type Column, PageHeader, Ratio, ServerTable, describeReclaim, resourceTitle, statusColumn, tasksColumn, timeColumn } from '../components';
+import { type Column, PageHeader, Ratio, ReclaimNote, ServerTable, describeReclaim, resourceTitle, statusColumn, tasksColumn, timeColumn } from '../components';
+import { useSummary } from '../data/summary';
 import type { AgentRow, Labels } from '../schema';
 import { href } from '../shell/router';
 
@@ -40,6 +41,8 @@ const COLUMNS: Column<AgentRow>[] = [
 ];
 
 export function AgentsPage() {
+  const summary = useSummary().data;
+  const reclaims = ['cpus', 'mem'].some((name) => describeReclaim(name, summary));
   return (
     <>
       <PageHeader title="Agents" description="The hosts that run tasks." />
@@ -51,6 +54,7 @@ export function AgentsPage() {
         rowKey={(agent) => agent.id}
         empty="No agents are registered. Start one with “moor agent --master HOST:PORT”."
       />
+      {reclaims && <ReclaimNote />}
     </>
   );
 }

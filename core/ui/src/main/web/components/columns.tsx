@@ -1,5 +1,5 @@
 /** Columns that several server-paged lists share. */
-import { formatPercent, shortenIds } from '../format';
+import { formatPercentCell, shortenIds } from '../format';
 import { RoleLink } from '../shell/links';
 import { StatusBadge } from './badge';
 import { Time } from './inline';
@@ -32,7 +32,7 @@ export const shareColumn: Column<{ share: number }> = {
   sortable: true,
   cell: ({ share }) => (
     <div class="ratio">
-      {formatPercent(share)}
+      {formatPercentCell(share)}
       <Meter total={1} segments={[{ value: share, tone: 'info' }]} />
     </div>
   ),

@@ -1,5 +1,6 @@
 /** Amounts of resources as text, bars, tiles and table columns. */
-import { formatPercent, formatResource } from '../format';
+import { formatPercent, formatResource, formatResourceCell } from '../format';
+import { RECLAIM_GUIDE } from '../manual/guides';
 import type { Amounts } from '../schema';
 import type { Tone } from './badge';
 import { Stat } from './layout';
@@ -47,6 +48,12 @@ export const describeReclaim = (name: string, { reclaimed, revocableInUse }: Pic
     .flatMap(([label, value]) => (value ? `${formatResource(name, value)} ${label}` : []))
     .join(', ');
 
+export const ReclaimNote = () => (
+  <small>
+    <a href={RECLAIM_GUIDE}>Reclaimed</a> resources are allocated but idle. Revocable tasks may borrow them until their owner needs them.
+  </small>
+);
+
 export function AllocationTiles({ allocated, total, ...reclaim }: Allocation) {
   return (
     <div class="stats">
@@ -54,7 +61,7 @@ export function AllocationTiles({ allocated, total, ...reclaim }: Allocation) {
         <Stat key={name} label={`${resourceTitle(name)} allocated`} value={formatPercent((allocated[name] ?? 0) / (total[name] || Infinity))}>
           <Ratio resource={name} value={allocated[name]} total={total[name]} />
           {describeReclaim(name, reclaim)}
-          {!!reclaim.reclaimed?.[name] && <small>Reclaimed: allocated but idle, so revocable tasks may borrow it.</small>}
+          {describeReclaim(name, reclaim) && <ReclaimNote />}
         </Stat>
       ))}
     </div>
@@ -71,7 +78,7 @@ export function resourceColumns<R>(amountsOf: (row: R) => Amounts): Column<R>[] 
     sortable: true,
     cell: (row) => (
       <>
-        {formatResource(id, amountsOf(row)[id] ?? 0)}
+        {formatResourceCell(id, amountsOf(row)[id] ?? 0)}
         {id === 'cpus' && <small>{describeAmounts(Object.fromEntries(devices(row)))}</small>}
       </>
     ),

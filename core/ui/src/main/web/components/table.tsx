@@ -1,6 +1,6 @@
 import { ArrowDown, ArrowUp, ChevronsUpDown } from 'lucide';
 import type { ComponentChildren } from 'preact';
-import { formatNumber } from '../format';
+import { formatAmount, formatNumber } from '../format';
 import { Icon } from './icon';
 import { Empty } from './notice';
 
@@ -46,13 +46,18 @@ function Heading<R>({ column: { id, title, numeric, sortable }, sort, onSort }: 
   );
 }
 
-function content<R>(column: Column<R>, row: R): ComponentChildren {
-  if (column.cell) return column.cell(row);
-  const value = column.value?.(row);
-  return typeof value === 'number' ? formatNumber(value) : value;
+/** If any number in a column has a fraction, all of them get two decimals. */
+function defaultCell<R>({ value }: Column<R>, rows: R[]): (row: R) => ComponentChildren {
+  const fractional = rows.map((row) => value?.(row)).some((content) => typeof content === 'number' && !Number.isInteger(content));
+  const format = fractional ? formatAmount : formatNumber;
+  return (row) => {
+    const content = value?.(row);
+    return typeof content === 'number' ? format(content) : content;
+  };
 }
 
 export function Table<R>({ title, columns, rows, rowKey, empty = 'None.', ...sorting }: TableProps<R> & Sorting) {
+  const cells = columns.map((column) => ({ ...column, cell: column.cell ?? defaultCell(column, rows) }));
   return (
     <div class="table">
       <table aria-label={title}>
@@ -66,9 +71,9 @@ export function Table<R>({ title, columns, rows, rowKey, empty = 'None.', ...sor
         <tbody>
           {rows.map((row) => (
             <tr key={rowKey(row)}>
-              {columns.map((column) => (
+              {cells.map((column) => (
                 <td key={column.id} class={column.numeric ? 'numeric' : undefined}>
-                  {content(column, row)}
+                  {column.cell(row)}
                 </td>
               ))}
             </tr>

@@ -2,7 +2,7 @@
 import { Badge, Card, Dialog, DialogButton, Facts, Loaded, Notice, Time, describeAmounts } from '../components';
 import { apiPath, withQuery } from '../data/http';
 import { useData } from '../data/use-data';
-import { formatTime, humanize, plural, shortenIds } from '../format';
+import { formatNumber, formatTime, humanize, plural, shortenIds } from '../format';
 import { Remedy } from '../roles/shares';
 import type { Claimant, OfferExplanation, WaitingWork } from '../schema';
 
@@ -13,7 +13,7 @@ function Rule({ refusal, agents }: { refusal: Claimant['refusals'][number]; agen
   return (
     <div class="section">
       <p>
-        <Badge tone="warn">{refusal.rule}</Badge> {refusal.count} of {plural(agents, 'agent')}
+        <Badge tone="warn">{refusal.rule}</Badge> {formatNumber(refusal.count)} of {plural(agents, 'agent')}
       </p>
       {refusal.examples.map(({ agentId, sentence, advice }) => (
         <p key={agentId}>

@@ -7,6 +7,7 @@ import { useData } from '../data/use-data';
 import { EventLink, eventKey } from '../events/list';
 import { formatNumber } from '../format';
 import type { ChangePage, ClusterSummary, StatusCounts } from '../schema';
+import { useAreasInUse } from '../shell/areas-in-use';
 import { UsagePlots } from '../usage/plots';
 import { ControlPlane } from './control-plane';
 import { TopProblems } from './problems';
@@ -26,15 +27,16 @@ function CountTile({ label, area, counts = {} }: { label: string; area: string; 
 
 function Totals({ agents, tasks, workloads, allocated, total, reclaimed, revocableInUse }: ClusterSummary) {
   const { viewsKind } = useRights();
+  const inUse = useAreasInUse();
   const services = { ...workloads.service };
   for (const [status, count] of Object.entries(workloads.pod ?? {})) services[status] = (services[status] ?? 0) + count;
   return (
     <>
       <div class="stats">
         <CountTile label="Agents" area="agents" counts={agents} />
-        {viewsKind('service') && <CountTile label="Services" area="services" counts={services} />}
-        {viewsKind('cron') && <CountTile label="Cron jobs" area="jobs" counts={workloads.cron} />}
-        {viewsKind('batch') && <CountTile label="Batch and workflows" area="batches" counts={workloads.batch} />}
+        {viewsKind('service') && inUse('services') && <CountTile label="Services" area="services" counts={services} />}
+        {viewsKind('cron') && inUse('jobs') && <CountTile label="Cron jobs" area="jobs" counts={workloads.cron} />}
+        {viewsKind('batch') && inUse('batches') && <CountTile label="Batch and workflows" area="batches" counts={workloads.batch} />}
         <CountTile label="Tasks" area="tasks" counts={tasks} />
       </div>
       <AllocationTiles allocated={allocated} total={total} reclaimed={reclaimed} revocableInUse={revocableInUse} />

@@ -3,6 +3,7 @@ import { Card, type Column, Loaded, Notice, PageHeader, ServerTable, StatusBadge
 import { listPath } from '../data/http';
 import { useData } from '../data/use-data';
 import { formatNumber, shortenIds } from '../format';
+import { guideFor } from '../manual/guides';
 import type { Problem, ProblemPage } from '../schema';
 import { subjectHref } from '../shell/links';
 
@@ -17,6 +18,7 @@ function Description({ problem }: { problem: Problem }) {
         <strong>{problem.title}</strong>
       </a>
       <p class="muted">{shortenIds(problem.message)}</p>
+      <a href={guideFor(problem)}>How to fix this</a>
     </div>
   );
 }

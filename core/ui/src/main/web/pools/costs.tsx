@@ -1,8 +1,8 @@
 import { Card, ClientTable, type Column } from '../components';
 import { apiPath, withQuery } from '../data/http';
 import { useData } from '../data/use-data';
+import { formatAmount } from '../format';
 import type { PoolCost } from '../schema';
-import { formatAmount } from '../usage/columns';
 import { useHasPools } from '../workloads/catalog';
 
 const COLUMNS: Column<PoolCost>[] = [

@@ -1,4 +1,5 @@
 import { type Column, PageHeader, ServerTable, statusColumn } from '../components';
+import { formatAmount } from '../format';
 import type { WorkloadRow } from '../schema';
 import { CreateLink, nameColumn, readyColumn, workloadList } from '../workloads/columns';
 
@@ -7,7 +8,7 @@ const COLUMNS: Column<WorkloadRow>[] = [
   statusColumn,
   { id: 'provider', title: 'Provider', cell: ({ details }) => details.provider },
   { ...readyColumn, title: 'Machines' },
-  { id: 'cost', title: 'Cost per hour', numeric: true, cell: ({ details }) => details.costPerHour },
+  { id: 'cost', title: 'Cost per hour', numeric: true, cell: ({ details }) => details.costPerHour && formatAmount(Number(details.costPerHour)) },
 ];
 
 export function PoolsPage() {

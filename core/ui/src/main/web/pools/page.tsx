@@ -4,12 +4,10 @@ import { apiPath, call, withQuery } from '../data/http';
 import { useData } from '../data/use-data';
 import { CodeView } from '../editor/view';
 import { EventTable } from '../events/list';
-import { shortenIds } from '../format';
+import { formatPrice, shortenIds } from '../format';
 import type { PoolMachine, WorkloadDetail } from '../schema';
 import { href } from '../shell/router';
 import { WorkloadStatus } from '../workloads/status';
-
-const price = new Intl.NumberFormat('en', { minimumFractionDigits: 2, maximumFractionDigits: 4 });
 
 const COLUMNS: Column<PoolMachine>[] = [
   { id: 'id', title: 'Machine', value: (row) => `${row.id} ${row.providerId ?? ''}`, cell: (row) => [row.id, <small class="one-line">{row.providerId}</small>] },
@@ -17,7 +15,7 @@ const COLUMNS: Column<PoolMachine>[] = [
   { id: 'state', title: 'Status', value: (row) => row.state, cell: (row) => <StatusBadge status={row.state} /> },
   { id: 'agent', title: 'Agent', value: (row) => row.agentId ?? '', cell: ({ agentId }) => agentId && <a href={href(['agents', agentId])}>{shortenIds(agentId)}</a> },
   { id: 'keptBy', title: 'Kept by', value: (row) => row.keptBy.join('; ') },
-  { id: 'price', title: 'Price per hour', numeric: true, value: (row) => row.pricePerHour, cell: (row) => price.format(row.pricePerHour) },
+  { id: 'price', title: 'Price per hour', numeric: true, value: (row) => row.pricePerHour, cell: (row) => formatPrice(row.pricePerHour) },
   timeColumn('since', 'Requested', (row) => row.since),
 ];
 

@@ -2,7 +2,7 @@
 import { Badge, type Column, Empty, Loaded, Meter, Notice, PageHeader, Section, Table, Time, type Tone, describeAmounts, roleColumn } from '../components';
 import { withQuery } from '../data/http';
 import { useData } from '../data/use-data';
-import { formatDuration, formatNumber, formatPercent, humanize, localizeTimes, plural } from '../format';
+import { formatDuration, formatNumber, formatPercent, formatPercentCell, humanize, localizeTimes, plural } from '../format';
 import type { HeldResources, RoleShare, ShareHistory, Shares, WaitingDemand } from '../schema';
 import { href, useQuery, useRoute } from '../shell/router';
 import { Chart } from '../usage/chart';
@@ -19,8 +19,8 @@ function shareTone({ share, fairShare, waitingTasks }: RoleShare): Tone {
 const ROLE_COLUMNS: Column<RoleShare>[] = [
   roleColumn,
   { id: 'weight', title: 'Weight', numeric: true, value: (row) => row.weight },
-  { id: 'share', title: 'Share', numeric: true, value: (row) => formatPercent(row.share) },
-  { id: 'fair', title: 'Fair share', numeric: true, value: (row) => formatPercent(row.fairShare) },
+  { id: 'share', title: 'Share', numeric: true, value: (row) => formatPercentCell(row.share) },
+  { id: 'fair', title: 'Fair share', numeric: true, value: (row) => formatPercentCell(row.fairShare) },
   { id: 'bar', title: 'Of its fair share', cell: (row) => <Meter total={row.fairShare} segments={[{ value: row.share, tone: shareTone(row) }]} /> },
   { id: 'waiting', title: 'Waiting tasks', numeric: true, value: (row) => row.waitingTasks },
   { id: 'demanded', title: 'Demand', value: (row) => describeAmounts(row.demanded) || '–' },
@@ -29,8 +29,8 @@ const ROLE_COLUMNS: Column<RoleShare>[] = [
 
 const REVOCABLE_COLUMNS: Column<RoleShare>[] = [
   roleColumn,
-  { id: 'share', title: 'Revocable share', numeric: true, value: (row) => formatPercent(row.revocableShare ?? 0) },
-  { id: 'fair', title: 'Fair revocable share', numeric: true, value: (row) => formatPercent(row.fairRevocableShare ?? 0) },
+  { id: 'share', title: 'Revocable share', numeric: true, value: (row) => formatPercentCell(row.revocableShare ?? 0) },
+  { id: 'fair', title: 'Fair revocable share', numeric: true, value: (row) => formatPercentCell(row.fairRevocableShare ?? 0) },
   { id: 'bar', title: 'Of its fair share', cell: (row) => <Meter total={row.fairRevocableShare ?? 0} segments={[{ value: row.revocableShare ?? 0, tone: 'info' }]} /> },
 ];
 

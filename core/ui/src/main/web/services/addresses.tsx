@@ -18,12 +18,11 @@ interface Discovery extends ProxyRoutes {
   urls?: string[];
 }
 
-/** The name in tasks comes first, except that it leads nowhere without a stable port. */
+/** The name in tasks leads nowhere without a stable port, so such a service shows its Mesos-DNS name instead. */
 function dnsName({ name, published: { hostName, ports } }: Discovery): Fact {
-  const mesosName = `${name.replaceAll('.', '-')}.marathon.mesos`;
   return hostName && ports.some(({ stablePorts }) => stablePorts.length > 0)
-    ? ['Name in tasks', [hostName, <CopyButton text={hostName} />, <small>For Mesos-DNS clients: {mesosName}</small>]]
-    : ['DNS name', mesosName];
+    ? ['Name in tasks', [hostName, <CopyButton text={hostName} />]]
+    : ['DNS name', `${name.replaceAll('.', '-')}.marathon.mesos`];
 }
 
 function inCluster({ visibleTo, ports }: Published, role: string): Fact[] {

@@ -1,10 +1,13 @@
 import {
   Activity,
   Blocks,
+  BookOpen,
   Box,
   Boxes,
   CalendarClock,
   ChartColumn,
+  ChevronDown,
+  ChevronRight,
   Cloud,
   Cpu,
   Globe,
@@ -22,19 +25,21 @@ import {
   TriangleAlert,
   Users,
 } from 'lucide';
+import { useState } from 'preact/hooks';
 import { Icon } from '../components';
 import { type UserRights, useRights } from '../data/rights';
 import { totalCount, useSummary } from '../data/summary';
 import { formatNumber } from '../format';
 import { useCatalog, useHasPools } from '../workloads/catalog';
+import { useAreasInUse } from './areas-in-use';
 import { href, useRoute } from './router';
 
 interface Area {
   area: string;
   title: string;
   icon: IconNode;
-  /** Starts a group. */
-  heading?: string;
+  /** The plugin that provides the page. */
+  plugin?: string;
   /** Whether the page has anything that the user may view. */
   shown?: (rights: UserRights, hasPools: boolean) => boolean;
 }
@@ -43,19 +48,26 @@ const ofKind = (kind: string) => (rights: UserRights) => rights.viewsKind(kind);
 const ofRoles = (rights: UserRights) => rights.may('viewRoles');
 const ofCluster = (rights: UserRights) => rights.clusterWide;
 
-const AREAS: Area[] = [
+const GENERAL: Area[] = [
   { area: 'cluster', title: 'Overview', icon: LayoutDashboard },
   { area: 'problems', title: 'Problems', icon: TriangleAlert },
   { area: 'events', title: 'Events', icon: Activity },
   { area: 'usage', title: 'Usage', icon: ChartColumn },
-  { area: 'services', title: 'Services', icon: Globe, heading: 'Work', shown: ofKind('service') },
+  { area: 'manual', title: 'Manual', icon: BookOpen },
+];
+
+const WORK: Area[] = [
+  { area: 'services', title: 'Services', icon: Globe, shown: ofKind('service') },
   { area: 'deployments', title: 'Deployments', icon: Rocket, shown: ofKind('service') },
   { area: 'jobs', title: 'Cron jobs', icon: CalendarClock, shown: ofKind('cron') },
   { area: 'batches', title: 'Batch and workflows', icon: Layers, shown: ofKind('batch') },
   { area: 'engines', title: 'Engines', icon: Cpu, shown: ofKind('engine') },
   { area: 'workloads', title: 'All workloads', icon: Boxes },
   { area: 'tasks', title: 'Tasks', icon: Box },
-  { area: 'agents', title: 'Agents', icon: Server, heading: 'Cluster', shown: ofCluster },
+];
+
+const CLUSTER: Area[] = [
+  { area: 'agents', title: 'Agents', icon: Server, shown: ofCluster },
   { area: 'pools', title: 'Node pools', icon: Cloud, shown: (_, hasPools) => hasPools },
   { area: 'roles', title: 'Roles', icon: Users, shown: ofRoles },
   { area: 'shares', title: 'Shares', icon: Scale, shown: ofRoles },
@@ -66,7 +78,7 @@ const AREAS: Area[] = [
   { area: 'plugins', title: 'Plugins', icon: Plug, shown: ofCluster },
 ];
 
-export const areaTitle = (name: string | undefined): string => AREAS.find(({ area }) => area === name)?.title ?? 'Console';
+export const areaTitle = (name: string | undefined): string => [...GENERAL, ...WORK, ...CLUSTER].find(({ area }) => area === name)?.title ?? 'Console';
 
 function currentArea(first?: string, second?: string): string | undefined {
   if (first === 'workloads' && second === 'engine') return 'engines';
@@ -81,29 +93,41 @@ function ProblemCount() {
 
 export function Navigation() {
   const [first, id] = useRoute().parts;
-  const current = currentArea(first, id);
   const rights = useRights();
   const hasPools = useHasPools();
+  const inUse = useAreasInUse();
+  const [expanded, setExpanded] = useState(false);
+  const pluginPages = useCatalog().data?.pages.map(({ plugin, title }): Area => ({ area: 'plugin', plugin, title, icon: PanelTop })) ?? [];
+  const cluster = [...CLUSTER, ...pluginPages];
+  const allowed = ({ shown }: Area) => shown?.(rights, hasPools) ?? true;
+  const isCurrent = ({ area, plugin }: Area) => area === currentArea(first, id) && (!plugin || plugin === id);
+  const link = (entry: Area) => {
+    const target = href(entry.plugin ? [entry.area, entry.plugin] : [entry.area]);
+    return (
+      <a key={target} href={target} aria-current={isCurrent(entry) ? 'page' : undefined}>
+        <Icon icon={entry.icon} />
+        <span class="spacer">{entry.title}</span>
+        {entry.area === 'problems' && <ProblemCount />}
+      </a>
+    );
+  };
+  const group = (areas: Area[], heading?: string) => {
+    const links = areas.filter((entry) => allowed(entry) && inUse(entry.area)).map(link);
+    return links.length > 0 && [heading && <small>{heading}</small>, links];
+  };
+  const unused = [...GENERAL, ...WORK, ...cluster].filter((entry) => allowed(entry) && !inUse(entry.area));
   return (
     <nav aria-label="Pages">
-      {AREAS.map(({ area, title, icon, heading, shown }) => (
-        <>
-          {heading && <small>{heading}</small>}
-          {(shown?.(rights, hasPools) ?? true) && (
-            <a href={href([area])} aria-current={area === current ? 'page' : undefined}>
-              <Icon icon={icon} />
-              <span class="spacer">{title}</span>
-              {area === 'problems' && <ProblemCount />}
-            </a>
-          )}
-        </>
-      ))}
-      {useCatalog().data?.pages.map(({ plugin, title }) => (
-        <a key={plugin} href={href(['plugin', plugin])} aria-current={current === 'plugin' && id === plugin ? 'page' : undefined}>
-          <Icon icon={PanelTop} />
-          {title}
-        </a>
-      ))}
+      {group(GENERAL)}
+      {group(WORK, 'Work')}
+      {group(cluster, 'Cluster')}
+      {unused.length > 0 && (
+        <button type="button" aria-expanded={expanded} onClick={() => setExpanded(!expanded)}>
+          <Icon icon={expanded ? ChevronDown : ChevronRight} />
+          More
+        </button>
+      )}
+      {unused.filter((entry) => expanded || isCurrent(entry)).map(link)}
     </nav>
   );
 }

@@ -3,7 +3,7 @@ import { AgentPage } from '../agents/page';
 import { BatchesPage } from '../batches/list';
 import { BatchPage } from '../batches/page';
 import { StoredPage } from '../batches/stored';
-import { PageHeader } from '../components';
+import { PageHeader, lazy } from '../components';
 import { DeploymentsPage } from '../deployments/list';
 import { KINDS } from '../editor/definitions';
 import { CreatePage, EditPage } from '../editor/pages';
@@ -33,8 +33,11 @@ import { VolumesPage } from '../volumes/list';
 import { EnginesPage, WorkloadsPage } from '../workloads/list';
 import { WorkloadPage } from '../workloads/page';
 
+const ManualPage = lazy(() => import('../manual/page').then((module) => module.ManualPage));
+
 /** The page for a route. It is mounted again whenever the path changes. */
-export function Page({ parts: [area, id, child] }: { parts: string[] }) {
+export function Page({ parts }: { parts: string[] }) {
+  const [area, id, child] = parts;
   switch (area) {
     case 'cluster':
       return <OverviewPage />;
@@ -88,6 +91,8 @@ export function Page({ parts: [area, id, child] }: { parts: string[] }) {
       return <PluginsPage />;
     case 'plugin':
       return <PluginPage id={id ?? ''} />;
+    case 'manual':
+      return <ManualPage page={parts.slice(1).join('/')} />;
     default:
       return <PageHeader title="Page not found" parent={['Overview', '#/cluster']} description="The console has no page at this address." />;
   }

@@ -1,16 +1,8 @@
 /** The columns of the usage page's tables. */
 import type { Column } from '../components';
-import { formatNumber, formatPercent } from '../format';
+import { formatAmount, formatNumber, formatPercentCell } from '../format';
 import type { OversizedRow, UsageName, UsagePrices, UsageReport, UsageRow } from '../schema';
 import { href, useRoute } from '../shell/router';
-
-const twoDecimals = new Intl.NumberFormat('en', { minimumFractionDigits: 2, maximumFractionDigits: 2 });
-
-/** Hours or money. A dash stands for a value that was not measured. */
-export function formatAmount(value: number | undefined): string {
-  if (value === undefined) return '–';
-  return value > 0 && value < 0.005 ? '< 0.01' : twoDecimals.format(value);
-}
 
 export const costTitle = (title: string, { currency }: UsagePrices): string => (currency ? `${title} (${currency})` : title);
 
@@ -46,7 +38,7 @@ export function hoursColumns({ totals, prices }: UsageReport, byRole: boolean): 
     column('usedCpus', 'CPU-h used', (row) => row.used?.cpus),
     column('mem', 'GiB-h', (row) => row.allocated.mem),
     column('usedMem', 'GiB-h used', (row) => row.used?.mem),
-    { id: 'coverage', title: 'Measured', numeric: true, sortable: true, cell: (row) => formatPercent(row.coverage) },
+    { id: 'coverage', title: 'Measured', numeric: true, sortable: true, cell: (row) => formatPercentCell(row.coverage) },
     ...(totals.allocated.disk > 0 ? [column('disk', 'Disk GiB-h', (row) => row.allocated.disk)] : []),
     ...(totals.allocated.gpus > 0 ? [column('gpus', 'GPU-h', (row) => row.allocated.gpus)] : []),
     ...(prices ? [column('cost', costTitle('Cost', prices), (row) => row.cost), column('idleCost', 'Idle cost', (row) => row.idleCost)] : []),
@@ -54,7 +46,7 @@ export function hoursColumns({ totals, prices }: UsageReport, byRole: boolean): 
 }
 
 function Suggestion({ row, name }: { row: OversizedRow; name: 'cpus' | 'mem' }) {
-  const [requested, suggested, peak, mean] = [row.requested, row.suggested, row.peak, row.mean].map((size) => formatNumber(name === 'mem' ? Math.round(size.mem) : size.cpus));
+  const [requested, suggested, peak, mean] = [row.requested, row.suggested, row.peak, row.mean].map((size) => (name === 'mem' ? formatNumber(Math.round(size.mem)) : formatAmount(size.cpus)));
   return (
     <div class="nowrap">
       {requested} {suggested !== requested && <strong>→ {suggested}</strong>}

@@ -2,10 +2,10 @@
 import { ClientTable, type Column, Empty, Loaded, Meter, Notice, PageHeader, Section, Stat, Table, resourceTitle } from '../components';
 import { withQuery } from '../data/http';
 import { useData } from '../data/use-data';
-import { formatDuration, formatNumber, formatPercent, formatResource, formatTime } from '../format';
+import { formatAmount, formatDuration, formatNumber, formatPercent, formatResourceCell, formatTime } from '../format';
 import type { ClusterSize, RolePeak, SavingsReport } from '../schema';
 import { href, useRoute } from '../shell/router';
-import { costTitle, formatAmount } from './columns';
+import { costTitle } from './columns';
 import { ReportControls } from './dialogs';
 
 const ROLES_MAX = 500;
@@ -16,7 +16,7 @@ type SizeName = keyof typeof SIZES;
 function sizeColumns<R>({ separate, prices }: SavingsReport, size: (row: R) => ClusterSize): Column<R>[] {
   const resources = (['cpus', 'mem', 'disk', 'gpus'] as const).filter((name) => separate[name] > 0);
   return [
-    ...resources.map((id) => ({ id, title: resourceTitle(id), numeric: true, value: (row: R) => size(row)[id], cell: (row: R) => formatResource(id, size(row)[id]) })),
+    ...resources.map((id) => ({ id, title: resourceTitle(id), numeric: true, value: (row: R) => size(row)[id], cell: (row: R) => formatResourceCell(id, size(row)[id]) })),
     ...(prices ? [{ id: 'cost', title: costTitle('Cost', prices), numeric: true, value: (row: R) => size(row).cost, cell: (row: R) => formatAmount(size(row).cost) }] : []),
   ];
 }
@@ -46,7 +46,7 @@ function Comparison({ report }: { report: SavingsReport }) {
   const roleColumns: Column<RolePeak>[] = [
     { id: 'role', title: 'Role', value: (row) => row.role },
     ...sizeColumns<RolePeak>(report, (row) => row.peak),
-    { id: 'mean', title: 'Mean CPUs', numeric: true, value: (row) => row.meanCpus, cell: (row) => formatNumber(row.meanCpus) },
+    { id: 'mean', title: 'Mean CPUs', numeric: true, value: (row) => row.meanCpus, cell: (row) => formatAmount(row.meanCpus) },
     { id: 'at', title: 'CPU peak at', cell: (row) => formatTime(row.cpusPeakAt) },
   ];
   return (

@@ -3,6 +3,7 @@ import { Card, CopyButton, ExternalLink, type Fact, Facts, Loaded, MayChange, No
 import { apiPath } from '../data/http';
 import { useRights } from '../data/rights';
 import { useData } from '../data/use-data';
+import { formatNumber } from '../format';
 import { CodeView } from '../editor/view';
 import { EventTable } from '../events/list';
 import { Explain } from '../frameworks/explain';
@@ -37,7 +38,7 @@ function Waiting({ work, frameworkId, explained }: { work: WaitingWork; framewor
     <Notice tone="warn">
       <div class="row">
         <p class="spacer">
-          <strong>{`${work.id}: ${work.waiting} waiting.`}</strong> {!explained && [...work.sentences, work.nearestMiss?.sentence].join(' ')}
+          <strong>{`${work.id}: ${formatNumber(work.waiting)} waiting.`}</strong> {!explained && [...work.sentences, work.nearestMiss?.sentence].join(' ')}
         </p>
         <Explain id={work.id} work={{ frameworkId, ...work }} />
       </div>

@@ -55,6 +55,8 @@ class ReclaimPagesTest extends PageTest {
             visit("/agents");
             assertThat(row("active")).containsText("1 revocable");
             screenshot("reclaim-agents");
+            link("Reclaimed").click();
+            assertThat(heading("Reclaiming unused resources")).isVisible();
             assertThat(moor("top", "agents")).contains("REVOCABLE", "request 3.00", "revocable tasks hold 1.00");
 
             api.call("PUT", "/quota/lab", "{'limits':{'cpus':0.5}}");

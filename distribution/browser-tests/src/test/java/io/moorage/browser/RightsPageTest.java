@@ -88,6 +88,8 @@ class RightsPageTest extends DetailPageTest {
     void shouldOfferATeamItsOwnWorkAndNoTerminalThatThePolicyDenies() throws Exception {
         signIn("ann", ",'roles':['red','blue']", "Roles red, blue");
         assertThat(link("Services")).isVisible();
+        button("More").click();
+        assertThat(link("Roles")).isVisible();
         assertThat(link("Agents").or(link("Plugins"))).hasCount(0);
 
         assertActions(agentRoute());
@@ -182,7 +184,7 @@ class RightsPageTest extends DetailPageTest {
         signIn("dora", "", "Limited by ACLs");
 
         assertThat(page.locator("nav[aria-label=Pages] a .spacer")).hasText(new String[] {
-            "Overview", "Problems", "Events", "Usage", "All workloads", "Tasks", "Agents", "Frameworks", "Plugins"
+            "Overview", "Problems", "Events", "Usage", "Manual", "All workloads", "Tasks", "Agents", "Frameworks", "Plugins"
         });
     }
 

@@ -89,6 +89,8 @@ class RulesAndIngressPagesTest extends DetailPageTest {
         link("shop-tls").click();
         assertThat(rowsOf("Secrets")).hasCount(1);
         assertThat(page.locator("main")).not().containsText("rotated");
+        button("More").click();
+        assertThat(link("Roles")).isVisible();
         assertThat(link("Rules")).hasCount(0);
         visit("/rules");
         assertThat(page.locator("main")).containsText("The rules require an administrator");

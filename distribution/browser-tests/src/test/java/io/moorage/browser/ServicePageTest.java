@@ -92,7 +92,7 @@ class ServicePageTest extends DetailPageTest {
         visit("/services/%2Fshop%2Ffront");
 
         assertThat(region("Addresses").locator("dd")).hasText(new String[] {
-            "front.shop.moorageFor Mesos-DNS clients: front-shop.marathon.mesos",
+            "front.shop.moorage",
             "80, 10080 (http)",
             "Roles shop, billing",
             "10080",

@@ -29,7 +29,7 @@ class SharesPageTest extends PageTest {
         submit("{'id':'old','array':1,'role':'%s','cpus':3,'mem':32,'timeoutSeconds':3600,'command':'sleep 3600'}"
                 .formatted(ROLE));
         visit("/shares");
-        assertThat(table("Shares")).containsText("75%");
+        assertThat(table("Shares")).containsText("75.0%");
 
         submit("{'id':'train','role':'ml','cpus':4,'mem':32,'command':'sleep 3600','steps':[{'name':'fit'}]}");
 

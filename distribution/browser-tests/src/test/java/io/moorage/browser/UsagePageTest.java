@@ -57,7 +57,7 @@ class UsagePageTest extends PageTest {
         page.emulateMedia(new Page.EmulateMediaOptions().setColorScheme(ColorScheme.DARK));
         changePrices();
         page.getByLabel("Reports").getByText("Oversized requests").click();
-        assertThat(rows().first()).containsText("32 → 10");
+        assertThat(rows().first()).containsText("32.00 → 10.00");
         screenshot("usage-oversized");
         narrowAndReadThePlot();
         changePeriod();

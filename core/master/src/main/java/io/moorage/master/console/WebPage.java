@@ -114,6 +114,7 @@ final class WebPage {
             case "html" -> "text/html; charset=utf-8";
             case "js" -> "text/javascript; charset=utf-8";
             case "css" -> "text/css; charset=utf-8";
+            case "png" -> "image/png";
             case "svg" -> "image/svg+xml";
             case "txt" -> "text/plain; charset=utf-8";
             case "woff2" -> "font/woff2";

@@ -1,0 +1,28 @@
+/** The console's links into the manual. TenantConsoleTest follows every route in this file. */
+import type { Problem } from '../schema';
+
+export const RECLAIM_GUIDE = '#/manual/operate/reclaim';
+
+const BY_TYPE: Record<Problem['type'], string> = {
+  crashing: '#/manual/guides/troubleshooting?section=a-service-keeps-crashing',
+  unhealthy: '#/manual/guides/troubleshooting?section=a-service-is-unhealthy',
+  stuck: '#/manual/guides/troubleshooting?section=a-deployment-is-stuck',
+  failed: '#/manual/guides/troubleshooting?section=a-job-failed',
+  unschedulable: '#/manual/guides/troubleshooting?section=work-is-waiting',
+  agent: '#/manual/guides/troubleshooting?section=an-agent-is-unreachable',
+  notification: '#/manual/guides/notifications',
+  master: '#/manual/operate/recovery',
+  restore: '#/manual/operate/recovery?section=the-hold',
+  storage: '#/manual/operate/history?section=archive',
+  plugin: '#/manual/operate/monitoring?section=mooragepluginfailed',
+  framework: '#/manual/operate/monitoring?section=moorageframeworkdisconnected',
+};
+
+export function guideFor({ type, subject }: Problem): string {
+  if (type === 'master' && subject.type === 'cluster') return '#/manual/operate/setup?section=zookeeper';
+  if (type === 'agent' && subject.type === 'cluster') return '#/manual/operate/setup?section=4-add-agents';
+  if (type === 'plugin' && subject.type === 'agent') return '#/manual/operate/monitoring?section=moorageagentpluginfailed';
+  if (subject.kind === 'pool') return '#/manual/operate/node-pools?section=failures-and-restores';
+  if (subject.kind === 'engine' && type !== 'unschedulable' && type !== 'notification') return '#/manual/workloads/engines?section=failures';
+  return BY_TYPE[type];
+}
