@@ -9,7 +9,7 @@ import { durationOf } from './history';
 const ARCHIVE_STATES: Record<string, string> = {
   pending: 'Waiting for the upload',
   stored: 'Stored',
-  lost: 'Lost: the sandbox was gone before the upload finished',
+  lost: 'Incomplete: the sandbox was gone before the upload finished',
 };
 
 /** With `alone`, it includes the facts that otherwise come from the master's live state. */

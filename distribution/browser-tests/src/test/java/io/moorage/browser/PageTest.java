@@ -49,12 +49,16 @@ abstract class PageTest {
     }
 
     private static void startWith(List<String> flags, String... frameworks) throws IOException {
+        startBrowser();
+        up = new LocalCluster(frameworks).start(flags.toArray(String[]::new));
+    }
+
+    static void startBrowser() throws IOException {
         var executable = Chromium.find();
         assumeTrue(executable.isPresent(), "Chromium is not installed (Debian and Ubuntu: apt-get install chromium).");
         assumeTrue(pageIsBuilt(), "The user interface was built without Node and npm; see core/ui/README.md.");
         PlaywrightAssertions.setDefaultAssertionTimeout(ASSERTION_MILLIS);
         chromium = new Chromium(executable.get());
-        up = new LocalCluster(frameworks).start(flags.toArray(String[]::new));
     }
 
     /** The plain page has no file beside its index. */

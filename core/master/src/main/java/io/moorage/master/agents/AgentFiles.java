@@ -55,17 +55,11 @@ public final class AgentFiles {
     }
 
     /** Reads a chunk of a file that exists nowhere but in the sandbox. */
-    public Future<ToMaster.FileContent> readForArchive(AgentId agentId, TaskKey task, String path, long offset) {
+    public Future<ToMaster.FileContent> readForArchive(
+            AgentId agentId, TaskKey task, String path, long offset, int length) {
         return ask(
                         agentId,
-                        id -> new ToAgent.ReadFile(
-                                id,
-                                task.frameworkId(),
-                                task.taskId(),
-                                path,
-                                offset,
-                                LinkProtocol.FILE_CHUNK_BYTES_MAX,
-                                true))
+                        id -> new ToAgent.ReadFile(id, task.frameworkId(), task.taskId(), path, offset, length, true))
                 .map(ToMaster.FileContent.class::cast);
     }
 

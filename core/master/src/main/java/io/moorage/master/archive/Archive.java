@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ExecutorService;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
@@ -29,6 +30,7 @@ public final class Archive implements AutoCloseable {
     private static final Duration FAILURE_SHOWN = Duration.ofSeconds(20);
     private static final Duration SLOW = Duration.ofMinutes(2);
     private static final int DELETE_BATCH_SIZE = 200;
+    private static final int CHECKPOINT_THREADS = 16;
 
     private final ArchiveConfig config;
     private final ObjectStore store;
@@ -36,6 +38,11 @@ public final class Archive implements AutoCloseable {
     private final MasterLoop loop;
     private final Uploads uploads;
     private final ArchiveReader reader;
+
+    /** Separate from the threads of final uploads, which a drain waits for. The number of agents limits the queue. */
+    private final ExecutorService checkpointThreads =
+            ArchiveReader.pool("archive-checkpoint-", CHECKPOINT_THREADS, Integer.MAX_VALUE);
+
     private final List<PeriodicWork> workers;
     private volatile List<TaskHistory.Backlog> backlogs = List.of();
     private Optional<Map.Entry<Epoch, Command.ArchiveProgress>> reported = Optional.empty();
@@ -48,7 +55,12 @@ public final class Archive implements AutoCloseable {
         loop = master.loop();
         uploads = new Uploads(store, history, files, loop::published);
         reader = new ArchiveReader(master.vertx(), store);
+        var checkpoints = new LogCheckpoints(uploads, checkpointThreads, System::nanoTime);
         workers = List.of(
+                new PeriodicWork(
+                        "archive the logs of running tasks",
+                        LogCheckpoints.CHECK_INTERVAL,
+                        () -> checkpoints.check(loop.published().state().agents())),
                 new PeriodicWork("start uploads to the archive", CHECK_INTERVAL, this::check),
                 new PeriodicWork("delete old tasks from the archive", DELETE_INTERVAL, this::deleteExpired));
     }
@@ -138,6 +150,7 @@ public final class Archive implements AutoCloseable {
     @Override
     public void close() {
         workers.forEach(PeriodicWork::close);
+        checkpointThreads.shutdownNow();
         uploads.close();
         reader.close();
     }

@@ -70,7 +70,7 @@ public final class ArchiveReader implements AutoCloseable {
 
     /** Reads only what was archived of a log, from the offset or the next one that it has. */
     public Future<Optional<ToMaster.FileContent>> readRotated(TaskRun run, String log, long offset, int length) {
-        return query(run, sandbox -> sandbox.logPart(log, offset, length));
+        return query(run, sandbox -> sandbox.rotated(log, offset, length));
     }
 
     public Future<Optional<ToMaster.FileListing>> list(TaskRun run, String path) {

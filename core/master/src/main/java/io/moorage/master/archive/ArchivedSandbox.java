@@ -19,8 +19,7 @@ import org.jspecify.annotations.Nullable;
 
 /** The archived files of one task, read like its sandbox: the logs, the tar file of outputs, and what that contains. Thread-safe; blocks. */
 final class ArchivedSandbox {
-    private static final byte[] INCOMPLETE =
-            "\n[moorage: the rest of this log is not in the archive]\n".getBytes(StandardCharsets.UTF_8);
+    private static final String INCOMPLETE = "the rest of this log is not in the archive";
 
     private final ObjectStore store;
     private final StoredTask stored;
@@ -46,9 +45,9 @@ final class ArchivedSandbox {
         if (StoredTask.LOGS.contains(path) && !stored.parts(path).isEmpty()) {
             return log(path, offset, length);
         }
-        var object = path.equals(LogMarks.FILE)
-                ? StoredTask.LOG_TIMES
-                : path.equals(TaskFiles.ARCHIVE) ? StoredTask.OUTPUTS : "";
+        var times =
+                stored.sizes().containsKey(StoredTask.LOG_TIMES) ? StoredTask.LOG_TIMES : StoredTask.RECENT_LOG_TIMES;
+        var object = path.equals(LogMarks.FILE) ? times : path.equals(TaskFiles.ARCHIVE) ? StoredTask.OUTPUTS : "";
         var size = stored.sizes().get(object);
         if (size != null) {
             return range(object, 0, size, offset, length);
@@ -93,8 +92,15 @@ final class ArchivedSandbox {
         return new ToMaster.FileListing(0, List.copyOf(entries.values()), "");
     }
 
+    /** Does the same as {@link #logPart} with the offsets of the file in the sandbox. */
+    Optional<ToMaster.FileContent> rotated(String log, long offset, int length) throws IOException {
+        long base = stored.start(log);
+        return logPart(log, base + offset, length)
+                .map(part -> new ToMaster.FileContent(0, part.offset() - base, part.size() - base, part.data(), ""));
+    }
+
     /** Returns the bytes of a log from an offset, or from the next one that was archived. Empty if there is none. */
-    Optional<ToMaster.FileContent> logPart(String log, long offset, int length) throws IOException {
+    private Optional<ToMaster.FileContent> logPart(String log, long offset, int length) throws IOException {
         var part = stored.parts(log).stream()
                 .filter(one -> one.size() > 0 && one.end() > offset)
                 .min(Comparator.comparingLong(StoredTask.Part::offset));
@@ -112,13 +118,16 @@ final class ArchivedSandbox {
         return Optional.of(new ToMaster.FileContent(0, from, size(log), data, ""));
     }
 
-    /** A log without its last part ends in a notice. */
     private ToMaster.FileContent log(String log, long offset, int length) throws IOException {
         var part = logPart(log, offset, length);
         if (part.isPresent()) {
             return part.get();
         }
-        var notice = stored.isWhole(log) ? new byte[0] : INCOMPLETE;
+        // A reader that followed the log until the machine was lost has more than the archive, and must not start again.
+        if (!stored.isWhole(log) && offset > size(log)) {
+            return failure(log, INCOMPLETE);
+        }
+        var notice = notice(log);
         int from = Math.clamp(offset - stored.end(log), 0, notice.length);
         return new ToMaster.FileContent(
                 0,
@@ -129,7 +138,14 @@ final class ArchivedSandbox {
     }
 
     private long size(String log) {
-        return stored.end(log) + (stored.isWhole(log) ? 0 : INCOMPLETE.length);
+        return stored.end(log) + notice(log).length;
+    }
+
+    /** A log without its last part ends in a notice, unless it is empty: readers would then prefer it to the log that has output. */
+    private byte[] notice(String log) {
+        return stored.isWhole(log) || stored.end(log) == 0
+                ? new byte[0]
+                : ("\n[moorage: " + INCOMPLETE + "]\n").getBytes(StandardCharsets.UTF_8);
     }
 
     /** Reads from a file that is the range of an object from {@code start}. */

@@ -4,7 +4,7 @@ import io.moorage.link.ToMaster;
 import java.io.IOException;
 import java.io.InputStream;
 
-/** A range of a file on an agent, read in chunks. It fails if the range is trimmed or cut meanwhile. */
+/** A range of a task's file, read in chunks. It fails if the range is trimmed or cut meanwhile. */
 final class SandboxStream extends InputStream {
     private final Source source;
     private final long end;

@@ -17,16 +17,19 @@ import java.util.Map;
 import java.util.regex.Pattern;
 
 /**
- * The objects of one task in the store, as of one listing. A log consists of parts named {@code stdout.OFFSET}; the last one
- * also has the suffix {@code .end}, and the last part of stderr is the last object that is written.
+ * The objects of one task in the store, as of one listing. A log consists of parts named {@code stdout.OFFSET-END}, so that a late
+ * write never replaces a part by a shorter one. The last part is {@code stdout.OFFSET.end}, and that of stderr is the last object
+ * that is written. The empty object {@code stdout.start.OFFSET} marks where a file began again after it was truncated.
  */
 record StoredTask(String directory, Map<String, Long> sizes) {
     static final List<String> LOGS = List.of("stdout", "stderr");
     static final String OUTPUTS = "outputs.tar";
     static final String OUTPUT_INDEX = "outputs.json";
     static final String LOG_TIMES = "times";
+    static final String RECENT_LOG_TIMES = "times.recent";
 
-    private static final Pattern PART = Pattern.compile("(\\w+)\\.(\\d{1,18})(\\.end)?");
+    private static final Pattern PART = Pattern.compile("(\\w+)\\.(\\d{1,18})(?:-\\d+|(\\.end))");
+    private static final Pattern START = Pattern.compile("(\\w+)\\.start\\.(\\d{1,18})");
     private static final int NAME_LENGTH_MAX = 120;
 
     /** A range of a log. */
@@ -65,16 +68,40 @@ record StoredTask(String directory, Map<String, Long> sizes) {
         }
     }
 
-    static String partName(String log, long offset, boolean last) {
-        return "%s.%015d%s".formatted(log, offset, last ? ".end" : "");
+    static String partName(String log, long offset, long end, boolean last) {
+        return "%s.%015d%s".formatted(log, offset, last ? ".end" : "-" + end);
+    }
+
+    static String startName(String log, long offset) {
+        return log + ".start." + offset;
     }
 
     String key(String name) {
         return directory + "/" + name;
     }
 
-    /** Returns the parts of a log, ordered by their ends. They can overlap, and leave gaps where the log was trimmed. */
+    /** Returns the offset in the archived log at which the file in the sandbox starts. */
+    long start(String log) {
+        return sizes.keySet().stream()
+                .map(START::matcher)
+                .filter(name -> name.matches() && name.group(1).equals(log))
+                .mapToLong(name -> Long.parseLong(name.group(2)))
+                .max()
+                .orElse(0);
+    }
+
+    /** Returns the parts of a log in order, without those that another one contains. They can overlap, and leave gaps where the log was trimmed. */
     List<Part> parts(String log) {
+        var needed = new ArrayList<Part>();
+        for (var part : allParts(log).reversed()) {
+            if (needed.isEmpty() || part.offset() < needed.getLast().offset()) {
+                needed.add(part);
+            }
+        }
+        return needed.reversed();
+    }
+
+    List<Part> allParts(String log) {
         var parts = new ArrayList<Part>();
         sizes.forEach((name, size) -> {
             var part = PART.matcher(name);
@@ -82,7 +109,7 @@ record StoredTask(String directory, Map<String, Long> sizes) {
                 parts.add(new Part(name, Long.parseLong(part.group(2)), size, part.group(3) != null));
             }
         });
-        parts.sort(Comparator.comparingLong(Part::end).thenComparing(Part::last));
+        parts.sort(Comparator.comparingLong(Part::end).thenComparing(Part::last).thenComparingLong(Part::size));
         return parts;
     }
 

@@ -3,25 +3,36 @@ package io.moorage.master.archive;
 import io.moorage.api.TaskFiles;
 import io.moorage.api.store.ObjectStore;
 import io.moorage.endpoints.LogMarks;
+import io.moorage.link.LinkProtocol;
 import io.moorage.link.ToMaster;
 import io.moorage.master.taskhistory.UploadState;
 import io.moorage.protocol.api.HistoryApi.TaskRun;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.IntStream;
 
 /** Copies the files of one task from its agent to the store. A repeated upload continues where the last one stopped. Blocks. */
 final class TaskUpload {
     static final long PART_BYTES_MAX = 256L << 20;
 
     /** Later parts of a running task's log are not archived. */
-    static final int ROTATIONS_MAX = 10_000;
+    static final int PARTS_MAX = 10_000;
 
     /** The tasks of a custom executor share its logs, so each keeps only their end. */
     static final long SHARED_LOG_BYTES_MAX = 4L << 20;
+
+    /** Only this much of a running task's log times is uploaded, because they can be much larger than its new output. */
+    static final int RECENT_TIMES_BYTES = 8 << 10;
+
+    private static final int COMPARED_BYTES = 1 << 10;
+    private static final int CHUNK_BYTES = LinkProtocol.FILE_CHUNK_BYTES_MAX;
 
     private final ObjectStore store;
     private final TaskRun run;
@@ -30,7 +41,7 @@ final class TaskUpload {
 
     /** Reads a chunk of a file of the task's sandbox. */
     interface Sandbox {
-        ToMaster.FileContent read(String path, long offset) throws IOException;
+        ToMaster.FileContent read(String path, long offset, int length) throws IOException;
     }
 
     TaskUpload(ObjectStore store, TaskRun run, Sandbox sandbox) {
@@ -59,16 +70,61 @@ final class TaskUpload {
     /** Uploads what a running task has logged so far, and returns the offset up to which its agent may trim the log. */
     long rotate(String log) throws IOException {
         var stored = StoredTask.list(store, run);
-        return run.request().executorId().isPresent() || stored.parts(log).size() >= ROTATIONS_MAX
-                ? Long.MAX_VALUE
-                : log(stored, log, false);
+        return sharesLogs() || stored.parts(log).size() >= PARTS_MAX ? Long.MAX_VALUE : log(stored, log, false);
     }
 
+    /** Returns the sizes of the logs in the sandbox that are not empty. */
+    static Map<String, Long> logSizes(Sandbox sandbox) throws IOException {
+        var sizes = new HashMap<String, Long>();
+        for (var log : StoredTask.LOGS) {
+            long size = sandbox.read(log, 0, 0).size();
+            if (size > 0) {
+                sizes.put(log, size);
+            }
+        }
+        return sizes;
+    }
+
+    /** Uploads what a running task has added to its logs, in case its machine is lost. */
+    void checkpoint() throws IOException {
+        var stored = StoredTask.list(store, run);
+        // Read first, so that no time refers to output that is not archived.
+        var times = recentTimes();
+        var logs = StoredTask.LOGS.stream()
+                .filter(log -> !stored.isWhole(log) && stored.parts(log).size() < PARTS_MAX)
+                .toList();
+        for (var log : logs) {
+            log(stored, log, false);
+        }
+        if (times.length > 0 && !logs.isEmpty()) {
+            put(stored.key(StoredTask.RECENT_LOG_TIMES), times);
+        }
+        var grown = StoredTask.list(store, run);
+        for (var log : logs) {
+            new LogCompaction(store, grown, log).merge(sharesLogs() ? SHARED_LOG_BYTES_MAX : PART_BYTES_MAX);
+        }
+    }
+
+    private byte[] recentTimes() throws IOException {
+        long from = Math.max(0, sandbox.read(LogMarks.FILE, 0, 0).size() - RECENT_TIMES_BYTES);
+        var text = new String(
+                sandbox.read(LogMarks.FILE, from, CHUNK_BYTES).data().toBytes(), StandardCharsets.UTF_8);
+        return text.substring(from == 0 ? 0 : text.indexOf('\n') + 1).getBytes(StandardCharsets.UTF_8);
+    }
+
+    /** Returns the offset in the sandbox's file up to which it is archived. */
     private long log(StoredTask stored, String log, boolean last) throws IOException {
-        long from = stored.end(log);
+        new LogCompaction(store, stored, log).deleteUnused(sharesLogs() ? stored.end(log) - SHARED_LOG_BYTES_MAX : 0);
+        long base = stored.start(log);
+        if (wasRewritten(stored, log)) {
+            put(stored.key(StoredTask.startName(log, stored.end(log))), new byte[0]);
+            store.delete(stored.key(StoredTask.startName(log, base)));
+            base = stored.end(log);
+        }
+        long from = stored.end(log) - base;
         var next = start(log, from);
         long size = next.map(ToMaster.FileContent::size).orElse(from);
-        if (run.request().executorId().isPresent() && size - from > SHARED_LOG_BYTES_MAX) {
+        if (sharesLogs() && size - from > SHARED_LOG_BYTES_MAX) {
             next = start(log, size - SHARED_LOG_BYTES_MAX);
         }
         boolean ended = stored.isWhole(log);
@@ -77,13 +133,50 @@ final class TaskUpload {
             from = Math.min(size, offset + PART_BYTES_MAX);
             ended = last && from == size;
             store.put(
-                    stored.key(StoredTask.partName(log, offset, ended)), stream(log, next.get(), from), from - offset);
+                    stored.key(StoredTask.partName(log, base + offset, base + from, ended)),
+                    stream(log, next.get(), from),
+                    from - offset);
             next = from < size ? start(log, from) : Optional.empty();
         }
-        if (last && !ended && !unreadable.contains(log)) {
-            put(stored.key(StoredTask.partName(log, from, true)), new byte[0]);
+        // An empty part ends a log, or tells an empty log from one that was not uploaded.
+        boolean needsEmptyPart = last ? !ended : (from == 0 && stored.parts(log).isEmpty());
+        if (needsEmptyPart && !unreadable.contains(log)) {
+            put(stored.key(StoredTask.partName(log, base + from, base + from, last)), new byte[0]);
         }
         return from;
+    }
+
+    /**
+     * Returns whether the file has other content than was archived, as after {@code echo > /dev/stderr}, which truncates it. A file
+     * that is merely shorter or has zeros, as after a power failure, has nothing new.
+     */
+    private boolean wasRewritten(StoredTask stored, String log) throws IOException {
+        long base = stored.start(log);
+        if (stored.end(log) == base || stored.isWhole(log)) {
+            return false;
+        }
+        long size = read(log, 0, 0).map(ToMaster.FileContent::size).orElse(0L);
+        long end = Math.min(stored.end(log), base + size);
+        var part = stored.parts(log).stream()
+                .filter(one -> one.offset() < end && end <= one.end())
+                .findFirst();
+        if (size == 0 || part.isEmpty()) {
+            return false;
+        }
+        long from = Math.max(end - COMPARED_BYTES, Math.max(base, part.get().offset()));
+        int length = (int) (end - from);
+        var archived =
+                store.read(stored.key(part.get().name()), from - part.get().offset(), length);
+        var current = read(log, from - base, length)
+                .filter(content -> content.offset() == from - base)
+                .map(content -> content.data().toBytes())
+                .orElse(archived);
+        return IntStream.range(0, Math.min(archived.length, current.length))
+                .anyMatch(i -> current[i] != 0 && current[i] != archived[i]);
+    }
+
+    private boolean sharesLogs() {
+        return run.request().executorId().isPresent();
     }
 
     private void outputs(StoredTask stored) throws IOException {
@@ -101,7 +194,11 @@ final class TaskUpload {
 
     /** Returns the first chunk, or empty if the file cannot ever be read. */
     private Optional<ToMaster.FileContent> start(String path, long offset) throws IOException {
-        var content = sandbox.read(path, offset);
+        return read(path, offset, CHUNK_BYTES);
+    }
+
+    private Optional<ToMaster.FileContent> read(String path, long offset, int length) throws IOException {
+        var content = sandbox.read(path, offset, length);
         if (content.failedForNow()) {
             throw new IOException(content.error());
         }
@@ -114,7 +211,7 @@ final class TaskUpload {
     }
 
     private SandboxStream stream(String path, ToMaster.FileContent first, long end) {
-        return new SandboxStream(offset -> sandbox.read(path, offset), first, end);
+        return new SandboxStream(offset -> sandbox.read(path, offset, CHUNK_BYTES), first, end);
     }
 
     private void put(String key, byte[] content) throws IOException {

@@ -34,7 +34,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Runs the leader's uploads. The history is their queue, so they continue after a failover. Thread-safe. */
-final class Uploads implements AutoCloseable {
+final class Uploads implements LogCheckpoints.Uploader, AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Uploads.class);
     private static final int THREADS = 16;
     private static final int WAITING_MAX = 10_000;
@@ -52,10 +52,15 @@ final class Uploads implements AutoCloseable {
     private final Supplier<Published> published;
     private final ExecutorService threads = ArchiveReader.pool("archive-upload-", THREADS, WAITING_MAX);
     private final Set<AgentId> active = ConcurrentHashMap.newKeySet();
+    private final Set<String> lockedDirectories = new HashSet<>();
     private volatile Optional<Failure> failure = Optional.empty();
 
     /** A failed attempt. */
     record Failure(Instant at, String message) {}
+
+    private interface Step<T> {
+        T run(TaskUpload upload) throws IOException;
+    }
 
     Uploads(ObjectStore store, TaskHistory history, AgentFiles files, Supplier<Published> published) {
         this.store = store;
@@ -96,7 +101,7 @@ final class Uploads implements AutoCloseable {
                             .filter(any -> StoredTask.LOGS.contains(request.log()));
                     offset = task.isEmpty()
                             ? Long.MAX_VALUE
-                            : upload(task.get().run()).rotate(request.log());
+                            : upload(task.get().run(), upload -> upload.rotate(request.log()));
                 } catch (IOException | RuntimeException e) {
                     failed(agentId, e);
                 }
@@ -104,6 +109,24 @@ final class Uploads implements AutoCloseable {
             });
         } catch (RejectedExecutionException busy) {
             respond.accept(new ToAgent.LogArchived(request.requestId(), 0));
+        }
+    }
+
+    @Override
+    public Map<String, Long> logSizes(AgentId agentId, TaskKey task) throws IOException {
+        return TaskUpload.logSizes(sandbox(agentId, task));
+    }
+
+    @Override
+    public void checkpoint(AgentId agentId, TaskKey task) throws IOException {
+        var running = history.find(task, Optional.of(agentId))
+                .map(HistoryEntry.Task::run)
+                .filter(run -> run.end().isEmpty());
+        if (running.isPresent()) {
+            upload(running.get(), upload -> {
+                upload.checkpoint();
+                return upload;
+            });
         }
     }
 
@@ -196,13 +219,40 @@ final class Uploads implements AutoCloseable {
                 .map(agent -> agent.tasks().get(key));
         return live.filter(task -> !task.latest().terminal()).isPresent()
                 ? Optional.empty()
-                : Optional.of(upload(run).finish());
+                : Optional.of(upload(run, TaskUpload::finish));
     }
 
-    private TaskUpload upload(TaskRun run) {
-        return new TaskUpload(store, run, (path, offset) -> {
+    /** Runs one upload of a task at a time, because each continues from what the last one stored. */
+    private <T> T upload(TaskRun run, Step<T> step) throws IOException {
+        var directory = StoredTask.directory(run);
+        lock(directory);
+        try {
+            return step.run(new TaskUpload(store, run, sandbox(new AgentId(run.agentId()), key(run))));
+        } finally {
+            unlock(directory);
+        }
+    }
+
+    private synchronized void lock(String directory) throws InterruptedIOException {
+        try {
+            while (!lockedDirectories.add(directory)) {
+                wait();
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new InterruptedIOException("the master is stopping");
+        }
+    }
+
+    private synchronized void unlock(String directory) {
+        lockedDirectories.remove(directory);
+        notifyAll();
+    }
+
+    private TaskUpload.Sandbox sandbox(AgentId agentId, TaskKey task) {
+        return (path, offset, length) -> {
             try {
-                return files.readForArchive(new AgentId(run.agentId()), key(run), path, offset)
+                return files.readForArchive(agentId, task, path, offset, length)
                         .toCompletionStage()
                         .toCompletableFuture()
                         .get();
@@ -213,14 +263,15 @@ final class Uploads implements AutoCloseable {
                 Thread.currentThread().interrupt();
                 throw new InterruptedIOException("the master is stopping");
             }
-        });
+        };
     }
 
     private static TaskKey key(TaskRun run) {
         return new TaskKey(new FrameworkId(run.frameworkId()), new TaskId(run.id()));
     }
 
-    private synchronized void failed(AgentId agentId, Exception cause) {
+    @Override
+    public synchronized void failed(AgentId agentId, Exception cause) {
         if (isConnected(agentId) || isGone(agentId)) {
             var now = Instant.now();
             var message = cause.getClass() == IOException.class ? String.valueOf(cause.getMessage()) : cause.toString();

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.moorage.api.Blob;
 import io.moorage.api.TaskFiles;
 import io.moorage.api.store.ObjectStore;
+import io.moorage.endpoints.LogMarks;
 import io.moorage.link.ToMaster;
 import io.moorage.master.taskhistory.UploadState;
 import io.moorage.protocol.api.HistoryApi;
@@ -29,10 +30,12 @@ import org.apache.commons.compress.archivers.tar.TarConstants;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Uploads a sandbox and reads it back. */
 class TaskUploadTest {
     private static final int CHUNK_BYTES = 700;
+    private static final String NOTICE = "\n[moorage: the rest of this log is not in the archive]\n";
     private static final String LONG_NAME = "dist/" + "größe".repeat(40);
 
     private final FakeStore store = new FakeStore();
@@ -117,7 +120,7 @@ class TaskUploadTest {
         var upload = new TaskUpload(
                 store,
                 run,
-                (path, offset) -> new ToMaster.FileContent(
+                (path, offset, length) -> new ToMaster.FileContent(
                         0, 0, -1, Blob.EMPTY, path.equals("stdout") ? "a second hard link" : "No such file"));
 
         assertThat(upload.finish()).isEqualTo(UploadState.LOST);
@@ -178,8 +181,125 @@ class TaskUploadTest {
         assertThat(read("stdout")).isEqualTo("out\n");
     }
 
+    @Test
+    void shouldKeepFewObjectsAndRewriteLittleOfALongRunningLog() throws IOException {
+        var random = new Random(1);
+        var log = new StringBuilder();
+        for (int minute = 0; minute < 1_000; minute++) {
+            log.append((minute + "\n").repeat(1 + random.nextInt(5)));
+            checkpoint(log.toString());
+            assertThat(store.objects).hasSizeLessThan(40);
+        }
+
+        assertThat(store.written).isLessThan(5L * log.length());
+        assertThat(List.of(read("stdout"), read("stderr"))).containsExactly(log + NOTICE, "");
+        assertThat(sandbox().read("stdout", log.length() + 100L, 10).error()).contains("not in the archive");
+    }
+
+    @ParameterizedTest
+    @MethodSource("seeds")
+    void shouldStoreEachLineOnceThroughCheckpointsTrimsAndFailures(int seed) throws IOException {
+        var random = new Random(seed);
+        var log = new StringBuilder();
+        for (int line = 0; line < 40; line++) {
+            files.put("stdout", bytes(log.append(line).append('\n').toString()));
+            store.putsLeft = random.nextInt(4);
+            try {
+                if (random.nextInt(4) == 0) {
+                    trimmed = upload().rotate("stdout");
+                } else {
+                    upload().checkpoint();
+                }
+                assertThat(read("stdout")).isEqualTo(log + NOTICE);
+            } catch (IOException e) {
+                assertThat(e).hasMessage("full");
+            }
+        }
+
+        store.putsLeft = Integer.MAX_VALUE;
+        assertThat(upload().finish()).isEqualTo(UploadState.STORED);
+        upload().checkpoint();
+
+        assertThat(read("stdout")).isEqualTo(log.toString());
+        assertThat(storedBytes()).isEqualTo(log.length());
+    }
+
+    @Test
+    void shouldMergeNeitherAcrossAGapNorAwayFromAReader() throws IOException {
+        checkpoint("a");
+        trimmed = 2;
+        for (int size = 1; size < 8; size++) {
+            checkpoint("a-" + "b".repeat(size));
+        }
+        var reader = sandbox();
+
+        checkpoint("a-bbbbbbbb");
+
+        assertThat(StoredTask.list(store, run).parts("stdout")).hasSize(2);
+        assertThat(read("stdout")).isEqualTo("a<1 missing>bbbbbbbb" + NOTICE);
+        assertThat(reader.read("stdout", 3, 1).data().toBytes()).isEqualTo(bytes("b"));
+    }
+
+    @Test
+    void shouldAppendWhatATaskWritesAfterItTruncatesItsLog() throws IOException {
+        checkpoint("first\n");
+        checkpoint("second, longer\n");
+        checkpoint("second, longer\nthird\n");
+        assertThat(sandbox().rotated("stdout", 0, 6).orElseThrow().data().toBytes())
+                .isEqualTo(bytes("second"));
+
+        files.put("stdout", bytes("error\n"));
+        upload().finish();
+
+        assertThat(read("stdout")).isEqualTo("first\nsecond, longer\nthird\nerror\n");
+        assertThat(store.objects.keySet()).filteredOn(key -> key.contains("start")).hasSize(1);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", "one\n", "one\n\0\0\0\0"})
+    void shouldKeepWhatAPowerFailureTookFromTheSandbox(String left) throws IOException {
+        checkpoint("one\ntwo\n");
+
+        files.put("stdout", bytes(left));
+        upload().finish();
+
+        assertThat(read("stdout")).isEqualTo("one\ntwo\n");
+    }
+
+    @Test
+    void shouldStoreOnlyTheRecentLogTimesOfARunningTask() throws IOException {
+        var line = "1767225600000 4 0\n";
+        files.put(LogMarks.FILE, bytes("1 0 0\n" + line.repeat(TaskUpload.RECENT_TIMES_BYTES / line.length() + 1)));
+
+        upload().checkpoint();
+        assertThat(read(LogMarks.FILE)).startsWith(line);
+
+        upload().finish();
+        assertThat(read(LogMarks.FILE)).startsWith("1 0 0\n");
+    }
+
+    @Test
+    void shouldDeleteTheOldCheckpointsOfASharedLog() throws IOException {
+        run = run("shop", Optional.of("executor"));
+        checkpoint("x");
+        checkpoint("x".repeat((int) TaskUpload.SHARED_LOG_BYTES_MAX + 10));
+
+        upload().finish();
+
+        assertThat(storedBytes()).isEqualTo(TaskUpload.SHARED_LOG_BYTES_MAX);
+    }
+
+    private void checkpoint(String stdout) throws IOException {
+        files.put("stdout", bytes(stdout));
+        upload().checkpoint();
+    }
+
+    private long storedBytes() {
+        return store.objects.values().stream().mapToLong(object -> object.length).sum();
+    }
+
     private TaskUpload upload() {
-        return new TaskUpload(store, run, (path, offset) -> {
+        return new TaskUpload(store, run, (path, offset, length) -> {
             var file = files.get(path);
             var error = readsLeft-- <= 0
                     ? ToMaster.FileContent.BUSY
@@ -187,12 +307,12 @@ class TaskUploadTest {
             if (!error.isEmpty()) {
                 return new ToMaster.FileContent(0, offset, -1, Blob.EMPTY, error);
             }
-            int from = (int) Math.max(offset, path.equals("stdout") ? trimmed : 0);
+            int from = (int) Math.min(file.length, Math.max(offset, path.equals("stdout") ? trimmed : 0));
             return new ToMaster.FileContent(
                     0,
                     from,
                     file.length,
-                    Blob.of(Arrays.copyOfRange(file, from, Math.min(file.length, from + CHUNK_BYTES))),
+                    Blob.of(Arrays.copyOfRange(file, from, Math.min(file.length, from + Math.min(length, CHUNK_BYTES)))),
                     "");
         });
     }
@@ -276,6 +396,7 @@ class TaskUploadTest {
 
     private static final class FakeStore implements ObjectStore {
         private final Map<String, byte[]> objects = new HashMap<>();
+        private long written;
         private int putsLeft = Integer.MAX_VALUE;
 
         @Override
@@ -293,6 +414,7 @@ class TaskUploadTest {
             if (putsLeft-- <= 0) {
                 throw new IOException("full");
             }
+            written += length;
             objects.put(key, bytes);
         }
 
