@@ -27,15 +27,24 @@ final class HistoryDatabase implements AutoCloseable {
 
     /**
      * The columns of {@code entries} repeat parts of its body, for the indexes. {@code seq} orders changes for other masters, and
-     * {@code origin} is the ID of the database that made the change. A change of capacity has no family and the owner 0.
+     * {@code origin} is the ID of the database that made the change. A change of capacity has no family and the owner 0. A cutoff
+     * has the empty family, the owner 0, and its role as the workload. {@code tenant} is the top-level role of a task that has ended.
      */
     private static final String SCHEMA = """
             CREATE TABLE entries (seq INTEGER PRIMARY KEY AUTOINCREMENT, subject TEXT, framework TEXT, agent TEXT, launched INT,
-                version INT, origin INT, ended INT, owner INT, family TEXT, workload TEXT, kind TEXT, failed INT, pending INT, body BLOB);
+                version INT, origin INT, ended INT, owner INT, family TEXT, workload TEXT, kind TEXT, failed INT, pending INT,
+                tenant TEXT, body BLOB);
             CREATE UNIQUE INDEX by_id ON entries (subject, framework, agent, launched);
             CREATE INDEX by_workload ON entries (family, ended, seq, owner, failed, workload, kind);
             CREATE INDEX by_time ON entries (ended, seq, owner, failed, kind);
             CREATE INDEX uploads ON entries (agent, ended) WHERE pending;
+            CREATE INDEX by_tenant ON entries (tenant, ended) WHERE tenant IS NOT NULL;
+            CREATE TABLE tenants (name TEXT PRIMARY KEY, tasks INT) WITHOUT ROWID;
+            CREATE TRIGGER added AFTER INSERT ON entries WHEN new.tenant IS NOT NULL BEGIN
+                INSERT INTO tenants VALUES (new.tenant, 1) ON CONFLICT (name) DO UPDATE SET tasks = tasks + 1; END;
+            CREATE TRIGGER deleted AFTER DELETE ON entries WHEN old.tenant IS NOT NULL BEGIN
+                UPDATE tenants SET tasks = tasks - 1 WHERE name = old.tenant; END;
+            CREATE VIEW cutoffs AS SELECT seq, workload AS tenant, ended FROM entries INDEXED BY by_workload WHERE family = '' AND owner = 0;
             CREATE TABLE owners (id INTEGER PRIMARY KEY, body BLOB UNIQUE);
             CREATE TABLE peers (address TEXT PRIMARY KEY, id INT, seq INT);
             CREATE TABLE expired (seq INTEGER PRIMARY KEY, body BLOB);

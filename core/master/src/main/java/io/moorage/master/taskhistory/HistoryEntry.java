@@ -4,6 +4,7 @@ import io.moorage.api.format.TypeName;
 import io.moorage.master.usage.UsageOwner;
 import io.moorage.protocol.api.HistoryApi.CapacityChange;
 import io.moorage.protocol.api.HistoryApi.TaskRun;
+import java.time.Instant;
 
 /** A record of the history, as it is stored and copied between masters. */
 public sealed interface HistoryEntry {
@@ -32,4 +33,8 @@ public sealed interface HistoryEntry {
     /** A change of an agent, a quota or a weight. */
     @TypeName("Capacity")
     record Capacity(CapacityChange change) implements HistoryEntry {}
+
+    /** A leader's decision that the tasks of a top-level role that ended up to this time leave the history, because it is full. */
+    @TypeName("Cutoff")
+    record Cutoff(String role, Instant through) implements HistoryEntry {}
 }

@@ -58,6 +58,13 @@ record HistoryReader(Sqlite db) {
                 HistoryDatabase::entry);
     }
 
+    /** Returns the time from which no role has lost a task to the size limit, if one has lost any. */
+    Optional<Instant> completeSince() throws SQLException, IOException {
+        return Optional.of(db.number("SELECT max(ended) + 1 FROM cutoffs"))
+                .filter(millis -> millis > 0)
+                .map(Instant::ofEpochMilli);
+    }
+
     /** Returns the latest launch of a task, on this agent or on any. */
     Optional<HistoryEntry.Task> find(TaskKey task, Optional<AgentId> agentId) throws SQLException, IOException {
         return db

@@ -98,7 +98,8 @@ public final class HistoryRoutes implements Feature {
                 page.entries().stream()
                         .map(entry -> ((HistoryEntry.Capacity) entry).change())
                         .toList(),
-                page.next());
+                page.next(),
+                read(db -> new HistoryReader(db).completeSince()));
     }
 
     private <T> T read(HistoryDatabase.Work<T> query) {

@@ -26,18 +26,12 @@ import java.util.function.BiPredicate;
 /** The changes to the history within one transaction. Storing the same records in any order gives the same result. */
 final class HistoryWriter {
     private static final RecordCodec<UsageOwner> OWNERS = RecordCodec.cbor(UsageOwner.class);
-    private static final int BATCH_SIZE = 2_000;
-    private static final int EXPIRED_MAX = 1_000_000;
-
-    /** The usual size of a record on disk. */
-    private static final int RECORD_BYTES = 1_024;
-
     private static final String SAME_TASK = "subject = ?1 AND framework = ?2 AND agent = ?3";
 
     /** An agent cannot run a task ID twice at once, so a later launch outdates a record that never ended. */
     private static final String INSERT = """
-            INSERT OR REPLACE INTO entries (subject, framework, agent, launched, version, origin, ended, owner, family, workload, kind, failed, pending, body)
-            SELECT ?1, ?2, ?3, ?4, ?5, ?6, ?7, ?8, ?9, ?10, ?11, ?12, ?13, ?14 WHERE NOT EXISTS (SELECT 1 FROM entries WHERE %s
+            INSERT OR REPLACE INTO entries (subject, framework, agent, launched, version, origin, ended, owner, family, workload, kind, failed, pending, tenant, body)
+            SELECT ?1, ?2, ?3, ?4, ?5, ?6, ?7, ?8, ?9, ?10, ?11, ?12, ?13, ?14, ?15 WHERE NOT EXISTS (SELECT 1 FROM entries WHERE %s
                 AND launched >= ?4 AND CASE WHEN launched = ?4 THEN version >= ?5 ELSE ?7 = %d END)
             """.formatted(SAME_TASK, RUNNING);
 
@@ -115,6 +109,7 @@ final class HistoryWriter {
                         run.workload().kind(),
                         run.failed(),
                         task.awaitsUpload(),
+                        run.end().isPresent() ? run.role().split("/", 2)[0] : null,
                         body);
                 if (foreign) {
                     db.update(DELETE_OUTDATED, run.id(), run.frameworkId(), run.agentId(), launched);
@@ -138,7 +133,13 @@ final class HistoryWriter {
                         "",
                         change.amounts().isEmpty(),
                         false,
+                        null,
                         body);
+            }
+            case HistoryEntry.Cutoff cutoff -> {
+                var role = cutoff.role();
+                long at = cutoff.through().toEpochMilli();
+                db.update(INSERT, "cutoff/" + role, "", "", 0, at, origin, at, 0, "", role, "", false, false, null, body);
             }
         }
     }
@@ -177,36 +178,6 @@ final class HistoryWriter {
                         false);
             }
         }
-    }
-
-    /**
-     * Deletes some of the records that exceed the limits, and returns whether there may be more.
-     *
-     * @param archived whether to queue the deletion of their archived files
-     */
-    boolean prune(HistoryConfig limits, Instant now, boolean archived) throws SQLException, IOException {
-        long cutoff = now.minus(limits.ageMax()).toEpochMilli();
-        // The last change before the cutoff still holds at the cutoff, unless it is a removal.
-        db.update("""
-                DELETE FROM entries AS old WHERE family IS NULL AND ended < ?1 AND (failed OR EXISTS (SELECT 1 FROM entries INDEXED BY by_id
-                    WHERE subject = old.subject AND framework = '' AND agent = '' AND launched > old.launched AND launched < ?1))
-                """, cutoff);
-        long bytes =
-                (db.number("PRAGMA page_count") - db.number("PRAGMA freelist_count")) * db.number("PRAGMA page_size");
-        // Queued deletions do not count, or a store that is down would empty the history.
-        long excess = bytes
-                - db.number("SELECT coalesce(max(seq) - min(seq), 0) FROM expired") * RECORD_BYTES
-                - limits.bytesMax();
-        var oldest = "SELECT seq FROM entries WHERE ended < ? AND owner > 0 ORDER BY ended LIMIT ?";
-        var values = excess > 0
-                ? new Object[] {RUNNING, Math.clamp(excess / RECORD_BYTES, 1, BATCH_SIZE)}
-                : new Object[] {cutoff, BATCH_SIZE};
-        if (archived) {
-            db.update(
-                    "INSERT INTO expired (body) SELECT body FROM entries WHERE seq IN (%s)".formatted(oldest), values);
-            db.update("DELETE FROM expired WHERE seq <= (SELECT max(seq) FROM expired) - ?", EXPIRED_MAX);
-        }
-        return db.update("DELETE FROM entries WHERE seq IN (%s)".formatted(oldest), values) > 0;
     }
 
     private Optional<HistoryEntry> latest(String subject, String framework, String agent)

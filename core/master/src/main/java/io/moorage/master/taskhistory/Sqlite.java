@@ -39,6 +39,8 @@ final class Sqlite implements AutoCloseable {
         // Commits survive a crash of the process, and do not compete with the registry for the disk.
         config.setSynchronous(SQLiteConfig.SynchronousMode.NORMAL);
         config.setTempStore(SQLiteConfig.TempStore.MEMORY);
+        // Otherwise a row that is replaced does not fire the trigger for deletions.
+        config.enableRecursiveTriggers(true);
         config.setGetGeneratedKeys(false);
         connection = config.createConnection("jdbc:sqlite:" + file.toUri());
     }

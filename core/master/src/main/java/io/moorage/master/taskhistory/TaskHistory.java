@@ -197,7 +197,7 @@ public final class TaskHistory implements AutoCloseable {
         boolean more = database.exists();
         while (more) {
             more = database.write(db ->
-                    new HistoryWriter(db, database.id()).prune(config, clock.instant(), archived && recorder.leads()));
+                    new HistoryPruner(db, database.id(), recorder.leads(), archived).prune(config, clock.instant()));
         }
     }
 

@@ -27,6 +27,7 @@ import io.moorage.engine.scene.NewTask;
 import io.moorage.engine.scene.Scene;
 import io.moorage.link.ToMaster;
 import io.moorage.master.history.Chronicle;
+import io.moorage.master.usage.UsageOwner;
 import io.moorage.protocol.api.HistoryApi;
 import io.moorage.protocol.api.HistoryApi.TaskRun;
 import io.moorage.protocol.api.TaskApi.MeasuredAmounts;
@@ -42,7 +43,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.IntFunction;
 import java.util.function.UnaryOperator;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -278,6 +281,8 @@ class TaskHistoryTest {
 
     @Test
     void shouldDeleteByAgeAndKeepWhatStillHolds() throws IOException {
+        history.close();
+        open(new HistoryConfig(Duration.ofMinutes(30), HistoryConfig.DEFAULT.bytesMax()));
         report(launch("old"), TASK_FINISHED);
         report(launch("service"), TASK_RUNNING);
         for (int cpus = 1; cpus <= 2; cpus++) {
@@ -289,7 +294,7 @@ class TaskHistoryTest {
                     true));
         }
         history.flush();
-        scene.advance(Duration.ofDays(31));
+        scene.advance(Duration.ofMinutes(31));
         report(launch("new"), TASK_FINISHED);
         history.flush();
 
@@ -320,6 +325,72 @@ class TaskHistoryTest {
         assertThat(kept).hasSizeBetween(100, 400);
         assertThat(kept.getFirst().id()).isEqualTo("t499");
         assertThat(kept.getLast().id()).isEqualTo("t" + (500 - kept.size()));
+    }
+
+    @Test
+    void shouldShortenOnlyTheTopLevelRoleWithTheMostTasks() throws IOException {
+        var model = openSmall();
+        // A later version of a record is not another task.
+        for (int revision = 0; revision < 20; revision++) {
+            addTasks(model, 0, 40, number -> "web", revision);
+        }
+        addTasks(model, 40, 600, number -> "ml/user" + number % 20, 0);
+        assertThat(completeSince()).isEmpty();
+
+        history.prune();
+
+        var kept = tasksOf("ml");
+        int first = 600 - kept.size();
+        assertThat(tasksOf("web")).hasSize(40);
+        assertThat(kept).hasSizeBetween(41, 400).startsWith("t599").endsWith("t" + first);
+        assertThat(history.expired(600))
+                .map(task -> task.getValue().run().id())
+                .isEqualTo(IntStream.range(40, first).mapToObj(i -> "t" + i).toList());
+        assertThat(completeSince()).contains(Scene.BEGIN.plusMillis(first));
+
+        scene.advance(Duration.ofMinutes(31));
+        history.prune();
+        assertThat(completeSince()).isEmpty();
+    }
+
+    @Test
+    void shouldShortenLargeRolesToTheSameSize() throws IOException {
+        addTasks(openSmall(), 0, 700, number -> number < 300 ? "etl" : "ml", 0);
+
+        history.prune();
+
+        int kept = tasksOf("ml").size();
+        assertThat(kept).isBetween(50, 250);
+        assertThat(tasksOf("etl")).hasSizeBetween(kept - 2, kept + 2);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1", "1000000000"})
+    void shouldKeepTheLeadersTasksOnAStandbyOfAnySize(long bytesMax) throws IOException {
+        var model = openSmall();
+        addTasks(model, 0, 600, number -> number % 3 == 0 ? "etl" : "ml", 0);
+        var limits = new HistoryConfig(Duration.ofDays(1), bytesMax);
+        try (var first = new HistoryDatabase(directory.resolve("history"));
+                var second = new HistoryDatabase(directory.resolve("second"));
+                var standby = new TaskHistory(directory.resolve("second"), limits, true, scene::now)) {
+            copy(first, second);
+            history.prune();
+            var kept = list(ALL);
+            copy(first, second);
+            standby.prune();
+
+            assertThat(standby.read(db -> new HistoryReader(db).tasks(ALL, 600, Optional.empty()))
+                            .entries())
+                    .map(HistoryEntry.Task::run)
+                    .hasSizeLessThan(500)
+                    .isEqualTo(kept);
+            assertThat(standby.expired(1)).isEmpty();
+
+            // A master that was down may still have a deleted task.
+            addTasks(model, 1, 2, number -> "ml", 0);
+            history.prune();
+            assertThat(tasksOf("ml")).doesNotContain("t1");
+        }
     }
 
     @Test
@@ -380,6 +451,50 @@ class TaskHistoryTest {
                 "request":{"resources":{"cpus":1.0,"mem":128.0},"revocable":false,"constraints":[],"after":[],"outputs":[]},
                 "launchedAt":1767225600,"end":{"at":1767225600,"outcome":"failed","state":"TASK_FAILED","message":""},"archive":"pending"},
                 "terminal":true,"revision":1767225600000}""".getBytes(StandardCharsets.UTF_8))).isEqualTo(entry);
+    }
+
+    /** Opens a history for a few hundred tasks, and returns the record of its first one. */
+    private TaskRun openSmall() throws IOException {
+        history.close();
+        open(new HistoryConfig(Duration.ofMinutes(30), 200 << 10));
+        report(launch("model"), TASK_FINISHED);
+        return only();
+    }
+
+    /** Adds tasks that end a millisecond apart. */
+    private void addTasks(TaskRun model, int from, int to, IntFunction<String> roles, long revision)
+            throws IOException {
+        var tasks = new ArrayList<HistoryEntry>();
+        for (int number = from; number < to; number++) {
+            var end = new HistoryApi.TaskEnd(
+                    Scene.BEGIN.plusMillis(number), "finished", "", Optional.empty(), Optional.empty(), "");
+            var run = new TaskRun(
+                    "t" + number,
+                    model.frameworkId(),
+                    model.workload(),
+                    roles.apply(number),
+                    model.agentId(),
+                    model.hostname(),
+                    model.request(),
+                    model.launchedAt(),
+                    model.startedAt(),
+                    Optional.of(end),
+                    model.peak(),
+                    Optional.of("stored"));
+            tasks.add(new HistoryEntry.Task(new UsageOwner(run.role(), "", List.of()), run, true, revision));
+        }
+        history.add(tasks);
+    }
+
+    private List<String> tasksOf(String role) throws IOException {
+        return list(ALL).stream()
+                .filter(run -> run.role().startsWith(role))
+                .map(TaskRun::id)
+                .toList();
+    }
+
+    private Optional<Instant> completeSince() throws IOException {
+        return history.read(db -> new HistoryReader(db).completeSince());
     }
 
     private static int copy(HistoryDatabase from, HistoryDatabase to) throws IOException {

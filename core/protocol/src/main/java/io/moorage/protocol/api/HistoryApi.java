@@ -158,7 +158,12 @@ public final class HistoryApi {
             Optional<String> reason,
             String message) {}
 
-    public record CapacityChangePage(List<CapacityChange> changes, Optional<String> next) {}
+    public record CapacityChangePage(
+            List<CapacityChange> changes,
+            Optional<String> next,
+
+            @Field("Present if the history was full. Some roles lack tasks that ended before this time.")
+            Optional<Instant> completeSince) {}
 
     /** The new state of one agent, quota or weight. */
     public record CapacityChange(

@@ -19,7 +19,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -30,19 +29,17 @@ record ClusterHistory(MasterClient master) {
 
     History read(Instant since, Instant now) {
         var capacity = new ArrayList<HistoryApi.CapacityChange>();
+        var completeSince = Optional.<Instant>empty();
         for (var cursor = Optional.of(""); cursor.isPresent(); ) {
             var page = get(ApiRequest.of(HistoryApi.LIST_CAPACITY_HISTORY)
                     .query("limit", HistoryApi.LIMIT_MAX)
                     .query("cursor", cursor.get()));
             capacity.addAll(page.changes());
+            completeSince = page.completeSince();
             cursor = page.next();
         }
         var notes = new ArrayList<String>();
-        var from = capacity.stream()
-                .map(HistoryApi.CapacityChange::at)
-                .min(Comparator.naturalOrder())
-                .filter(since::isBefore)
-                .orElse(since);
+        var from = Recording.start(since, capacity, completeSince);
         if (from.isAfter(since)) {
             notes.add(
                     "The history begins at %s, later than requested.".formatted(from.truncatedTo(ChronoUnit.SECONDS)));

@@ -48,6 +48,16 @@ public final class Recording {
         }
     }
 
+    /** Returns the first time from {@code since} for which the history has the agents and the tasks of every role. */
+    public static Instant start(Instant since, List<CapacityChange> capacity, Optional<Instant> completeSince) {
+        var from = capacity.stream()
+                .map(CapacityChange::at)
+                .min(Comparator.naturalOrder())
+                .filter(since::isBefore)
+                .orElse(since);
+        return completeSince.filter(from::isBefore).orElse(from);
+    }
+
     /** Ignores a run that was added before, because a task may end between two pages. */
     public void add(TaskRun run) {
         List<?> launch = List.of(run.id(), run.frameworkId(), run.agentId(), run.launchedAt());

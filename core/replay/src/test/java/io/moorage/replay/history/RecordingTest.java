@@ -7,7 +7,11 @@ import io.moorage.protocol.api.HistoryApi;
 import io.moorage.protocol.json.RecordReader;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class RecordingTest {
     @Test
@@ -20,6 +24,18 @@ class RecordingTest {
         recording.add(run("job.a.1.2", 30, "finished"));
 
         assertThat(recording.tasks()).extracting(PastTask::submitted).containsExactly(20.0, 1.0, 1.0, 1.0);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"5, , 10", "5, 7, 10", "5, 20, 20", "30, 20, 30"})
+    void shouldStartWhereNoRoleLacksTasks(long since, Long completeSince, long start) {
+        var agent = new HistoryApi.CapacityChange(Instant.ofEpochSecond(10), "agent", "a", Map.of(), Map.of());
+
+        assertThat(Recording.start(
+                        Instant.ofEpochSecond(since),
+                        List.of(agent),
+                        Optional.ofNullable(completeSince).map(Instant::ofEpochSecond)))
+                .isEqualTo(Instant.ofEpochSecond(start));
     }
 
     private static HistoryApi.TaskRun run(String id, int launched, String outcome) {

@@ -28,7 +28,8 @@ final class RetentionOptions {
             names = "--history-max",
             paramLabel = "SIZE",
             converter = ByteSize.class,
-            description = "size of the task history, beyond which the oldest tasks are deleted (default: 2GB)")
+            description =
+                    "size of the task history, beyond which the top-level role with the most tasks loses its oldest (default: 2GB)")
     private long bytes = HistoryConfig.DEFAULT.bytesMax();
 
     @Option(
