@@ -28,8 +28,17 @@ if [ "$(cat "$work/inputs" 2>/dev/null || true)" != "$inputs" ]; then
   printf '%s\n' "$inputs" >"$work/inputs"
 fi
 
+# Sources that were unpacked inside another repository must not get its commit.
+if [ -e "$root/.git" ] && commit=$(git -C "$root" rev-parse --verify HEAD); then
+  changes=$(git -C "$root" --no-optional-locks status --porcelain --untracked-files=normal)
+  if [ -n "$changes" ]; then modified=true; else modified=false; fi
+else
+  echo "describe-release: The SBOM names no commit, because git cannot read one in '$root'. Build releases from a clone." >&2
+  commit=unknown modified=unknown
+fi
+
 # The release's own jars provide Jackson.
 class_path=$(printf '%s:' "$release"/lib/jackson-*.jar)$work/classes
 "$JAVA_HOME/bin/javac" -J-XX:TieredStopAtLevel=1 -proc:none -cp "$class_path" -d "$work/classes" "$here"/sbom/*.java
 "$JAVA_HOME/bin/java" -XX:TieredStopAtLevel=1 -cp "$class_path" DescribeRelease "$release" "$2" "$3" \
-  "$work/dependencies.json" "$here/sbom/additions.json" "$root/core/ui/package-lock.json"
+  "$work/dependencies.json" "$here"/sbom/{additions,embedded}.json "$root/core/ui/package-lock.json" "$commit" "$modified"

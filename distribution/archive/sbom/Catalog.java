@@ -7,14 +7,16 @@ import java.util.Base64;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * The third-party libraries that the CycloneDX Maven plugin reports, which include some that are not shipped.
  *
  * <p>additions.json has the facts that POMs and jars leave out. Its keys are GROUP:ARTIFACT, with :VERSION for facts
- * that must be checked again after an update.
+ * that must be checked again after an update. embedded.json has those of libraries that are only inside other jars.
  */
 final class Catalog {
     static final String OWN_GROUP = "io.moorage";
@@ -23,9 +25,11 @@ final class Catalog {
     private final Map<String, List<String>> dependencies = new HashMap<>();
     private final Map<String, String> licenseTexts = new HashMap<>();
     private final JsonNode additions;
+    private final JsonNode embedded;
 
-    Catalog(JsonNode bom, JsonNode additions) {
+    Catalog(JsonNode bom, JsonNode additions, JsonNode embedded) {
         this.additions = additions;
+        this.embedded = embedded;
         for (var component : bom.path("components")) {
             if (!component.path("group").asText().equals(OWN_GROUP)) {
                 libraries.add(library((ObjectNode) component));
@@ -61,12 +65,17 @@ final class Catalog {
                 licenseTexts.put(license.path("id").asText(), new String(bytes, StandardCharsets.UTF_8));
             }
         }
+        return withAdditions(component);
+    }
+
+    private ObjectNode withAdditions(ObjectNode component) {
+        // An SPDX ID has no spaces.
         addition(component, "license")
-                .ifPresent(id -> component
+                .ifPresent(license -> component
                         .putArray("licenses")
                         .addObject()
                         .putObject("license")
-                        .set("id", id));
+                        .set(license.asText().contains(" ") ? "name" : "id", license));
         addition(component, "copyright").ifPresent(text -> component.set("copyright", text));
         addition(component, "remark").ifPresent(text -> component.set("description", text));
         return component;
@@ -74,18 +83,22 @@ final class Catalog {
 
     Optional<JsonNode> addition(JsonNode component, String field) {
         var versioned = coordinates(component);
-        return Optional.ofNullable(additions.path(versioned).get(field))
-                .or(() -> Optional.ofNullable(
-                        additions.path(versioned.replaceFirst(":[^:]*$", "")).get(field)));
+        return Stream.of(versioned, versioned.replaceFirst(":[^:]*$", ""), versioned.replaceFirst(":.*:", ":*:"))
+                .flatMap(key -> Stream.of(additions.path(key), embedded.path(key)))
+                .map(facts -> facts.get(field))
+                .filter(Objects::nonNull)
+                .findFirst();
     }
 
     Optional<ObjectNode> withHash(String sha256) {
         return find(library -> library.at("/hashes/0/content").asText().equals(sha256));
     }
 
-    /** Describes a library whose classes are in another jar. It has no hash, and a license only if Maven knows it. */
+    /** Describes a library inside another jar, which has no hash. Outside Maven, its group is empty, and its version can be. */
     ObjectNode embedded(String group, String name, String version) {
-        var purl = "pkg:maven/%s/%s@%s?type=jar".formatted(group, name, version);
+        var purl = group.isEmpty()
+                ? "pkg:generic/" + name + (version.isEmpty() ? "" : "@" + version)
+                : "pkg:maven/%s/%s@%s?type=jar".formatted(group, name, version);
         var component = JsonNodeFactory.instance
                 .objectNode()
                 .put("type", "library")
@@ -94,9 +107,10 @@ final class Catalog {
                 .put("name", name)
                 .put("version", version)
                 .put("purl", purl);
+        component.removeIf(value -> value.asText().isEmpty());
         find(library -> coordinates(library).equals(coordinates(component)))
                 .ifPresent(known -> component.setAll(known.retain("licenses", "copyright", "externalReferences")));
-        return component;
+        return withAdditions(component);
     }
 
     List<String> dependenciesOf(String ref) {
@@ -111,7 +125,7 @@ final class Catalog {
         return libraries.stream().filter(wanted).findFirst().map(ObjectNode::deepCopy);
     }
 
-    private static String coordinates(JsonNode component) {
+    static String coordinates(JsonNode component) {
         return String.join(
                 ":",
                 component.path("group").asText(),

@@ -12,7 +12,7 @@ import java.util.UUID;
  * A build step that writes the CycloneDX SBOM and the third-party notices into a release's directory. It must run on the
  * JDK that the release's runtime was linked from.
  *
- * <p>Arguments: DIRECTORY VERSION TIMESTAMP MAVEN_BOM ADDITIONS NPM_LOCK
+ * <p>Arguments: DIRECTORY VERSION TIMESTAMP MAVEN_BOM ADDITIONS EMBEDDED NPM_LOCK COMMIT MODIFIED
  */
 final class DescribeRelease {
     private static final ObjectMapper JSON = new ObjectMapper();
@@ -23,19 +23,28 @@ final class DescribeRelease {
     public static void main(String[] args) throws IOException {
         var release = Path.of(args[0]);
         try {
-            var catalog = new Catalog(read(args[3]), read(args[4]));
-            var inventory = new Inventory(catalog, read(args[5]), args[1]);
+            var catalog = new Catalog(read(args[3]), read(args[4]), read(args[5]));
+            var inventory = new Inventory(catalog, read(args[6]), args[1]);
             inventory.scan(release);
             if (Files.isDirectory(release.resolve("runtime"))) {
                 inventory.add(runtime(), "runtime");
             }
+            var product = product(args[1], args[7], args[8]);
             JSON.writerWithDefaultPrettyPrinter()
-                    .writeValue(release.resolve("sbom.cdx.json").toFile(), sbom(inventory, args[1], args[2]));
+                    .writeValue(release.resolve("sbom.cdx.json").toFile(), sbom(inventory, product, args[2]));
             Files.writeString(release.resolve("THIRD-PARTY-NOTICES.txt"), Notices.of(inventory, catalog));
         } catch (IllegalStateException e) {
             System.err.println("describe-release: " + e.getMessage());
             System.exit(1);
         }
+    }
+
+    private static ObjectNode product(String version, String commit, String modified) {
+        var product = Inventory.component("application", PRODUCT, PRODUCT, version, "Apache-2.0");
+        var properties = product.putArray("properties");
+        properties.addObject().put("name", "moorage:git:commit").put("value", commit);
+        properties.addObject().put("name", "moorage:git:modified").put("value", modified);
+        return product;
     }
 
     private static ObjectNode runtime() {
@@ -59,17 +68,15 @@ final class DescribeRelease {
         return runtime;
     }
 
-    private static ObjectNode sbom(Inventory inventory, String version, String timestamp) {
+    private static ObjectNode sbom(Inventory inventory, ObjectNode product, String timestamp) {
         // Derived from the content, because the archive is reproducible.
-        var serial = UUID.nameUUIDFromBytes((timestamp + inventory.components).getBytes(StandardCharsets.UTF_8));
+        var serial = UUID.nameUUIDFromBytes((timestamp + product + inventory.components).getBytes(StandardCharsets.UTF_8));
         var sbom = JSON.createObjectNode()
                 .put("bomFormat", "CycloneDX")
                 .put("specVersion", "1.6")
                 .put("serialNumber", "urn:uuid:" + serial)
                 .put("version", 1);
-        sbom.putObject("metadata")
-                .put("timestamp", timestamp)
-                .set("component", Inventory.component("application", PRODUCT, PRODUCT, version, "Apache-2.0"));
+        sbom.putObject("metadata").put("timestamp", timestamp).set("component", product);
         sbom.putArray("components").addAll(inventory.components.values());
         var graph = sbom.putArray("dependencies");
         graph.addObject().put("ref", PRODUCT).putPOJO("dependsOn", inventory.components.keySet());

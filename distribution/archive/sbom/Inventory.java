@@ -28,6 +28,10 @@ final class Inventory {
     private static final Pattern POM_LICENSE = Pattern.compile("<license>\\s*<name>\\s*([^<]+?)\\s*</name>");
     private static final Pattern LEGAL_TEXT = Pattern.compile(
             "(?i)legal/.*|(.*/)?([^./]*(licen[sc]e|notice|attribution|third-party)[^./]*|license\\.[^/]*\\.txt)(\\.txt|\\.md)?");
+    private static final Pattern FOREIGN_CODE =
+            Pattern.compile(".*/(shaded?|shadow|third_?party|repackaged|relocated)/.*\\.class|.*\\.so");
+    /** Javadoc adds jQuery and jQuery UI, and a legal text for each whose heading has the version. */
+    private static final Pattern JQUERY = Pattern.compile("\\A## jQuery( UI)? v(\\S+)");
     /** A build without Node has a plain page, and lacks this entry. */
     private static final String CONSOLE_LICENSES = "META-INF/resources/moorage-ui/licenses.txt";
 
@@ -59,6 +63,14 @@ final class Inventory {
 
     /** Returns the component's bom-ref. A component that is in several places is listed once. */
     String add(ObjectNode component, String location) {
+        if (component.path("licenses").isEmpty()) {
+            throw new IllegalStateException(
+                    "Cannot ship '%s' in '%s': its license is unknown. Find it in the library's POM or sources, and add it to %s."
+                            .formatted(
+                                    Catalog.coordinates(component),
+                                    location,
+                                    component.has("hashes") ? "additions.json" : "embedded.json"));
+        }
         var ref = component.path("bom-ref").asText();
         var listed = components.computeIfAbsent(ref, any -> component);
         component.properties().forEach(field -> listed.putIfAbsent(field.getKey(), field.getValue()));
@@ -79,6 +91,8 @@ final class Inventory {
             var component = identify(file, location);
             var ref = add(component, location);
             var inside = contents.computeIfAbsent(ref, any -> new TreeSet<>());
+            boolean examined = component.path("group").asText().equals(Catalog.OWN_GROUP)
+                    || catalog.addition(component, "embeds").isPresent();
             for (var entry : files(root)) {
                 var name = root.relativize(entry).toString();
                 var entryLocation = location + "!/" + name;
@@ -89,20 +103,38 @@ final class Inventory {
                     boolean itself = library.get("name").equals(component.get("name"));
                     if (!itself && !library.path("group").asText().equals(Catalog.OWN_GROUP)) {
                         inside.add(add(library, entryLocation));
+                        inside.addAll(addEmbeds(library, location));
                     }
                 } else if (LEGAL_TEXT.matcher(name).matches()) {
-                    texts.computeIfAbsent(read(entry), any -> new TreeSet<>()).add(file.getFileName() + ": " + name);
+                    var text = read(entry);
+                    texts.computeIfAbsent(text, any -> new TreeSet<>()).add(file.getFileName() + ": " + name);
+                    var script = JQUERY.matcher(text);
+                    if (script.find()) {
+                        var library = npmPackage(script.group(1) == null ? "jquery" : "jquery-ui", script.group(2), "MIT");
+                        inside.add(add(library, location + "!/"));
+                    }
+                } else if (!examined && FOREIGN_CODE.matcher(name).matches()) {
+                    throw new IllegalStateException(
+                            ("Cannot ship '%s': it has shaded or native code, such as '%s'. List the libraries without a"
+                                            + " pom.properties under 'embeds' in additions.json; the list may be empty.")
+                                    .formatted(location, name));
                 }
                 if (name.equals(CONSOLE_LICENSES)) {
                     npmPackages().forEach(library -> inside.add(add(library, entryLocation)));
                 }
             }
-            for (var coordinates : catalog.addition(component, "embeds").orElse(component.arrayNode())) {
-                var parts = coordinates.asText().split(":");
-                inside.add(add(catalog.embedded(parts[0], parts[1], parts[2]), location + "!/"));
-            }
+            inside.addAll(addEmbeds(component, location));
             return ref;
         }
+    }
+
+    /** Adds the libraries that a component includes without Maven metadata, and returns their bom-refs. */
+    private List<String> addEmbeds(ObjectNode component, String jar) {
+        return catalog.addition(component, "embeds").stream()
+                .flatMap(JsonNode::valueStream)
+                .map(coordinates -> coordinates.asText().split(":", -1))
+                .map(parts -> add(catalog.embedded(parts[0], parts[1], parts[2]), jar + "!/"))
+                .toList();
     }
 
     private ObjectNode identify(Path file, String location) throws IOException {
@@ -117,10 +149,6 @@ final class Inventory {
                         ("Cannot identify '%s': no dependency has its hash. If an earlier build left it, delete lib, bench"
                                         + " and plugins in distribution/launcher/target and build again.")
                                 .formatted(location)));
-        if (library.path("licenses").isEmpty()) {
-            throw new IllegalStateException(
-                    "Cannot ship '%s': its POM names no license. Add the license to additions.json.".formatted(location));
-        }
         return withHash(library, hash);
     }
 
@@ -145,14 +173,16 @@ final class Inventory {
         return npmLock.path("packages")
                 .propertyStream()
                 .filter(entry -> !entry.getKey().isEmpty() && !entry.getValue().has("dev"))
-                .map(entry -> {
-                    var name = entry.getKey().replaceFirst(".*node_modules/", "");
-                    var locked = entry.getValue().path("version").asText();
-                    var license = entry.getValue().required("license").asText();
-                    var purl = "pkg:npm/%s@%s".formatted(name.replace("@", "%40"), locked);
-                    return component("library", purl, name, locked, license).put("purl", purl);
-                })
+                .map(entry -> npmPackage(
+                        entry.getKey().replaceFirst(".*node_modules/", ""),
+                        entry.getValue().path("version").asText(),
+                        entry.getValue().required("license").asText()))
                 .toList();
+    }
+
+    private static ObjectNode npmPackage(String name, String version, String license) {
+        var purl = "pkg:npm/%s@%s".formatted(name.replace("@", "%40"), version);
+        return component("library", purl, name, version, license).put("purl", purl);
     }
 
     /** Creates a component whose license is an SPDX expression. */

@@ -37,9 +37,8 @@ final class Notices {
                 .formatted(
                         group,
                         component.path("name").asText(),
-                        component.path("version").asText()));
-        var licenses = licensesOf(component);
-        field("License", licenses.isEmpty() ? "see the jar that contains it" : String.join(", ", licenses));
+                        component.path("version").asText("(version unknown)")));
+        field("License", String.join(", ", licensesOf(component)));
         field("Copyright", component.path("copyright").asText());
         field("Remark", component.path("description").asText());
         component.path("externalReferences").findValuesAsText("url").stream()

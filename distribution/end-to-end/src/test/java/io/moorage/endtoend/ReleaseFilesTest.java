@@ -32,6 +32,7 @@ class ReleaseFilesTest {
     private static final Pattern PERMISSIVE =
             Pattern.compile("(The )?(Apache|MIT|BSD|ISC|Bouncy Castle|Public Domain).*");
     private static final String NOTICES = "THIRD-PARTY-NOTICES.txt";
+    private static final String TIMESTAMP = "2026-01-01T00:00:00Z";
 
     @TempDir
     private static Path scratch;
@@ -61,7 +62,7 @@ class ReleaseFilesTest {
     }
 
     @Test
-    void shouldListEveryShippedJarWithItsHashAndLicense() throws Exception {
+    void shouldListEveryShippedJarWithItsHash() throws Exception {
         var shipped = new TreeMap<String, String>();
         hashArchives(release, "", shipped);
 
@@ -70,7 +71,6 @@ class ReleaseFilesTest {
             for (var location : locations(component)) {
                 if (location.matches(".*\\.(jar|zip)")) {
                     listed.put(location, component.at("/hashes/0/content").asText());
-                    assertThat(licenses(component)).as(location).isNotEmpty();
                 }
             }
         }
@@ -85,9 +85,13 @@ class ReleaseFilesTest {
     @Test
     void shouldListShadedLibrariesTheConsolesPackagesAndTheRuntime() throws IOException {
         assertThat(namesIn("clients/moorage-mesos-driver.jar!"))
-                .contains("curator-framework", "zookeeper", "slf4j-api", "slf4j-nop");
-        assertThat(namesIn("clients/moorage-spark.jar!")).contains("mesos", "protobuf-java", "zookeeper");
-        assertThat(namesIn("lib/ratis-thirdparty-misc")).contains("netty-handler", "grpc-netty");
+                .contains("curator-framework", "zookeeper", "slf4j-api", "slf4j-nop", "guava");
+        assertThat(namesIn("clients/moorage-spark.jar!")).contains("mesos", "protobuf-java", "zookeeper", "guava");
+        assertThat(namesIn("lib/ratis-thirdparty-misc")).contains("netty-handler", "grpc-netty", "boringssl");
+        assertThat(namesIn("lib/curator-client")).contains("guava");
+        assertThat(namesIn("lib/hazelcast")).contains("objenesis", "jctools-core", "fastdoubleparser");
+        assertThat(namesIn("lib/sqlite-jdbc")).contains("sqlite");
+        assertThat(namesIn("plugins/optional/s3.zip!/lib/third-party")).contains("jackson-core");
         // The bundler writes one heading for each package that it includes.
         var bundled = Pattern.compile("(?m)^===== (\\S+) \\S+ =====$")
                 .matcher(Files.readString(release.resolve(NOTICES)))
@@ -100,11 +104,57 @@ class ReleaseFilesTest {
                 .isEqualTo(Runtime.version().toString());
     }
 
+    @Test
+    void shouldNameEveryLicenseAndHaveItsStandardText() throws IOException {
+        var notices = Files.readAllLines(release.resolve(NOTICES));
+        for (var component : components) {
+            assertThat(licenses(component)).as(component.toString()).isNotEmpty();
+            assertThat(component.path("licenses").findValuesAsText("id"))
+                    .as(component.toString())
+                    .allMatch(id -> notices.contains("Standard text of " + id));
+        }
+    }
+
+    @Test
+    void shouldNameTheCommitAndWhetherTheTreeHadChanges() throws Exception {
+        var directory = smallRelease("committed", "README", "");
+        var commit = succeed("sh", "-ec", """
+                git init -q sources; cd sources
+                git -c user.name=test -c user.email=test@example.com commit -q --no-gpg-sign --allow-empty -m test
+                git rev-parse HEAD""").strip();
+        var sources = scratch.resolve("sources");
+
+        assertThat(origin(directory, sources)).containsExactly(commit, "false");
+        Files.createFile(sources.resolve("untracked"));
+        assertThat(origin(directory, sources)).containsExactly(commit, "true");
+        assertThat(origin(directory, directory)).containsExactly("unknown", "unknown");
+    }
+
+    @Test
+    void shouldRejectAnEmbeddedLibraryWithoutALicense() throws Exception {
+        smallRelease(
+                "unlicensed", "META-INF/maven/example/lib/pom.properties", "groupId=example\nartifactId=lib\nversion=1");
+
+        var result = run(script("describe-release.sh"), "unlicensed", "1", TIMESTAMP);
+
+        assertThat(result.exitCode()).isNotZero();
+        assertThat(result.errors()).contains("Cannot ship 'example:lib:1'", "its license is unknown", "embedded.json");
+    }
+
+    @Test
+    void shouldListTheScriptsOfAJavadocJar() throws Exception {
+        var text = Files.readString(Path.of(System.getProperty("java.home"), "legal/jdk.javadoc/jqueryUI.md"));
+        var directory = smallRelease("javadoc", "legal/jqueryUI.md", text);
+
+        succeed(script("describe-release.sh"), "javadoc", "1", TIMESTAMP);
+
+        assertThat(directory.resolve("sbom.cdx.json")).content().contains("pkg:npm/jquery-ui@1.");
+    }
+
     /** A change to this list also belongs in docs/start/install.md. */
     @Test
     void shouldHavePermissiveLicensesExceptWhereTheManualSaysOtherwise() {
         assertThat(components)
-                .filteredOn(component -> component.has("licenses"))
                 .filteredOn(component -> licenses(component).stream().noneMatch(PERMISSIVE.asMatchPredicate()))
                 .extracting(component -> component.path("name").asText())
                 .containsExactlyInAnyOrder(
@@ -151,10 +201,37 @@ class ReleaseFilesTest {
             Files.writeString(zip.getPath("extra"), "added");
         }
 
-        var result = run(script("describe-release.sh"), "altered", "1", "2026-01-01T00:00:00Z");
+        var result = run(script("describe-release.sh"), "altered", "1", TIMESTAMP);
 
         assertThat(result.exitCode()).isNotZero();
         assertThat(result.errors()).contains("Cannot identify 'bench/quartz");
+    }
+
+    /** Creates a release whose moor.jar has one entry. The program that describes it needs its Jackson. */
+    private static Path smallRelease(String name, String entry, String content) throws Exception {
+        succeed("sh", "-ec", "mkdir -p $0/lib; cp release/lib/jackson-* $0/lib", name);
+        try (var jar = FileSystems.newFileSystem(scratch.resolve(name + "/moor.jar"), Map.of("create", "true"))) {
+            var file = jar.getPath("/", entry);
+            Files.createDirectories(file.getParent());
+            Files.writeString(file, content);
+        }
+        return scratch.resolve(name);
+    }
+
+    /** Describes a release as if it came from that checkout, and returns the values of the SBOM's properties. */
+    private static List<String> origin(Path directory, Path checkout) throws Exception {
+        succeed(
+                "env",
+                "GIT_DIR=" + checkout.resolve(".git"),
+                "GIT_WORK_TREE=" + checkout,
+                script("describe-release.sh"),
+                directory.toString(),
+                "1",
+                TIMESTAMP);
+        return new ObjectMapper()
+                .readTree(directory.resolve("sbom.cdx.json").toFile())
+                .at("/metadata/component/properties")
+                .findValuesAsText("value");
     }
 
     private static void hashArchives(Path root, String prefix, Map<String, String> hashes) throws Exception {
