@@ -3,6 +3,7 @@
 import fcntl
 import json
 import os
+import shutil
 import signal
 import subprocess
 import sys
@@ -42,7 +43,7 @@ def create():
         sys.exit(NO_CAPACITY)
     host = hosts[name]
     home = cloud / "disks" / request["id"]
-    home.mkdir(parents=True)
+    shutil.copytree(cloud / "image", home)
     save({"id": request["id"], "host": name, "address": host["address"], "state": "running", "request": request})
     command = ["nsenter", "--net=" + host["namespace"], "moor", "agent", *request["agentArguments"]]
     command += ["--ip", host["address"], "--hostname", name, "--data", str(home / "data")]

@@ -84,6 +84,15 @@ final class ClusterApi {
         return await(path, "any response", response -> true);
     }
 
+    /** Returns a file of a task, from its sandbox or the archive. Only an outage is waited for. */
+    String file(String frameworkId, String taskId, String path) {
+        var url = "/moorage/v1/tasks/%s/%s/file?path=%s".formatted(frameworkId, taskId, path);
+        var response = Outages.AWAIT_LONG.until(
+                "a master answers " + url, () -> send("GET", url, ""), last -> last.status() != 0 && last.status() != 503);
+        assertThat(response.ok()).as("%s: %s", url, response).isTrue();
+        return response.body();
+    }
+
     /** Waits until a resource meets a condition, and returns it. */
     JsonNode await(String path, String condition, Predicate<JsonNode> holds) {
         return Outages.AWAIT_LONG

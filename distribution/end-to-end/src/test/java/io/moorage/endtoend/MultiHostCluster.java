@@ -43,6 +43,7 @@ final class MultiHostCluster {
     private String proxyFlags = "";
     private String agentFlags = "--resources 'cpus:4;mem:4096;disk:8192'";
     private String serverJavaOptions = "";
+    private String policyFields = "";
 
     /** Creates the hosts. The directory's path must be short, because it will hold Unix sockets. */
     MultiHostCluster(Path directory) throws IOException, InterruptedException {
@@ -99,6 +100,11 @@ final class MultiHostCluster {
         this.serverJavaOptions = serverJavaOptions;
     }
 
+    /** Before the start, adds a top-level field with a JSON value to the launch policy. */
+    void addPolicy(String field, String value) {
+        policyFields += ", \"%s\": %s".formatted(field, value);
+    }
+
     /** Starts the cluster with further flags for every master and for the proxy. */
     void start(String masterFlags, String proxyFlags) throws IOException {
         this.masterFlags = masterFlags;
@@ -125,7 +131,7 @@ final class MultiHostCluster {
         Files.copy(
                 operator.home().resolve(".moor/cluster.secret"), master.home().resolve("cluster.secret"));
         Files.writeString(master.home().resolve("policy.json"), """
-                {"roles": {"%s": {"proxy_hosts": ["*.localhost"], "host_paths": ["%s"]}}}""".formatted(TEAM, shared()));
+                {"roles": {"%s": {"proxy_hosts": ["*.localhost"], "host_paths": ["%s"]}}%s}""".formatted(TEAM, shared(), policyFields));
         var command = "moor master --http %s --cluster-secret cluster.secret --launch-policy policy.json %s"
                 .formatted(endpoint(master), masterFlags + " " + flags);
         startServer(master, command);

@@ -31,7 +31,7 @@ final class Soak {
     private final Path directory;
     private final SoakCluster cluster;
     /** Steps may block, so each activity needs a thread. */
-    private final ScheduledExecutorService threads = Executors.newScheduledThreadPool(16);
+    private final ScheduledExecutorService threads = Executors.newScheduledThreadPool(24);
 
     private final List<Future<?>> churn = new ArrayList<>();
     private final Instant created = Instant.now();
@@ -53,8 +53,8 @@ final class Soak {
         activities = cluster.start();
         for (var activity : activities) {
             activity.start();
-            repeat(activity::step, activity.pace());
         }
+        activities.forEach(activity -> repeat(activity::step, activity.pace()));
     }
 
     private void repeat(Runnable step, Duration pace) {

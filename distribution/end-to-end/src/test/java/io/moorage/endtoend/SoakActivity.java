@@ -1,11 +1,12 @@
 package io.moorage.endtoend;
 
+import java.io.IOException;
 import java.time.Duration;
 
 /** One kind of churn in {@link SoakTest}, with the promises that it checks. A new feature adds an implementation. */
 interface SoakActivity {
     /** Creates the long-lived workloads, before the first fault. */
-    void start();
+    void start() throws IOException;
 
     /** Makes one change or request. Runs repeatedly on the activity's own thread, also during faults. */
     void step();
@@ -14,7 +15,7 @@ interface SoakActivity {
     Duration pace();
 
     /** Runs after each fault is repaired, while steps continue. Waits for progress, and fails on a broken promise. */
-    void verify(SoakFault.Damage damage);
+    void verify(SoakFault.Damage damage) throws IOException;
 
     /** Returns the amount of work that was checked. */
     String summary();

@@ -44,7 +44,11 @@ final class SoakCluster {
         // An agent multiplies the delay by the free share of its disk.
         var disk = Files.getFileStore(directory);
         hosts.configure(AGENT_FLAGS + SANDBOX_SECONDS * disk.getTotalSpace() / disk.getUsableSpace(), RETENTION);
-        hosts.start();
+        hosts.addPolicy("notify", "{\"%s\": [\"%s\"]}".formatted(MultiHostCluster.TEAM, SoakNotifications.URL));
+        hosts.addPolicy("protect_services", "{\"ingress_addresses\": [\"%s\"]}".formatted(MultiHostCluster.GATEWAY));
+        hosts.start("--archive " + directory.resolve("archive"), "");
+        hosts.agents().forEach(agent -> agent.output("moor plugin install firewall"));
+        cloud.install("firewall");
         return List.of(
                 new SoakServices(api),
                 new SoakTraffic(hosts.team()),
@@ -57,7 +61,13 @@ final class SoakCluster {
                 new SoakReclaim(api, directory.resolve("revocable-runs"), hosts.agents()),
                 new SoakHandOver(api, log("workers")),
                 new SoakPool(hosts.operator(), api, cloud, log("rented-runs")),
-                new SoakVolume(api, log("volume-writes")));
+                new SoakVolume(api, log("volume-writes")),
+                new SoakReuse(api, log("reuse-runs")),
+                new SoakArchive(hosts.team(), api),
+                new SoakNotifications(hosts.team(), api, directory.resolve("notifications")),
+                new SoakCompose(hosts, api),
+                new SoakPortForward(hosts.team()),
+                new SoakProtection(hosts, api, log("outsider-requests")));
     }
 
     private RunLog log(String name) throws IOException {
@@ -112,7 +122,7 @@ final class SoakCluster {
     void assertCleanLogs() {
         hosts.assertCleanLogs();
         assertThat(hosts.operator().output("""
-                find %s -ignore_readdir_race '(' -name work -o -name docker -o -name run ')' -prune -o \\
+                find %s -ignore_readdir_race '(' -name work -o -name docker -o -name run -o -name archive ')' -prune -o \\
                   '(' -name 'keeper*.log' -o -name forwarder.log -o -path '*/disks/*/moor.log' ')' -print0 |
                   xargs -0 awk '/ ERROR |fatal error/ { print FILENAME ": " $0 }'""".formatted(directory)))
                 .as("errors in other logs")

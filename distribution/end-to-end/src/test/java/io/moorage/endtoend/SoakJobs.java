@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
 /** The batch jobs of a {@link SoakActivity}. Each accepted job must succeed, and repeat only what a fault interrupted. */
@@ -38,9 +39,15 @@ final class SoakJobs {
 
     /** Waits for the jobs that were accepted so far, checks and deletes them, and returns their IDs. */
     Set<String> verify(SoakFault.Damage damage) {
+        return verify(damage, id -> {});
+    }
+
+    /** Also passes the ID of each job that has succeeded to a further check. */
+    Set<String> verify(SoakFault.Damage damage, Consumer<String> check) {
         var due = Map.copyOf(pending);
         for (var id : due.keySet()) {
             evictions.put(id, api.awaitSuccess(id).path("evictions").asInt());
+            check.accept(id);
         }
         var runs = log.runs();
         var keys = runs.stream().map(RunLog.Run::key).toList();

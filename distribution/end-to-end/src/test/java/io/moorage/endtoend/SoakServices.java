@@ -38,7 +38,7 @@ final class SoakServices implements SoakActivity {
                 """.formatted(CHECKED, MultiHostCluster.IMAGE));
         api.create("/v2/apps", """
                 {"id": "rolling", "cmd": "%s", "env": {"VERSION": "0"}, %s,
-                 "portDefinitions": [{"port": %d}], "labels": {"HAPROXY_0_MODE": "http"}}
+                 "portDefinitions": [{"port": %d}], "labels": {"HAPROXY_0_MODE": "http", "HAPROXY_0_ENABLED": "true"}}
                 """.formatted(SERVER, CHECKED, PORT));
         api.awaitHealthy("rolling", 2);
         steadyTasks = steadyTasks();

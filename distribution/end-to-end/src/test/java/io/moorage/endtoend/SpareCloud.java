@@ -22,6 +22,7 @@ final class SpareCloud {
         shell = cluster.operator();
         Files.createDirectories(directory.resolve("machines"));
         Files.createDirectories(directory.resolve("notices"));
+        Files.createDirectories(directory.resolve("image"));
         var script = directory.resolve("cloud.py");
         try (var source = Objects.requireNonNull(getClass().getResourceAsStream("/spare-cloud.py"))) {
             Files.copy(source, script);
@@ -39,6 +40,12 @@ final class SpareCloud {
             host.environment().forEach(environment::put);
         }
         Files.writeString(directory.resolve("hosts.json"), hosts.toString());
+    }
+
+    /** Adds a shipped agent plugin to the image of new machines. */
+    void install(String plugin) throws IOException {
+        var plugins = Files.createDirectories(directory.resolve("image/data/agent-plugins"));
+        Files.copy(AuthorShell.LAUNCHER.resolve("plugins/agent/" + plugin + ".zip"), plugins.resolve(plugin + ".zip"));
     }
 
     /** Returns the {@code settings} of a pool. */
