@@ -110,7 +110,7 @@ public final class SecretVerb extends AskingVerb {
 
     private void printFollowers(JsonNode followers) {
         if (followers.isEmpty()) {
-            say("No running task follows it; that needs 'onChange' in the definition's 'secrets'.");
+            say("No running task is updated, because none uses this secret with 'onChange'.");
             return;
         }
         say("If the value has changed, these running tasks pick it up:");
