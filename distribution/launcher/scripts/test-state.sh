@@ -16,6 +16,7 @@ MarkdownLinksTest   .
 ArchiveTest         .
 MesosArgumentsTest  ^docs/reference/mesos-flags[.]md
 MonitoringTest      ^docs/operate/monitoring[.]md
+GuidesTest          ^docs/guides/
 PluginTutorialsTest ^docs/extend/your-first-
 TenantIsolationTest ^docs/workloads/spark[.]md
 TABLE

@@ -26,7 +26,7 @@ class ComposeTest {
     private static final String VISIT = "curl -sS " + MultiHostCluster.GATEWAY + ":8080";
 
     /** Builds a stand-in for the example's image from the host's programs, because tests pull no images. */
-    private static final String IMPORT = """
+    static final String IMPORT = """
             bin=$(ls -d /usr/lib/postgresql/*/bin | tail -1)
             perl=$(ls -d /usr/lib/*/perl-base)
             programs="$bin/initdb $bin/postgres $bin/psql $bin/pg_isready /bin/sh /usr/bin/perl"
@@ -45,6 +45,7 @@ class ComposeTest {
             tar -chf - --hard-dereference entrypoint.sh $programs $(ldd $programs | grep -o '[[:space:]]/[^ ]*' | sort -u) $perl \\
                 /etc/protocols ${bin%/*}/lib/{plpgsql,dict_snowball}.so /usr/share/postgresql/$(basename ${bin%/*}) /usr/share/zoneinfo/{Etc,UTC} |
               tar -xf - -C image
+            echo postgres:x:999:999::/:/bin/sh > image/etc/passwd
             tar -cf - -C image . |
               docker import -c "ENV PATH=$bin:/usr/bin:/bin PGDATA=/var/lib/postgresql/data" -c 'USER 999' \\
                 -c 'ENTRYPOINT ["sh", "-e", "/entrypoint.sh"]' -c 'CMD ["postgres"]' - postgres:17
