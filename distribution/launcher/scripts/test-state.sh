@@ -18,6 +18,7 @@ ArchiveTest         .
 GeneratedReferenceTest ^docs/reference/generated/
 ManualLengthTest    ^docs/
 MonitoringTest      ^docs/operate/monitoring[.]md
+GuidesTest          ^docs/guides/
 PluginTutorialsTest ^docs/extend/your-first-
 TenantIsolationTest ^docs/workloads/spark[.]md
 TABLE
