@@ -41,12 +41,16 @@ class LostMachineTest extends DetailPageTest {
         runJob("report", "echo one; until test -e stop; do sleep 0.2; done; echo two");
         up.await("the logs are archived", () -> checkpoints() == 3);
         Files.createFile(up.sandbox(task("report").path("id").asText()).resolve("stop"));
-        up.await("the report is stored", () -> task("report").path("archive").asText().equals("stored"));
+        up.await(
+                "the report is stored",
+                () -> task("report").path("archive").asText().equals("stored"));
 
         // when
         up.agent().killHard();
         Keepers.endBelow(up.agentData());
-        up.await("the tasks are lost", () -> task("train").has("end") && task("web").has("end"));
+        up.await(
+                "the tasks are lost",
+                () -> task("train").has("end") && task("web").has("end"));
 
         // then
         var lost = task("train");
@@ -58,8 +62,14 @@ class LostMachineTest extends DetailPageTest {
         assertThat(log()).containsText("epoch 1");
 
         // when
-        up.api().post("/moorage/v1/agents/%s/gone".formatted(lost.path("agentId").asText()), "{}");
-        up.await("the upload is given up", () -> task("train").path("archive").asText().equals("lost"));
+        up.api()
+                .post(
+                        "/moorage/v1/agents/%s/gone"
+                                .formatted(lost.path("agentId").asText()),
+                        "{}");
+        up.await(
+                "the upload is given up",
+                () -> task("train").path("archive").asText().equals("lost"));
 
         // then
         assertThat(moor("logs --all-streams " + id)).isEqualTo("epoch 1\n" + NOTICE);

@@ -184,7 +184,16 @@ class RightsPageTest extends DetailPageTest {
         signIn("dora", "", "Limited by ACLs");
 
         assertThat(page.locator("nav[aria-label=Pages] a .spacer")).hasText(new String[] {
-            "Overview", "Problems", "Events", "Usage", "Manual", "All workloads", "Tasks", "Agents", "Frameworks", "Plugins"
+            "Overview",
+            "Problems",
+            "Events",
+            "Usage",
+            "Manual",
+            "All workloads",
+            "Tasks",
+            "Agents",
+            "Frameworks",
+            "Plugins"
         });
     }
 

@@ -92,11 +92,7 @@ class ServicePageTest extends DetailPageTest {
         visit("/services/%2Fshop%2Ffront");
 
         assertThat(region("Addresses").locator("dd")).hasText(new String[] {
-            "front.shop.moorage",
-            "80, 10080 (http)",
-            "Roles shop, billing",
-            "10080",
-            "shop.test"
+            "front.shop.moorage", "80, 10080 (http)", "Roles shop, billing", "10080", "shop.test"
         });
         screenshot("addresses");
     }

@@ -88,7 +88,9 @@ final class ClusterApi {
     String file(String frameworkId, String taskId, String path) {
         var url = "/moorage/v1/tasks/%s/%s/file?path=%s".formatted(frameworkId, taskId, path);
         var response = Outages.AWAIT_LONG.until(
-                "a master answers " + url, () -> send("GET", url, ""), last -> last.status() != 0 && last.status() != 503);
+                "a master answers " + url,
+                () -> send("GET", url, ""),
+                last -> last.status() != 0 && last.status() != 503);
         assertThat(response.ok()).as("%s: %s", url, response).isTrue();
         return response.body();
     }

@@ -31,11 +31,16 @@ final class GuideShell {
                 Path.of("/run/netns", network.namespacePrefix() + "master"),
                 home,
                 Map.of(
-                        "PATH", home + "/moorage:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin",
-                        "MOOR_JAVA_HOME", System.getProperty("java.home"),
-                        "MOOR_JAVA_OPTS", "-Xmx512m -XX:TieredStopAtLevel=1",
-                        "MOOR_NO_CACHE", "1",
-                        "DOCKER_HOST", "unix://" + home.resolve("docker.sock")));
+                        "PATH",
+                        home + "/moorage:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin",
+                        "MOOR_JAVA_HOME",
+                        System.getProperty("java.home"),
+                        "MOOR_JAVA_OPTS",
+                        "-Xmx512m -XX:TieredStopAtLevel=1",
+                        "MOOR_NO_CACHE",
+                        "1",
+                        "DOCKER_HOST",
+                        "unix://" + home.resolve("docker.sock")));
     }
 
     TestHost host() {

@@ -133,7 +133,9 @@ class ReleaseFilesTest {
     @Test
     void shouldRejectAnEmbeddedLibraryWithoutALicense() throws Exception {
         smallRelease(
-                "unlicensed", "META-INF/maven/example/lib/pom.properties", "groupId=example\nartifactId=lib\nversion=1");
+                "unlicensed",
+                "META-INF/maven/example/lib/pom.properties",
+                "groupId=example\nartifactId=lib\nversion=1");
 
         var result = run(script("describe-release.sh"), "unlicensed", "1", TIMESTAMP);
 

@@ -64,12 +64,16 @@ final class SoakCompose implements SoakActivity {
         FaultCluster.await(
                 "the Compose client reaches version " + version,
                 () -> log.runs().stream().skip(before).anyMatch(run -> run.key().equals("v" + version)));
-        api.await("/v2/apps/site/web", "no deployment", app -> app.at("/app/deployments").isEmpty());
+        api.await(
+                "/v2/apps/site/web",
+                "no deployment",
+                app -> app.at("/app/deployments").isEmpty());
         update();
     }
 
     @Override
     public String summary() {
-        return "%d requests by short name to %d versions of a Compose file".formatted(log.runs().size(), version - 1);
+        return "%d requests by short name to %d versions of a Compose file"
+                .formatted(log.runs().size(), version - 1);
     }
 }

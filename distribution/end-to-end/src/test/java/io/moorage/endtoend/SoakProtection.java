@@ -48,7 +48,8 @@ final class SoakProtection implements SoakActivity {
                         .filter(agent -> agent.name().equals(task.path("host").asText()))
                         .map(agent -> agent.address() + ":" + task.at("/ports/0")))
                 .collect(Collectors.joining(" "));
-        cluster.operator().output("echo %s >addresses; chmod 644 addresses; mv addresses %s".formatted(current, addresses));
+        cluster.operator()
+                .output("echo %s >addresses; chmod 644 addresses; mv addresses %s".formatted(current, addresses));
     }
 
     @Override
@@ -67,7 +68,8 @@ final class SoakProtection implements SoakActivity {
                         .isEmpty();
                 return runs.stream()
                         .skip(before)
-                        .anyMatch(run -> run.key().equals(TIMED_OUT) && run.address().equals(agent.address()));
+                        .anyMatch(run ->
+                                run.key().equals(TIMED_OUT) && run.address().equals(agent.address()));
             });
         }
     }

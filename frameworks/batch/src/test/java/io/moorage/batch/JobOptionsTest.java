@@ -55,9 +55,11 @@ class JobOptionsTest {
         host.submit(job("'reuse':true"));
         host.start();
 
-        assertThat(host.live()).isNotEmpty().allSatisfy(task -> assertThat(task.info().command().environment())
-                .containsKey("MOORAGE_JOB")
-                .doesNotContainKeys("MOORAGE_INDEX", "MOORAGE_TRY"));
+        assertThat(host.live())
+                .isNotEmpty()
+                .allSatisfy(task -> assertThat(task.info().command().environment())
+                        .containsKey("MOORAGE_JOB")
+                        .doesNotContainKeys("MOORAGE_INDEX", "MOORAGE_TRY"));
     }
 
     @Test

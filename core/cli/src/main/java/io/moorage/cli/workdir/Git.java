@@ -36,9 +36,8 @@ record Git(Map<String, String> environment, Consumer<String> warnings) {
     Optional<Predicate<String>> ignored(Path top, Path directory, String base) throws IOException {
         var status = run(top, directory, STATUS);
         if (status.isEmpty()) {
-            warnings.accept(
-                    "Cannot run 'git status' in '%s', so tracked files that match an ignore rule are left out."
-                            .formatted(directory));
+            warnings.accept("Cannot run 'git status' in '%s', so tracked files that match an ignore rule are left out."
+                    .formatted(directory));
             return Optional.empty();
         }
         var paths = Stream.of(status.get().split("/?\0", -1))
@@ -67,9 +66,8 @@ record Git(Map<String, String> environment, Consumer<String> warnings) {
     }
 
     private Optional<String> run(Path top, Path directory, String arguments) throws InterruptedIOException {
-        var builder = new ProcessBuilder("git")
-                .directory(directory.toFile())
-                .redirectError(ProcessBuilder.Redirect.DISCARD);
+        var builder =
+                new ProcessBuilder("git").directory(directory.toFile()).redirectError(ProcessBuilder.Redirect.DISCARD);
         builder.command().addAll(List.of(arguments.split(" ", -1)));
         var variables = builder.environment();
         variables.keySet().retainAll(environment.keySet());

@@ -123,7 +123,8 @@ final class ArchivedSandbox {
         if (part.isPresent()) {
             return part.get();
         }
-        // A reader that followed the log until the machine was lost has more than the archive, and must not start again.
+        // A reader that followed the log until the machine was lost has more than the archive, and must not start
+        // again.
         if (!stored.isWhole(log) && offset > size(log)) {
             return failure(log, INCOMPLETE);
         }

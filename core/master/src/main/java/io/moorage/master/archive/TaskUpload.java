@@ -107,8 +107,8 @@ final class TaskUpload {
 
     private byte[] recentTimes() throws IOException {
         long from = Math.max(0, sandbox.read(LogMarks.FILE, 0, 0).size() - RECENT_TIMES_BYTES);
-        var text = new String(
-                sandbox.read(LogMarks.FILE, from, CHUNK_BYTES).data().toBytes(), StandardCharsets.UTF_8);
+        var text =
+                new String(sandbox.read(LogMarks.FILE, from, CHUNK_BYTES).data().toBytes(), StandardCharsets.UTF_8);
         return text.substring(from == 0 ? 0 : text.indexOf('\n') + 1).getBytes(StandardCharsets.UTF_8);
     }
 

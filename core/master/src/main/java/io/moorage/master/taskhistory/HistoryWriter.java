@@ -139,7 +139,8 @@ final class HistoryWriter {
             case HistoryEntry.Cutoff cutoff -> {
                 var role = cutoff.role();
                 long at = cutoff.through().toEpochMilli();
-                db.update(INSERT, "cutoff/" + role, "", "", 0, at, origin, at, 0, "", role, "", false, false, null, body);
+                db.update(
+                        INSERT, "cutoff/" + role, "", "", 0, at, origin, at, 0, "", role, "", false, false, null, body);
             }
         }
     }

@@ -252,7 +252,9 @@ class TaskUploadTest {
         upload().finish();
 
         assertThat(read("stdout")).isEqualTo("first\nsecond, longer\nthird\nerror\n");
-        assertThat(store.objects.keySet()).filteredOn(key -> key.contains("start")).hasSize(1);
+        assertThat(store.objects.keySet())
+                .filteredOn(key -> key.contains("start"))
+                .hasSize(1);
     }
 
     @ParameterizedTest
@@ -295,7 +297,9 @@ class TaskUploadTest {
     }
 
     private long storedBytes() {
-        return store.objects.values().stream().mapToLong(object -> object.length).sum();
+        return store.objects.values().stream()
+                .mapToLong(object -> object.length)
+                .sum();
     }
 
     private TaskUpload upload() {
@@ -312,7 +316,8 @@ class TaskUploadTest {
                     0,
                     from,
                     file.length,
-                    Blob.of(Arrays.copyOfRange(file, from, Math.min(file.length, from + Math.min(length, CHUNK_BYTES)))),
+                    Blob.of(Arrays.copyOfRange(
+                            file, from, Math.min(file.length, from + Math.min(length, CHUNK_BYTES)))),
                     "");
         });
     }

@@ -13,8 +13,9 @@ public final class ListApi {
     static final Parameter SEARCH = Parameter.text("q", "Words that must all occur, in any case.");
     static final Parameter STATUS = Parameter.text("status", "Statuses, separated by commas.");
     static final Parameter SORT = Parameter.text("sort", "A sort key; a leading minus reverses it.");
-    static final Parameter OFFSET =
-            Parameter.integer("offset", "How many items to skip.").with("minimum", 0).with("default", 0);
+    static final Parameter OFFSET = Parameter.integer("offset", "How many items to skip.")
+            .with("minimum", 0)
+            .with("default", 0);
     static final Parameter LIMIT = Parameter.integer("limit", "The size of the page.")
             .with("minimum", 0)
             .with("maximum", 500)

@@ -43,7 +43,8 @@ public record GridBenchmark(List<BenchMaster> masters, Report report) {
     private static final int CONCURRENT_AGENTS = 8;
     private static final double MIB = 1024 * 1024;
 
-    public static void run(Optional<Path> data, Surroundings surroundings, Report report, int agents, int tasks, boolean offersOnly)
+    public static void run(
+            Optional<Path> data, Surroundings surroundings, Report report, int agents, int tasks, boolean offersOnly)
             throws IOException, InterruptedException {
         var ports = List.of(BenchMaster.freePort(), BenchMaster.freePort(), BenchMaster.freePort());
         var options = List.of(
@@ -60,7 +61,8 @@ public record GridBenchmark(List<BenchMaster> masters, Report report) {
         }
     }
 
-    private void measure(HttpClient client, int agentCount, int tasks, boolean offersOnly) throws IOException, InterruptedException {
+    private void measure(HttpClient client, int agentCount, int tasks, boolean offersOnly)
+            throws IOException, InterruptedException {
         masters.forEach(BenchMaster::awaitReady);
         awaitStandbys();
         var leader = awaitLeader(masters);

@@ -29,7 +29,8 @@ final class CommandsPage {
                 new Surroundings(System.out, System.err, Map.of(), Path.of("/"), () -> Instant.EPOCH, List.of()));
         var names = CommandOverview.commands(true);
         var page = new Page("Commands", "the commands' help texts");
-        page.add("`moor help COMMAND` prints the same information. [Command line](../command-line.md) has the conventions.");
+        page.add(
+                "`moor help COMMAND` prints the same information. [Command line](../command-line.md) has the conventions.");
         page.add(names.stream()
                 .sorted()
                 .map(name -> "[%s](#moor-%s)".formatted(name, name.replace(' ', '-')))
@@ -66,13 +67,17 @@ final class CommandsPage {
     private static String synopsis(String name, CommandSpec command) {
         var flags = command.options().stream()
                 .filter(option -> !option.hidden() && !option.usageHelp())
-                .map(option -> isCommon(option) ? " [%s %s]".formatted(option.shortestName(), option.paramLabel()) : " [flags]")
+                .map(option -> isCommon(option)
+                        ? " [%s %s]".formatted(option.shortestName(), option.paramLabel())
+                        : " [flags]")
                 .distinct()
                 .sorted();
         var arguments = command.positionalParameters().stream()
                 .filter(argument -> !argument.hidden())
                 .map(argument -> " " + label(command, argument));
-        var subcommand = command.subcommands().isEmpty() ? "" : " " + command.usageMessage().synopsisSubcommandLabel();
+        var subcommand = command.subcommands().isEmpty()
+                ? ""
+                : " " + command.usageMessage().synopsisSubcommandLabel();
         return Stream.concat(flags, arguments).collect(Collectors.joining("", name, subcommand));
     }
 
@@ -82,7 +87,10 @@ final class CommandsPage {
                 arguments
                         .filter(argument -> !argument.hidden())
                         .map(argument -> List.of(
-                                "`" + label(command, argument) + "`" + (argument.isOption() && argument.required() && argument.group() == null ? " (required)" : ""),
+                                "`" + label(command, argument) + "`"
+                                        + (argument.isOption() && argument.required() && argument.group() == null
+                                                ? " (required)"
+                                                : ""),
                                 String.join(" ", argument.description())))
                         .toList());
     }
@@ -94,7 +102,9 @@ final class CommandsPage {
                 .plainString();
         if (argument instanceof OptionSpec option) {
             return Stream.of(option.names())
-                    .map(name -> option.negatable() ? command.negatableOptionTransformer().makeSynopsis(name, command) : name)
+                    .map(name -> option.negatable()
+                            ? command.negatableOptionTransformer().makeSynopsis(name, command)
+                            : name)
                     .collect(Collectors.joining(", ", "", value));
         }
         return value;
@@ -112,9 +122,13 @@ final class CommandsPage {
 
     /** The launcher prints the usage of its own commands without Java or a build. */
     private static String launcherUsage(String name) throws IOException, InterruptedException {
-        var launcher = new ProcessBuilder("../../moor", "help", name).redirectError(ProcessBuilder.Redirect.DISCARD).start();
+        var launcher = new ProcessBuilder("../../moor", "help", name)
+                .redirectError(ProcessBuilder.Redirect.DISCARD)
+                .start();
         var usage = new String(launcher.getInputStream().readAllBytes(), UTF_8);
-        assertThat(launcher.waitFor()).as("The exit code of './moor help %s'", name).isZero();
+        assertThat(launcher.waitFor())
+                .as("The exit code of './moor help %s'", name)
+                .isZero();
         return usage;
     }
 }

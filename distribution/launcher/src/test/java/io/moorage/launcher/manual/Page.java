@@ -12,7 +12,8 @@ final class Page {
     private final StringBuilder text = new StringBuilder();
 
     Page(String title, String source) {
-        text.append("<!-- Generated from %s. Do not edit; see docs/contributing/development.md. -->\n".formatted(source));
+        text.append(
+                "<!-- Generated from %s. Do not edit; see docs/contributing/development.md. -->\n".formatted(source));
         add("# " + title);
     }
 
@@ -44,7 +45,8 @@ final class Page {
 
     private static String row(List<String> cells) {
         return cells.stream()
-                .map(cell -> escape(cell).replace("|", "\\|").replaceAll("\\s+", " ").strip())
+                .map(cell ->
+                        escape(cell).replace("|", "\\|").replaceAll("\\s+", " ").strip())
                 .collect(Collectors.joining(" | ", "| ", " |\n"));
     }
 

@@ -18,7 +18,10 @@ final class RoutesPage {
 
     static Page generate() {
         var document = OpenApiDocument.build("");
-        var paths = document.path("paths").propertyStream().sorted(Map.Entry.comparingByKey()).toList();
+        var paths = document.path("paths")
+                .propertyStream()
+                .sorted(Map.Entry.comparingByKey())
+                .toList();
         var page = new Page("Routes", "the OpenAPI document of core/protocol");
         page.add("""
                 These are the routes of the [native API](../native-api.md), below `/moorage/v1`. Each lists its query parameters, and
@@ -30,8 +33,10 @@ final class RoutesPage {
             paths.forEach(path -> path.getValue().forEachEntry((method, operation) -> {
                 if (operation.at("/tags/0").asText().equals(area.tag())) {
                     page.add("### `%s %s`".formatted(method.toUpperCase(Locale.ROOT), path.getKey()));
-                    page.add(Page.escape(operation.path("summary").asText() + ". " + operation.path("description").asText()));
-                    page.table(List.of("Parameter", "Value", "Meaning"), parameters(document, path.getValue(), operation));
+                    page.add(Page.escape(operation.path("summary").asText() + ". "
+                            + operation.path("description").asText()));
+                    page.table(
+                            List.of("Parameter", "Value", "Meaning"), parameters(document, path.getValue(), operation));
                     page.add(responses(operation));
                 }
             }));
@@ -63,7 +68,8 @@ final class RoutesPage {
                 : schema.path("type").asText();
         return Stream.of("default", "minimum", "maximum")
                 .filter(schema::has)
-                .map(keyword -> "; %s `%s`".formatted(keyword, schema.path(keyword).asText()))
+                .map(keyword ->
+                        "; %s `%s`".formatted(keyword, schema.path(keyword).asText()))
                 .collect(Collectors.joining("", type, ""));
     }
 

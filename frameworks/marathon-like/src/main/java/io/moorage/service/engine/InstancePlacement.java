@@ -43,7 +43,6 @@ final class InstancePlacement implements Placement<AppId, AppId, Candidate> {
     /** Status updates and requests wait while a round runs, so rounds are kept short. */
     private static final int ROUND_INSTANCES = 100;
 
-
     private final ServiceState state;
     private final AppDemand demands;
     private final Turn turn;
@@ -79,10 +78,7 @@ final class InstancePlacement implements Placement<AppId, AppId, Candidate> {
     @Override
     public boolean hasRoom() {
         // Every offer has a cost in each round, so a large cluster has larger rounds.
-        return launched
-                < Math.max(
-                        ROUND_INSTANCES,
-                        round.offers().size());
+        return launched < Math.max(ROUND_INSTANCES, round.offers().size());
     }
 
     @Override
