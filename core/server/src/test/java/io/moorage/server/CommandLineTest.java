@@ -213,6 +213,19 @@ class CommandLineTest {
     }
 
     @Test
+    void shouldNotPurgeAProjectWhoseDirectoriesHaveTheNamesOfServers() throws IOException {
+        var project = home.resolve("project");
+        Files.createDirectories(project.resolve("master/registry"));
+        var code = Files.writeString(
+                Files.createDirectory(project.resolve("agent")).resolve("main.py"), "pass");
+
+        var purge = new Terminal(home, Map.of()).run("down", "--purge", "--data", project.toString());
+
+        assertThat(purge.errors()).contains("was not created by 'moor up'");
+        assertThat(code).exists();
+    }
+
+    @Test
     void shouldSayThatNothingRanWhenDownFindsNothing() {
         // when
         var down = new Terminal(home, Map.of())

@@ -8,6 +8,7 @@ import io.moorage.server.agent.DockerPart;
 import io.moorage.server.agent.LeftTasks;
 import io.moorage.server.process.HostProcess;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -103,13 +104,35 @@ public final class Down {
         return true;
     }
 
+    /** Many projects have a directory named "agent" or "master", so the name alone proves nothing. */
+    private boolean hasServerData() {
+        var agents = files.agentDirectories();
+        if (agents.isEmpty() && !Files.isDirectory(files.masterData())) {
+            return false;
+        }
+        return Files.isRegularFile(files.log())
+                || Files.isRegularFile(files.masterData().resolve("registry/lock"))
+                || agents.stream().anyMatch(agent -> Files.isRegularFile(agent.resolve("agent.lock")))
+                || isUnused();
+    }
+
+    /** A machine of the provider 'local' has at most the record of its process until its agent starts. */
+    private boolean isUnused() {
+        var record = files.data().resolve("process");
+        try (var all = Files.walk(files.data())) {
+            return Files.isRegularFile(record) || all.allMatch(Files::isDirectory);
+        } catch (IOException | UncheckedIOException unreadable) {
+            return false;
+        }
+    }
+
     /** Only a folder that holds what we put there, so that a mistyped --data costs nothing. */
     private void purge() {
         Path data = files.data();
         if (!Files.exists(data)) {
             return;
         }
-        if (!Files.isDirectory(files.masterData()) && files.agentDirectories().isEmpty()) {
+        if (!hasServerData()) {
             throw FailedException.refused(
                     "Refusing to delete '%s'.".formatted(data),
                     "The directory contains no master or agent data, so it was not created by 'moor up'.",
