@@ -70,7 +70,6 @@ class PodVerbsTest {
 
     @Test
     void shouldFailForAPodThatIsAlwaysReadyButKeepsExiting() throws IOException {
-        var status = "{\"shortestUptimeMillis\":5,\"lastExits\":[%s]}";
         master.answer("POST " + KINDS + "/pod", 200, "{\"id\":\"/web\"}")
                 .answer("GET " + KINDS + "/pod/web", 200, "{\"id\":\"/web\",\"state\":\"ready\"}")
                 .answer("GET /v2/info", 200, "{\"frameworkId\":\"f\"}");
@@ -78,7 +77,10 @@ class PodVerbsTest {
             var exits = Stream.of(1, 2, 3)
                     .map(number -> "{\"taskId\":\"%s%d\",\"exit\":{\"code\":3}}".formatted(age, number))
                     .toList();
-            master.answer("GET /v2/status/web", 200, status.formatted(String.join(",", exits)));
+            master.answer(
+                    "GET /v2/status/web",
+                    200,
+                    "{\"shortestUptimeMillis\":5,\"lastExits\":[%s]}".formatted(String.join(",", exits)));
         }
         var file = Files.writeString(home.resolve("pod.yaml"), "id: /web\ncontainers: [{name: main}]\n");
 

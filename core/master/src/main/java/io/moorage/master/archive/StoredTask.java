@@ -28,7 +28,7 @@ record StoredTask(String directory, Map<String, Long> sizes) {
     static final String LOG_TIMES = "times";
     static final String RECENT_LOG_TIMES = "times.recent";
 
-    private static final Pattern PART = Pattern.compile("(\\w+)\\.(\\d{1,18})(?:-\\d+|(\\.end))");
+    private static final Pattern PART = Pattern.compile("(\\w+)\\.(\\d{1,18})(?:-\\d+|(\\.end))?");
     private static final Pattern START = Pattern.compile("(\\w+)\\.start\\.(\\d{1,18})");
     private static final int NAME_LENGTH_MAX = 120;
 
