@@ -6,24 +6,6 @@ import java.time.Duration;
 
 /** Updates a server in a Compose file after each fault. The file's client must reach each version by the server's short name. */
 final class SoakCompose implements SoakActivity {
-    private static final String FILE = """
-            name: site
-            x-busybox: &busybox
-              image: %s
-              entrypoint: [/bin/busybox, sh, -c]
-              mem_limit: 32m
-              stop_grace_period: 0s
-            services:
-              web:
-                <<: *busybox
-                expose: [7000]
-                command: ['cd $$MESOS_SANDBOX; echo $VERSION >index.html; exec busybox httpd -f -p 7000']
-              reader:
-                <<: *busybox
-                volumes: ['%s:%s']
-                command: ['while busybox sleep 2; do page=$$(busybox timeout 5 busybox wget -qO- web:7000) && %s; done']
-            """;
-
     private final MultiHostCluster cluster;
     private final ClusterApi api;
     private final RunLog log;
@@ -38,9 +20,24 @@ final class SoakCompose implements SoakActivity {
     @Override
     public void start() throws IOException {
         var command = log.command("v$page").replace("$", "$$");
-        Files.writeString(
-                cluster.team().home().resolve("compose.yaml"),
-                FILE.formatted(MultiHostCluster.IMAGE, cluster.shared(), cluster.shared(), command));
+        var file = """
+                name: site
+                x-busybox: &busybox
+                  image: %s
+                  entrypoint: [/bin/busybox, sh, -c]
+                  mem_limit: 32m
+                  stop_grace_period: 0s
+                services:
+                  web:
+                    <<: *busybox
+                    expose: [7000]
+                    command: ['cd $$MESOS_SANDBOX; echo $VERSION >index.html; exec busybox httpd -f -p 7000']
+                  reader:
+                    <<: *busybox
+                    volumes: ['%s:%s']
+                    command: ['while busybox sleep 2; do page=$$(busybox timeout 5 busybox wget -qO- web:7000) && %s; done']
+                """.formatted(MultiHostCluster.IMAGE, cluster.shared(), cluster.shared(), command);
+        Files.writeString(cluster.team().home().resolve("compose.yaml"), file);
         update();
     }
 
