@@ -35,12 +35,23 @@ public record RingEntry(long term, long after, long through, long command, List<
     private static final int HEADER_BYTES = 1 + 4 * Long.BYTES;
 
     private static final RecordCodec<Changes> CHANGES = RecordCodec.cbor(Changes.class);
+    private static final RecordCodec<PackedOffers> PACKED = RecordCodec.cbor(PackedOffers.class);
+
+    /** The first byte of a packed turn. No CBOR value starts with it, so an older reader rejects the turn. */
+    private static final byte PACKED_MARK = (byte) 0xff;
 
     /** One turn's changes as bytes. */
     @SuppressWarnings("ArrayRecordComponent") // never compared, and never changed
     public record EncodedTurn(long number, byte[] bytes) {
         static EncodedTurn of(long number, List<Change> changes) {
-            return new EncodedTurn(number, CHANGES.encode(new Changes(changes)));
+            var bytes = PackedOffers.of(changes)
+                    .map(PACKED::encode)
+                    .map(packed -> ByteBuffer.allocate(1 + packed.length)
+                            .put(PACKED_MARK)
+                            .put(packed)
+                            .array())
+                    .orElseGet(() -> CHANGES.encode(new Changes(changes)));
+            return new EncodedTurn(number, bytes);
         }
 
         /**
@@ -49,7 +60,9 @@ public record RingEntry(long term, long after, long through, long command, List<
          * @throws CodecException if the bytes are no changes that this release knows
          */
         public List<Change> changes() throws CodecException {
-            return CHANGES.decode(bytes).changes();
+            return bytes.length > 0 && bytes[0] == PACKED_MARK
+                    ? PACKED.decode(bytes, 1, bytes.length - 1).unpack()
+                    : CHANGES.decode(bytes).changes();
         }
     }
 

@@ -13,6 +13,7 @@ public final class GridFormats {
                 Format.versioned("grid-manifest", Manifest.class, Manifest.CODEC),
                 Format.versioned("grid-page", StatePage.class, Manifest.PAGES),
                 Format.cbor("grid-changes", RingEntry.Changes.class),
+                Format.cbor("grid-packed-offers", PackedOffers.class),
                 Format.of(
                         "grid-ring-entry",
                         RingEntry.class,
