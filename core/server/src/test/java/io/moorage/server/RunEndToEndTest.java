@@ -136,7 +136,8 @@ class RunEndToEndTest {
                 - {kind: service, id: /line/a, command: sleep 600, cpus: %s, mem: 16}
                 """;
 
-        assertThat(run(text.formatted("9999"), "--timeout", "1").errors()).contains("waiting for '/line/a'");
+        assertThat(run(text.formatted("9999"), "--timeout", "1").errors())
+                .contains("'/line/a' cannot be placed on any agent", "waiting for '/line/a'");
         assertThat(get("/v2/tasks").text()).doesNotContain("/line/");
 
         var results = run(text.formatted("0.01"), "--force", "--output=json").json();

@@ -44,12 +44,14 @@ final class ServiceKindRun implements AppSubmission {
 
     @Override
     public JsonNode preview() {
+        warnIfTooLarge(Cluster.read(services.master()));
         return kindRun.preview();
     }
 
     @Override
     public void submit() {
         kindRun.submit();
+        warnIfTooLarge(Cluster.read(services.master()));
         submitted = services.app(id);
     }
 
@@ -57,7 +59,15 @@ final class ServiceKindRun implements AppSubmission {
     public int submittedJointly(Cluster cluster) {
         submitted = services.app(id);
         kindRun.printSubmitted(stored.isEmpty());
+        warnIfTooLarge(cluster);
         return submitted.map(App::step).orElse(0);
+    }
+
+    /** This is no error, because scripts may rely on the command to wait for an agent that is about to join. */
+    private void warnIfTooLarge(Cluster cluster) {
+        cluster.neverFits(app())
+                .ifPresent(
+                        reason -> request.verb().warn("'%s' cannot be placed on any agent. %s".formatted(id, reason)));
     }
 
     @Override
