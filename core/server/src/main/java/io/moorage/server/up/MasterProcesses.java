@@ -137,7 +137,12 @@ final class MasterProcesses implements AutoCloseable {
                 "--masters=" + addresses.stream().map(MasterAddress::authority).collect(Collectors.joining(","))));
         arguments.addAll(flags.masterArguments());
         var retention = flags.master().config().retention();
-        if (retention.archive().isEmpty() && retention.bundles().location().isEmpty()) {
+        // MOOR_PLUGINS may name directories without a store.
+        boolean hasStore = flags.master().config().plugins().bundled().stream()
+                .anyMatch(directory -> Files.isDirectory(directory.resolve("stores")));
+        if (hasStore
+                && retention.archive().isEmpty()
+                && retention.bundles().location().isEmpty()) {
             // The first master's own directory, from which that master moves the bundles if a store is set later.
             arguments.add("--bundles=" + local.directory(0).resolve("store"));
         }
