@@ -114,6 +114,7 @@ class ReuseEndToEndTest {
         assertThat(terminal.run("batch", "logs", "j", "2", "--stderr").output()).endsWith("try 2\n");
         assertThat(terminal.run("batch", "outputs", "j", "2").output()).isEqualTo("result 2\n");
         assertThat(terminal.run("logs", "j").output()).contains(".slot1[0] | plain\n");
+        assertThat(terminal.run("logs", "batch:j").output()).contains(".slot1[0] | plain\n");
     }
 
     private void submit(String fields) throws IOException {

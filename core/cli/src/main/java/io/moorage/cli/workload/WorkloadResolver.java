@@ -63,7 +63,11 @@ public final class WorkloadResolver {
 
     /** Finds a workload or task whose files are to be read, also in the task history. */
     public Workload findOrPast(String text) {
-        return findIfPresent(text, report -> true).or(() -> findPast(text)).orElseThrow(() -> unknown(text));
+        // The report of a job with reuse lists its running slots, not the files of its indexes.
+        return findIfPresent(
+                        text, report -> !report.json().at("/definition/reuse").asBoolean())
+                .or(() -> findPast(text))
+                .orElseThrow(() -> unknown(text));
     }
 
     Optional<Workload> findPast(String text) {
