@@ -218,11 +218,31 @@ class CommandLineTest {
         Files.createDirectories(project.resolve("master/registry"));
         var code = Files.writeString(
                 Files.createDirectory(project.resolve("agent")).resolve("main.py"), "pass");
+        Files.writeString(project.resolve("process"), "#!/bin/sh");
+        var module = Files.createDirectories(project.resolve("master/machines/_base"));
 
         var purge = new Terminal(home, Map.of()).run("down", "--purge", "--data", project.toString());
 
         assertThat(purge.errors()).contains("was not created by 'moor up'");
         assertThat(code).exists();
+        assertThat(module).exists();
+    }
+
+    @Test
+    void shouldPurgeOnlyTheClustersFilesFromAProject() throws IOException {
+        var project = home.resolve("project");
+        for (var name : "up.log agent/agent.lock master-2/secret log/moorage.log log/app.log main.py".split(" ", -1)) {
+            Files.createDirectories(project.resolve(name).getParent());
+            Files.createFile(project.resolve(name));
+        }
+
+        var purge = new Terminal(home, Map.of()).run("down", "--purge", "--data", project.toString());
+
+        assertThat(purge.output()).contains("kept the other files");
+        try (var left = Files.walk(project)) {
+            assertThat(left.skip(1).map(path -> project.relativize(path).toString()))
+                    .containsExactlyInAnyOrder("log", "log/app.log", "main.py");
+        }
     }
 
     @Test

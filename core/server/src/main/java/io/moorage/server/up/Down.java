@@ -2,14 +2,11 @@ package io.moorage.server.up;
 
 import io.moorage.agent.runtime.isolation.CgroupIsolator;
 import io.moorage.cli.client.FailedException;
-import io.moorage.codec.DiskFiles;
 import io.moorage.server.agent.AgentPart;
 import io.moorage.server.agent.DockerPart;
 import io.moorage.server.agent.LeftTasks;
 import io.moorage.server.process.HostProcess;
 import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -51,7 +48,7 @@ public final class Down {
                 : 0;
         files.remove();
         if (purge) {
-            purge();
+            new DataPurge(files).run();
         }
         return new Report(process.map(ProcessHandle::pid), forced, ended, kept);
     }
@@ -62,7 +59,9 @@ public final class Down {
             machines.stopAgents();
             int stopped = stopTasks(Stream.concat(agents.stream(), machines.agentDirectories().stream())
                     .toList());
-            machines.delete();
+            if (new DataPurge(files).hasServerData()) {
+                machines.delete();
+            }
             return stopped;
         } catch (IOException e) {
             throw FailedException.refused(
@@ -102,49 +101,5 @@ public final class Down {
         process.destroyForcibly();
         stopping.awaitEnd(STOP_MAX);
         return true;
-    }
-
-    /** Many projects have a directory named "agent" or "master", so the name alone proves nothing. */
-    private boolean hasServerData() {
-        var agents = files.agentDirectories();
-        if (agents.isEmpty() && !Files.isDirectory(files.masterData())) {
-            return false;
-        }
-        return Files.isRegularFile(files.log())
-                || Files.isRegularFile(files.masterData().resolve("registry/lock"))
-                || agents.stream().anyMatch(agent -> Files.isRegularFile(agent.resolve("agent.lock")))
-                || isUnused();
-    }
-
-    /** A machine of the provider 'local' has at most the record of its process until its agent starts. */
-    private boolean isUnused() {
-        var record = files.data().resolve("process");
-        try (var all = Files.walk(files.data())) {
-            return Files.isRegularFile(record) || all.allMatch(Files::isDirectory);
-        } catch (IOException | UncheckedIOException unreadable) {
-            return false;
-        }
-    }
-
-    /** Only a folder that holds what we put there, so that a mistyped --data costs nothing. */
-    private void purge() {
-        Path data = files.data();
-        if (!Files.exists(data)) {
-            return;
-        }
-        if (!hasServerData()) {
-            throw FailedException.refused(
-                    "Refusing to delete '%s'.".formatted(data),
-                    "The directory contains no master or agent data, so it was not created by 'moor up'.",
-                    "Pass the same --data as you passed to 'moor up'.");
-        }
-        try {
-            DiskFiles.deleteTree(data);
-        } catch (IOException broken) {
-            throw FailedException.refused(
-                    "'%s' was only partly deleted.".formatted(data),
-                    broken.toString(),
-                    "Delete the remaining files manually.");
-        }
     }
 }

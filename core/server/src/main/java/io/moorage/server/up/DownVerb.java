@@ -7,6 +7,7 @@ import io.moorage.cli.client.Json;
 import io.moorage.cli.client.Surroundings;
 import io.moorage.cli.command.Verb;
 import io.moorage.cli.text.Words;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 import picocli.CommandLine.Command;
@@ -65,7 +66,10 @@ public final class DownVerb extends Verb {
                     .formatted(Words.count(report.tasksKept(), "task"), folder));
         }
         if (purge) {
-            say("Removed '%s'.".formatted(folder));
+            say(
+                    Files.exists(folder)
+                            ? "Removed the cluster's data from '%s', and kept the other files.".formatted(folder)
+                            : "Removed '%s'.".formatted(folder));
         }
         return ExitCode.OK;
     }
