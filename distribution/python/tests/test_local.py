@@ -62,6 +62,11 @@ class LocalTest(unittest.TestCase):
         (self.root / "p/.moorignore").write_text(".*ignore\nmodule\napp/kept.log\n!app/.env\n!build\n!data")
         self.assertEqual(self.files("p"), ["app/.env", "app/new", "build/main", "data/kept.log", "data/rows"])
 
+    def test_other_rules_apply_inside_an_ignored_directory(self):
+        self.shell("git init -q; mkdir scratch; touch scratch/.env scratch/main")
+        (self.root / ".gitignore").write_text(".env\nscratch/\nscratch/**")
+        self.assertEqual(self.files("scratch"), ["main"])
+
     def test_global_excludes_apply_without_git(self):
         self.shell(PROJECT + "mkdir -p ~/.config/git; mv ~/excludes ~/.config/git/ignore")
         with self.without_git():

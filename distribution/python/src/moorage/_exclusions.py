@@ -22,16 +22,13 @@ class Exclusions:
         self._ignored_by_git: Callable[[str], bool] | None = None
         self._overruled = False  # whether .moorignore has overruled git for an outer directory
         self._moor_rules: list[_ignore.Rule] = []
-        self._git_rules = global_rules = self._parse(_read(_git.global_excludes(top)))
+        self._git_rules = self._parse(_read(_git.global_excludes(top)))
         self._read_repository(top, root)
         for name in root.relative_to(top).parts:
             self._read_ignore_files(top / self._base)
             path = self._base + name
-            # The user named this directory, so the rules that exclude it do not count.
-            if _ignore.excludes(self._moor_rules, path, True):
-                self._moor_rules = []
-            if _ignore.excludes(self._git_rules, path, True):
-                self._git_rules = [rule for rule in global_rules if not _ignore.excludes([rule], path, True)]
+            self._moor_rules = _without_rules_against(path, self._moor_rules)
+            self._git_rules = _without_rules_against(path, self._git_rules)
             self._move_to(path)
         literal = ["/" + re.sub(r"[^\w/]", r"\\\g<0>", path) for path in omitted]
         self._moor_rules += _ignore.parse(self._base, "\n".join([".git", "/moor-outputs-*/", *literal]))
@@ -78,6 +75,14 @@ class Exclusions:
 
     def _parse(self, text: bytes) -> list[_ignore.Rule]:
         return _ignore.parse(self._base, text.decode("utf-16" if text.startswith(_UTF_16) else "utf-8", "replace"))
+
+
+def _without_rules_against(path: str, rules: list[_ignore.Rule]) -> list[_ignore.Rule]:
+    """The user has named this directory, so the rules that exclude it, or all that it contains, do not count."""
+    if not _ignore.excludes(rules, path, True):
+        return rules
+    any_entry = path + "/\0"  # Only a wildcard matches it.
+    return [rule for rule in rules if not any(_ignore.excludes([rule], one, True) for one in (path, any_entry))]
 
 
 def _read(file: Path | None) -> bytes:

@@ -17,6 +17,9 @@ import java.util.stream.Stream;
  * the user wants anyway. The Python client's {@code _exclusions.py} must decide alike.
  */
 final class Exclusions {
+    /** A name that only a wildcard matches. */
+    private static final String ANY_NAME = "\0";
+
     private final Git git;
     private final List<IgnoreRule> moorRules = new ArrayList<>();
     private final List<IgnoreRule> gitRules = new ArrayList<>();
@@ -32,7 +35,7 @@ final class Exclusions {
         this.git = git;
     }
 
-    /** The root of an upload also obeys the ignore files above it in its repository, unless they exclude the root. */
+    /** The root of an upload also obeys the ignore files above it in its repository, except the rules against itself. */
     static Exclusions of(Path root, List<String> omitted, Git git) throws IOException {
         var top = Stream.iterate(root, Objects::nonNull, Path::getParent)
                 .filter(Exclusions::isRepository)
@@ -46,7 +49,7 @@ final class Exclusions {
         var directory = top;
         for (var name : top.equals(root) ? List.<Path>of() : top.relativize(root)) {
             exclusions.readIgnoreFiles(directory);
-            exclusions.dropRulesAgainst(exclusions.base + name, global);
+            exclusions.dropRulesAgainst(exclusions.base + name);
             exclusions.moveTo(exclusions.base + name);
             directory = directory.resolve(name);
         }
@@ -81,15 +84,13 @@ final class Exclusions {
         return inner;
     }
 
-    private void dropRulesAgainst(String path, List<IgnoreRule> global) {
-        if (IgnoreRule.excludes(moorRules, path, true)) {
-            moorRules.clear();
-        }
-        if (IgnoreRule.excludes(gitRules, path, true)) {
-            gitRules.clear();
-            global.stream()
-                    .filter(rule -> !IgnoreRule.excludes(List.of(rule), path, true))
-                    .forEach(gitRules::add);
+    /** The user has named this directory, so the rules that exclude it, or all that it contains, do not count. */
+    private void dropRulesAgainst(String path) {
+        for (var rules : List.of(moorRules, gitRules)) {
+            if (IgnoreRule.excludes(rules, path, true)) {
+                rules.removeIf(rule -> IgnoreRule.excludes(List.of(rule), path, true)
+                        || IgnoreRule.excludes(List.of(rule), path + "/" + ANY_NAME, true));
+            }
         }
     }
 

@@ -139,6 +139,16 @@ class DirectoryScanTest {
     }
 
     @Test
+    void shouldKeepTheOtherRulesInsideAnIgnoredDirectory() throws Exception {
+        git("init", "-q", "--template=");
+        write(".gitignore", ".env\nscratch/\nscratch/**");
+        write("scratch/.env", "");
+        write("scratch/main", "");
+
+        assertThat(files(root.resolve("scratch"))).containsExactly("main");
+    }
+
+    @Test
     void shouldMakeInnerLinksRelativeAndWarnAboutWhatItSkips() throws IOException {
         write("app/stdout", "");
         var app = root.resolve("app").toRealPath();
