@@ -268,11 +268,13 @@ class ShippedPluginsTest {
         try {
             var docker = "'container': {'type': 'DOCKER', 'docker': {'image': '%s'}}".formatted(image);
             assertThat(cluster.task("container", all + docker, script + visibleGpus(Path.of("/dev"))))
-                    .isEqualTo(expected);
+                    .containsExactly("0", NO_CAPABILITIES, "1", "a", "ro", "[0]", "nvidia0");
             cluster.delete("container");
             assertThat(cluster.task("share-1", "'gpus': 0.5, " + docker, visibleGpus(Path.of("/dev"))))
-                    .hasSize(2)
-                    .isEqualTo(cluster.task("share-2", "'gpus': 0.5", visibleGpus(files)));
+                    .containsExactly(
+                            "[0]",
+                            cluster.task("share-2", "'gpus': 0.5", visibleGpus(files))
+                                    .getLast());
             cluster.delete("share-1");
             cluster.delete("share-2");
             PrivateCluster.AWAIT.until(

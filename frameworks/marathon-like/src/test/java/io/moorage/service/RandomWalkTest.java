@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Random;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -189,7 +190,7 @@ class RandomWalkTest {
         for (var id : launched) {
             var stored = host.committed().get("app:" + id);
             if (stored != null) {
-                var app = json(stored.toUtf8());
+                var app = inForce(host, id.value(), json(stored.toUtf8()));
                 var taken = records(host, id.value()).stream()
                         .filter(i -> !i.get("condition").asText().equals("UNREACHABLE"))
                         .toList();
@@ -202,6 +203,28 @@ class RandomWalkTest {
         }
     }
 
+    /** An app that waits for an earlier step of its deployment keeps its previous version running. */
+    private static JsonNode inForce(SchedulerHost host, String id, JsonNode wanted) {
+        return stored(host, "deployment:")
+                .flatMap(deployment -> deployment
+                        .get("steps")
+                        .valueStream()
+                        .filter(step -> step.path("stage").asInt()
+                                > deployment.path("stage").asInt()))
+                .filter(step -> step.get("app").asText().equals(id) && step.has("from"))
+                .flatMap(step -> stored(host, "change:" + id + "@")
+                        .map(change -> change.path("before"))
+                        .filter(before -> before.path("version").equals(step.get("from"))))
+                .findFirst()
+                .orElse(wanted);
+    }
+
+    private static Stream<JsonNode> stored(SchedulerHost host, String prefix) {
+        return host.committed().entrySet().stream()
+                .filter(entry -> entry.getKey().startsWith(prefix))
+                .map(entry -> json(entry.getValue().toUtf8()));
+    }
+
     private static int allowed(JsonNode definition, boolean rolling) {
         int instances = definition.get("instances").asInt();
         double over = definition.at("/upgradeStrategy/maximumOverCapacity").asDouble();
@@ -210,9 +233,7 @@ class RandomWalkTest {
     }
 
     private static List<JsonNode> records(SchedulerHost host, String app) {
-        return host.committed().entrySet().stream()
-                .filter(e -> e.getKey().startsWith("instance:"))
-                .map(e -> json(e.getValue().toUtf8()))
+        return stored(host, "instance:")
                 .filter(i -> i.get("appId").asText().equals(app))
                 .toList();
     }
