@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.moorage.cli.workload.definition.DefinitionFile;
 import io.moorage.codec.text.InvalidTextException;
 import java.io.IOException;
@@ -265,10 +266,10 @@ class YamlEditorTest extends DetailPageTest {
                 DefinitionFile.parse("-", text, warning -> {}).getFirst().json().toString());
     }
 
-    /** Returns the definition that the editor sends for validation after the action. */
+    /** Returns the definition that the editor sends for validation after the action, without the kind that it adds. */
     private JsonNode dryRun(Runnable action) throws IOException {
-        return JSON.readTree(page.waitForRequest(request -> request.url().contains("dryRun=true"), action)
-                .postData());
+        var sent = page.waitForRequest(request -> request.url().contains("dryRun=true"), action);
+        return JSON.readValue(sent.postData(), ObjectNode.class).without("kind");
     }
 
     /** The editor renders only the visible lines, so this copies the text. */
