@@ -7,6 +7,8 @@ import io.moorage.cli.Terminal;
 import io.moorage.cli.client.CurrentMaster;
 import io.moorage.cli.client.MasterAddress;
 import io.moorage.cli.client.Surroundings;
+import io.moorage.server.up.Up;
+import io.moorage.server.up.UpFiles;
 import io.moorage.testing.Ports;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -231,7 +233,8 @@ class CommandLineTest {
     @Test
     void shouldPurgeOnlyTheClustersFilesFromAProject() throws IOException {
         var project = home.resolve("project");
-        for (var name : "up.log agent/agent.lock master-2/secret log/moorage.log log/app.log main.py".split(" ", -1)) {
+        for (var name : "up.log agent/agent.lock master-2/master.pid master/main.py log/moorage.log log/app.log main.py"
+                .split(" ", -1)) {
             Files.createDirectories(project.resolve(name).getParent());
             Files.createFile(project.resolve(name));
         }
@@ -241,8 +244,27 @@ class CommandLineTest {
         assertThat(purge.output()).contains("kept the other files");
         try (var left = Files.walk(project)) {
             assertThat(left.skip(1).map(path -> project.relativize(path).toString()))
-                    .containsExactlyInAnyOrder("log", "log/app.log", "main.py");
+                    .containsExactlyInAnyOrder("log", "log/app.log", "main.py", "master", "master/main.py");
         }
+    }
+
+    @Test
+    void shouldNotPurgeADirectoryThatAServerSharesWithTheUser() throws IOException {
+        var project = home.resolve("project");
+        var agent = Files.createDirectories(project.resolve("agent"));
+        Files.createFile(agent.resolve("main.py"));
+        Files.createFile(
+                Files.createDirectories(project.resolve("master/stores")).resolve("s3.zip"));
+        Up.prepareStart(new UpFiles(project));
+        Files.createFile(agent.resolve("agent.lock"));
+
+        var purge = new Terminal(home, Map.of()).run("down", "--purge", "--data", project.toString());
+
+        assertThat(purge.errors()).contains("contained other files", "delete '.moor-no-purge'");
+        assertThat(agent.resolve("main.py")).exists();
+        Files.delete(agent.resolve(".moor-no-purge"));
+        new Terminal(home, Map.of()).run("down", "--purge", "--data", project.toString());
+        assertThat(project).doesNotExist();
     }
 
     @Test

@@ -106,6 +106,7 @@ public final class Up implements AutoCloseable {
     /** Rejects a second start, and deletes old sandboxes if the disk has no room for the files of this one. */
     public static void prepareStart(UpFiles files) {
         refuseTwice(files);
+        new DataPurge(files).markUserDirectories();
         files.agentDirectories().forEach(data -> DiskRelief.beforeStart(data, data.resolve("work")));
     }
 
