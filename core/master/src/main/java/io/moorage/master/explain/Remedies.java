@@ -204,12 +204,14 @@ public final class Remedies {
             return current;
         }
         var tasks = Plural.of(next.tasks(), "task");
+        boolean oneOfSeveral = !work.demand().together() && work.demand().count() > 1;
         return cause(
                 current.message() + " "
                         + (next.forMachine()
                                         ? "A node pool may rent a machine for it. Otherwise %s will be preempted, at %s or later."
                                         : "If it still waits, %s will be preempted for it at %s.")
-                                .formatted(tasks, seconds(next.at())),
+                                .formatted(tasks, seconds(next.at()))
+                        + (oneOfSeveral ? " More may follow for its other tasks." : ""),
                 "");
     }
 

@@ -225,6 +225,21 @@ class RemediesTest {
                 .of(report).stream().map(Cause::text).toList();
     }
 
+    @Test
+    void shouldSayThatTheCountOfPreemptionsIsForTheFirstOfSeveralTasks() {
+        config = config.sharingFairlyAfter(Duration.ofSeconds(60));
+        pool = new Pool(1, config);
+        pool.priority("spark", 0, true);
+        pool.team("spark").submit("old", 1, 4);
+        pool.run(1);
+        pool.team("web").submit("new", 1, 2);
+        pool.run(6);
+
+        assertThat(text("new", Sight.ALL))
+                .contains("1 task will be preempted")
+                .endsWith("More may follow for its other tasks.");
+    }
+
     private void blockBehindAnotherRole() {
         pool.team("spark").submit("old", 1, 4);
         pool.run(1);
