@@ -12,6 +12,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Arrays with {@code reuse} on a real master and agent. */
 @Tag("system")
@@ -84,6 +86,25 @@ class ReuseEndToEndTest {
         assertThat(results())
                 .map(result -> result.path("outcome").asText("ok"))
                 .containsExactly("out_of_memory", "ok", "exited");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void shouldPrintTheErrorOfAnIndexThatTheReportDoesNotList(boolean reuse) throws Exception {
+        cluster.start();
+        var file = Files.writeString(cluster.home().resolve("j.yaml"), """
+                kind: batch
+                id: j
+                reuse: %s
+                array: 102
+                cpus: 0.1
+                mem: 32
+                command: test $MOORAGE_INDEX != 101 || { echo "no input $MOORAGE_INDEX" >&2; exit 1; }
+                """.formatted(reuse));
+
+        var run = terminal.run("run", file.toString(), "--master", cluster.address());
+
+        assertThat(run.errors()).contains("'batch:j' has failed", "Last lines of stderr", "no input 101");
     }
 
     private void checkIndexes(String fields) throws IOException {

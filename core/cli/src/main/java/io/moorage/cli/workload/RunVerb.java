@@ -12,6 +12,7 @@ import io.moorage.cli.workload.compose.ComposeRun;
 import io.moorage.cli.workload.definition.Definition;
 import io.moorage.cli.workload.definition.DefinitionFile;
 import io.moorage.cli.workload.definition.VariableOptions;
+import io.moorage.cli.workload.kind.BundledKind;
 import io.moorage.cli.workload.kind.ChangeOptions;
 import io.moorage.cli.workload.kind.KindRun;
 import io.moorage.cli.workload.kind.RunHooks;
@@ -146,14 +147,15 @@ public final class RunVerb extends AskingVerb {
         for (var definition : definitions) {
             var siblings = byKind.getOrDefault(definition.kindName(), Map.of());
             var request = new RunRequest(this, definition, siblings, options, replace, watchTime);
-            submissions.add(resolver.bundled(definition.kindName())
-                    .filter(kind -> !definition.namesKind()
+            var bundled = resolver.bundled(definition.kindName());
+            var hooks = bundled.map(BundledKind::runHooks).orElse(RunHooks.NONE);
+            submissions.add(bundled.filter(kind -> !definition.namesKind()
                             || definition.isStored()
                             || definition.kind() == Definition.Kind.SERVICE)
                     .map(kind -> kind.submission(request))
                     .orElseGet(() -> definition.kindName().equals("pod")
                             ? Pod.submission(master, request)
-                            : new KindRun(master, request, RunHooks.NONE)));
+                            : new KindRun(master, request, hooks)));
         }
         return JointDeployment.combine(master, submissions);
     }

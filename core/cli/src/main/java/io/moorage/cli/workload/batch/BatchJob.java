@@ -138,7 +138,7 @@ record BatchJob(BatchJobs jobs, JsonNode json) implements Workload {
     }
 
     /** The history has slots, but not their indexes. */
-    private String failedOutput() {
+    String failedOutput() {
         if (json.at("/definition/reuse").asBoolean()) {
             return jobs.firstFailure(id()).lastLines();
         }

@@ -10,6 +10,7 @@ import io.moorage.cli.tasks.client.Sandbox;
 import io.moorage.cli.text.Table;
 import io.moorage.cli.workload.kind.BundledKind;
 import io.moorage.cli.workload.kind.Listing;
+import io.moorage.cli.workload.kind.RunHooks;
 import io.moorage.cli.workload.kind.RunRequest;
 import io.moorage.cli.workload.kind.Submission;
 import io.moorage.cli.workload.kind.Workload;
@@ -68,6 +69,17 @@ public record BatchJobs(MasterClient master) implements BundledKind {
         return request.definition().isStored()
                 ? new StoredSubmission(new StoredDefinitions(master), request)
                 : new BatchRun(this, request);
+    }
+
+    /** A job's report lists only its first tasks, and with {@code reuse} only the running slots. */
+    @Override
+    public RunHooks runHooks() {
+        return new RunHooks() {
+            @Override
+            public String failedOutput(String id) {
+                return get(id).failedOutput();
+            }
+        };
     }
 
     /** Returns no jobs if the master has no batch framework. */

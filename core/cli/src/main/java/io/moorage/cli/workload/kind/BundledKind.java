@@ -32,4 +32,9 @@ public interface BundledKind {
     }
 
     Submission submission(RunRequest request);
+
+    /** Returns the kind's additions to the run of a definition that has a {@code kind} field. */
+    default RunHooks runHooks() {
+        return RunHooks.NONE;
+    }
 }

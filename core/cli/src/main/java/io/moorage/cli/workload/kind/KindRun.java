@@ -87,8 +87,8 @@ public final class KindRun implements Submission {
             request.printDetached(kind.reference(id));
             return kind.get(id).json();
         }
-        var workload = ReportFollower.awaitReady(
-                verb, kind, id, request.options().timeout(), () -> hooks.onHold(id), () -> hooks.stayedUp(id));
+        var workload =
+                ReportFollower.awaitReady(verb, kind, id, request.options().timeout(), () -> hooks.onHold(id), hooks);
         hooks.finish(id);
         workload.usage().forEach(verb::say);
         return workload.json();

@@ -32,16 +32,16 @@ public final class ReportFollower extends Follower<Optional<WorkloadReport>> {
     public static WorkloadReport awaitReady(
             Verb verb, KindClient kind, String id, Duration timeout, BooleanSupplier onHold)
             throws InterruptedException {
-        return awaitReady(verb, kind, id, timeout, onHold, () -> true);
+        return awaitReady(verb, kind, id, timeout, onHold, RunHooks.NONE);
     }
 
-    /** The same, but a workload that is ready is followed further until it has {@code stayedUp}. */
+    /** The same, but a workload that is ready is followed further until the hooks say that it has stayed up. */
     static WorkloadReport awaitReady(
-            Verb verb, KindClient kind, String id, Duration timeout, BooleanSupplier onHold, BooleanSupplier stayedUp)
+            Verb verb, KindClient kind, String id, Duration timeout, BooleanSupplier onHold, RunHooks hooks)
             throws InterruptedException {
         Predicate<String> isFinal = state -> state.matches("ready|succeeded|failed") || onHold.getAsBoolean();
         var follower = new ReportFollower(verb, kind, id, timeout, isFinal);
-        follower.stayedUp = stayedUp;
+        follower.stayedUp = () -> hooks.stayedUp(id);
         var workload = follower.await().orElseGet(() -> kind.get(id));
         if (workload.state().equals("failed")) {
             var failed = workload.sandboxes("TASK_FAILED").stream().findFirst();
@@ -50,7 +50,7 @@ public final class ReportFollower extends Follower<Optional<WorkloadReport>> {
                     "'%s' has failed.".formatted(workload.label()),
                     workload.progress()
                             + (stderr.isEmpty()
-                                    ? failed.map(Sandbox::lastLines).orElse("")
+                                    ? failed.map(Sandbox::lastLines).orElseGet(() -> hooks.failedOutput(id))
                                     : "\nLast lines of stderr:\n  " + String.join("\n  ", stderr)),
                     workload.kind().equals("pool")
                             ? "Correct the definition and run it again, or remove it with 'moor rm %s'."
