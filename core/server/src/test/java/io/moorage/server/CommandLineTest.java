@@ -7,8 +7,6 @@ import io.moorage.cli.Terminal;
 import io.moorage.cli.client.CurrentMaster;
 import io.moorage.cli.client.MasterAddress;
 import io.moorage.cli.client.Surroundings;
-import io.moorage.server.up.Up;
-import io.moorage.server.up.UpFiles;
 import io.moorage.testing.Ports;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -212,59 +210,6 @@ class CommandLineTest {
         assertThat(all3.errors()).contains("A majority of 3 masters is 2.");
         assertThat(other.exitCode()).isEqualTo(1);
         assertThat(other.errors()).contains("none of the masters");
-    }
-
-    @Test
-    void shouldNotPurgeAProjectWhoseDirectoriesHaveTheNamesOfServers() throws IOException {
-        var project = home.resolve("project");
-        Files.createDirectories(project.resolve("master/registry"));
-        var code = Files.writeString(
-                Files.createDirectory(project.resolve("agent")).resolve("main.py"), "pass");
-        Files.writeString(project.resolve("process"), "#!/bin/sh");
-        var module = Files.createDirectories(project.resolve("master/machines/_base"));
-
-        var purge = new Terminal(home, Map.of()).run("down", "--purge", "--data", project.toString());
-
-        assertThat(purge.errors()).contains("was not created by 'moor up'");
-        assertThat(code).exists();
-        assertThat(module).exists();
-    }
-
-    @Test
-    void shouldPurgeOnlyTheClustersFilesFromAProject() throws IOException {
-        var project = home.resolve("project");
-        for (var name : "up.log agent/agent.lock master-2/master.pid master/main.py log/moorage.log log/app.log main.py"
-                .split(" ", -1)) {
-            Files.createDirectories(project.resolve(name).getParent());
-            Files.createFile(project.resolve(name));
-        }
-
-        var purge = new Terminal(home, Map.of()).run("down", "--purge", "--data", project.toString());
-
-        assertThat(purge.output()).contains("kept the other files");
-        try (var left = Files.walk(project)) {
-            assertThat(left.skip(1).map(path -> project.relativize(path).toString()))
-                    .containsExactlyInAnyOrder("log", "log/app.log", "main.py", "master", "master/main.py");
-        }
-    }
-
-    @Test
-    void shouldNotPurgeADirectoryThatAServerSharesWithTheUser() throws IOException {
-        var project = home.resolve("project");
-        var agent = Files.createDirectories(project.resolve("agent"));
-        Files.createFile(agent.resolve("main.py"));
-        Files.createFile(
-                Files.createDirectories(project.resolve("master/stores")).resolve("s3.zip"));
-        Up.prepareStart(new UpFiles(project));
-        Files.createFile(agent.resolve("agent.lock"));
-
-        var purge = new Terminal(home, Map.of()).run("down", "--purge", "--data", project.toString());
-
-        assertThat(purge.errors()).contains("contained other files", "delete '.moor-no-purge'");
-        assertThat(agent.resolve("main.py")).exists();
-        Files.delete(agent.resolve(".moor-no-purge"));
-        new Terminal(home, Map.of()).run("down", "--purge", "--data", project.toString());
-        assertThat(project).doesNotExist();
     }
 
     @Test

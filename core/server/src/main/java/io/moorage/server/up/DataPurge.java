@@ -1,34 +1,45 @@
 package io.moorage.server.up;
 
+import io.moorage.agent.daemon.DataLock;
 import io.moorage.cli.client.FailedException;
 import io.moorage.codec.DiskFiles;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Predicate;
 
 /** Deletes what a cluster wrote to its data directory. The directory may be a user's project, or a mistyped path. */
 record DataPurge(UpFiles files) {
     private static final String SERVER_DIRECTORIES = "(agent|master)(-\\d+)?|gone-agent-.*";
-    private static final List<String> SERVER_FILES = List.of("agent.lock", "master.pid", "registry/lock");
-
-    /** What 'moor plugin install' or a failed start leaves in a directory that no server has used yet. */
-    private static final String PREPARED_NAMES =
-            "(agent-)?plugins|node-providers|(secret-)?stores|secret(-keys)?|machines|log|master\\.log";
-
-    private static final String SHARED_MARKER = ".moor-no-purge";
-    private static final String OWN_NAMES = "up\\.log|(up\\.(pid|masters)|(up|masters)\\.properties)(\\.\\w+\\.new)?";
+    private static final String OWN_NAMES =
+            "up\\.log|(up\\.(pid|masters|ownership)|(up|masters)\\.properties)(\\.\\w+\\.new)?";
     private static final int PROCESS_RECORD_BYTES_MAX = 64;
 
-    /** Marks the user's directories that have a server's name. Call it before a server writes to them. */
-    void markUserDirectories() {
+    /** A server that was told to stop just before may still hold its lock. */
+    private static final Duration EXIT_MAX = Duration.ofSeconds(3);
+
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(50);
+
+    /** Rejects the purge if a server that 'moor up' did not start uses one of the directories. */
+    void refuseIfInUse() throws InterruptedException {
+        long deadline = System.nanoTime() + EXIT_MAX.toNanos();
         try {
             for (var directory : serverDirectories()) {
-                if (belongsToUser(directory)) {
-                    Files.writeString(directory.resolve(SHARED_MARKER), "");
+                while (DataLock.isTaken(directory) || MasterProcesses.isRunning(directory)) {
+                    if (System.nanoTime() - deadline > 0) {
+                        throw FailedException.refused(
+                                "Refusing to delete '%s'.".formatted(files.data()),
+                                "A running master or agent uses '%s'.".formatted(directory),
+                                "Stop that process and retry.");
+                    }
+                    Thread.sleep(POLL_INTERVAL);
                 }
             }
         } catch (IOException e) {
@@ -49,14 +60,14 @@ record DataPurge(UpFiles files) {
                     "Pass the same --data as you passed to 'moor up'.");
         }
         try {
-            serverDirectories().forEach(DataPurge::refuseIfShared);
+            var ownership = new DataOwnership(files);
             boolean isMachine = hasProcessRecord();
             for (var directory : serverDirectories()) {
-                if (isMachine || !belongsToUser(directory)) {
-                    DiskFiles.deleteTree(directory);
+                if (isMachine || ownership.belongsToCluster(directory) || !hasFiles(directory)) {
+                    deleteExcept(directory, ownership.userFiles(directory));
                 }
             }
-            deleteMatching(data.resolve("log"), name -> name.startsWith("moorage."));
+            deleteMatching(data.resolve("log"), name -> name.matches("moorage\\.log(\\.\\d+)?"));
             deleteMatching(data, name -> name.matches(OWN_NAMES) || (isMachine && name.equals("process")));
         } catch (IOException broken) {
             throw FailedException.refused(
@@ -66,19 +77,18 @@ record DataPurge(UpFiles files) {
         }
     }
 
-    private static void refuseIfShared(Path directory) {
-        if (wasUsed(directory) && Files.exists(directory.resolve(SHARED_MARKER))) {
-            throw FailedException.refused(
-                    "Refusing to delete '%s'.".formatted(directory),
-                    "It contained other files before the cluster first used it.",
-                    "Move your files out of it, delete '%s' in it, and retry.".formatted(SHARED_MARKER));
+    private static void deleteExcept(Path directory, Set<String> kept) throws IOException {
+        try (var paths = Files.walk(directory)) {
+            for (var path : paths.sorted(Comparator.reverseOrder()).toList()) {
+                boolean stays = !kept.isEmpty()
+                        && (Files.isDirectory(path, LinkOption.NOFOLLOW_LINKS)
+                                ? !list(path).isEmpty()
+                                : kept.contains(directory.relativize(path).toString()));
+                if (!stays) {
+                    Files.deleteIfExists(path);
+                }
+            }
         }
-    }
-
-    private static boolean belongsToUser(Path directory) throws IOException {
-        return !wasUsed(directory)
-                && hasFiles(directory)
-                && !list(directory).stream().allMatch(entry -> name(entry).matches(PREPARED_NAMES));
     }
 
     private List<Path> serverDirectories() throws IOException {
@@ -87,10 +97,6 @@ record DataPurge(UpFiles files) {
                 : list(files.data()).stream()
                         .filter(entry -> name(entry).matches(SERVER_DIRECTORIES) && Files.isDirectory(entry))
                         .toList();
-    }
-
-    private static boolean wasUsed(Path directory) {
-        return SERVER_FILES.stream().map(directory::resolve).anyMatch(Files::isRegularFile);
     }
 
     private static boolean hasFiles(Path directory) throws IOException {
@@ -102,13 +108,10 @@ record DataPurge(UpFiles files) {
     /** Many projects have a directory named "agent" or "master", so the name alone proves nothing. */
     boolean hasServerData() {
         var agents = files.agentDirectories();
-        if (agents.isEmpty() && !Files.isDirectory(files.masterData())) {
-            return false;
-        }
-        return Files.isRegularFile(files.log())
-                || wasUsed(files.masterData())
-                || agents.stream().anyMatch(DataPurge::wasUsed)
-                || isUnused();
+        return Files.isRegularFile(files.ownership())
+                || DataOwnership.wasUsed(files.masterData())
+                || agents.stream().anyMatch(DataOwnership::wasUsed)
+                || ((!agents.isEmpty() || Files.isDirectory(files.masterData())) && isUnused());
     }
 
     /** A machine of the provider 'local' has at most the record of its process until its agent starts. */
@@ -120,10 +123,10 @@ record DataPurge(UpFiles files) {
         }
     }
 
-    /** A machine's directory starts with an underscore. The record is empty if the master died while writing it. */
+    /** The record is empty if the master died while writing it. */
     private boolean hasProcessRecord() throws IOException {
         var record = files.data().resolve("process");
-        return name(files.data()).startsWith("_")
+        return name(files.data()).matches(LocalMachines.DATA_NAME)
                 && Files.isRegularFile(record)
                 && Files.size(record) <= PROCESS_RECORD_BYTES_MAX
                 && Files.readString(record, StandardCharsets.ISO_8859_1).matches("(\\d+ \\d+\\s*)?");

@@ -39,6 +39,9 @@ public final class Down {
         Optional<ProcessHandle> process = files.running().flatMap(UpFiles.Record::process);
         boolean forced = process.isPresent() && stop(process.get());
         MasterProcesses.stopOrphans(files.data());
+        if (purge) {
+            new DataPurge(files).refuseIfInUse();
+        }
         var agents = files.agentDirectories();
         int ended = keepTasks ? 0 : stopWithLocalMachines(agents);
         int kept = keepTasks

@@ -12,6 +12,7 @@ import java.util.Optional;
 /** The agents that the node provider {@code local} has started for a cluster. Its README describes the files. */
 record LocalMachines(List<Path> dataDirectories) {
     static final String DIRECTORY = "machines";
+    static final String DATA_NAME = "_[0-9a-f]{8}";
 
     static LocalMachines of(UpFiles files) throws IOException {
         var link = files.masterData().resolve(DIRECTORY);
@@ -20,7 +21,7 @@ record LocalMachines(List<Path> dataDirectories) {
         }
         var directory = link.toRealPath();
         try (var entries = Files.list(directory)) {
-            var data = entries.filter(entry -> entry.getFileName().toString().startsWith("_"));
+            var data = entries.filter(entry -> entry.getFileName().toString().matches(DATA_NAME));
             return new LocalMachines(data.toList());
         }
     }

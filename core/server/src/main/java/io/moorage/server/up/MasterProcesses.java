@@ -71,24 +71,34 @@ final class MasterProcesses implements AutoCloseable {
         return new UpMasters(addresses, CompletableFuture.completedFuture(null), ended, this);
     }
 
-    /** Stops the masters that a killed {@code up} left running. A live master holds the lock on its pid file. */
+    /** Stops the masters that a killed {@code up} left running. */
     static void stopOrphans(Path data) throws InterruptedException {
         var local = new LocalMasters(data);
         int count = local.read().size();
         for (int index = 0; index < count; index++) {
-            var file = local.directory(index).resolve("master.pid");
-            try (var channel = FileChannel.open(file, StandardOpenOption.WRITE)) {
-                var owner = channel.tryLock() == null
-                        ? ProcessHandle.of(Long.parseLong(Files.readString(file).strip()))
+            var directory = local.directory(index);
+            try {
+                var owner = isRunning(directory)
+                        ? ProcessHandle.of(Long.parseLong(Files.readString(directory.resolve("master.pid"))
+                                .strip()))
                         : Optional.<ProcessHandle>empty();
                 if (owner.isPresent()) {
                     Down.stop(owner.get());
                 }
-            } catch (NoSuchFileException neverStarted) {
+            } catch (NoSuchFileException justStopped) {
                 // There is nothing to stop.
             } catch (IOException e) {
                 throw new UncheckedIOException(e);
             }
+        }
+    }
+
+    /** Returns whether a master in another process uses the directory. It holds the lock on its pid file. */
+    static boolean isRunning(Path directory) throws IOException {
+        try (var channel = FileChannel.open(directory.resolve("master.pid"), StandardOpenOption.WRITE)) {
+            return channel.tryLock() == null;
+        } catch (NoSuchFileException notStarted) {
+            return false;
         }
     }
 

@@ -94,20 +94,23 @@ public final class Up implements AutoCloseable {
 
     /** Starts all of it; returns when it is ready. */
     public static Up start(Surroundings surroundings, UpFlags flags) throws InterruptedException {
-        try {
-            Files.createDirectories(flags.data());
-        } catch (IOException broken) {
-            throw new UncheckedIOException(broken);
-        }
-        prepareStart(new UpFiles(flags.data()));
+        prepareStart(new UpFiles(flags.data()), flags.masters().orElse(1), flags.agents());
         return new Up(surroundings, flags);
     }
 
-    /** Rejects a second start, and deletes old sandboxes if the disk has no room for the files of this one. */
-    public static void prepareStart(UpFiles files) {
+    /** Rejects a second start, deletes old sandboxes if the disk is full, and claims the servers' directories. */
+    public static void prepareStart(UpFiles files, int masters, int agents) {
         refuseTwice(files);
-        new DataPurge(files).markUserDirectories();
         files.agentDirectories().forEach(data -> DiskRelief.beforeStart(data, data.resolve("work")));
+        try {
+            Files.createDirectories(files.data());
+            new DataOwnership(files).claim(masters, agents);
+        } catch (IOException | UncheckedIOException broken) {
+            throw FailedException.refused(
+                    "Cannot use the data directory '%s'.".formatted(files.data()),
+                    broken.toString(),
+                    "Fix the error above, or use another --data directory.");
+        }
     }
 
     private static void refuseTwice(UpFiles files) {

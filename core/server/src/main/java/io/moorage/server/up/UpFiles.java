@@ -57,6 +57,10 @@ public record UpFiles(Path data) {
         return data.resolve("up.log");
     }
 
+    Path ownership() {
+        return data.resolve("up.ownership");
+    }
+
     public Path masterData() {
         return data.resolve("master");
     }
