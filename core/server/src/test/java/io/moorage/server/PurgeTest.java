@@ -113,6 +113,10 @@ class PurgeTest {
                             project.resolve("master").toString());
             assertThat(project.resolve("agent/agent.lock")).exists();
 
+            project = cluster.data().resolve("master");
+            assertThat(purge()).contains("A running master or agent uses");
+
+            project = cluster.data();
             cluster.master().stop();
             purge();
             assertThat(project).doesNotExist();

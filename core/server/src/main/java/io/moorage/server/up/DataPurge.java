@@ -14,6 +14,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /** Deletes what a cluster wrote to its data directory. The directory may be a user's project, or a mistyped path. */
 record DataPurge(UpFiles files) {
@@ -31,7 +32,9 @@ record DataPurge(UpFiles files) {
     void refuseIfInUse() throws InterruptedException {
         long deadline = System.nanoTime() + EXIT_MAX.toNanos();
         try {
-            for (var directory : serverDirectories()) {
+            for (var directory : Stream.concat(
+                            Stream.of(files.data()).filter(Files::isDirectory), serverDirectories().stream())
+                    .toList()) {
                 while (DataLock.isTaken(directory) || MasterProcesses.isRunning(directory)) {
                     if (System.nanoTime() - deadline > 0) {
                         throw FailedException.refused(
