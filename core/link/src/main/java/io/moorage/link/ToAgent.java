@@ -44,14 +44,17 @@ public sealed interface ToAgent extends LinkMessage {
             String defaults,
 
             @Compatible("An older agent trims logs without archiving them.")
-            Boolean archives)
+            Boolean archives,
+
+            @Compatible("An older agent reads 'defaults', which names at most release 0.4.")
+            String clusterDefaults)
             implements ToAgent {
         public Leading(
                 String masterVersion,
                 SortedSet<String> capabilities,
                 Optional<RegistryPosition> start,
                 String defaults) {
-            this(masterVersion, capabilities, start, defaults, false);
+            this(masterVersion, capabilities, start, defaults, false, "");
         }
 
         public Leading(String masterVersion, SortedSet<String> capabilities, Optional<RegistryPosition> start) {
@@ -71,6 +74,7 @@ public sealed interface ToAgent extends LinkMessage {
             capabilities = Capabilities.sorted(capabilities);
             start = start == null ? Optional.empty() : start;
             defaults = defaults == null ? "" : defaults;
+            clusterDefaults = clusterDefaults == null ? "" : clusterDefaults;
             archives = Boolean.TRUE.equals(archives);
         }
     }

@@ -1,5 +1,6 @@
 package io.moorage.master;
 
+import io.moorage.codec.DiskFiles;
 import io.moorage.trust.AuthorityFormat;
 import io.moorage.trust.Certificates;
 import io.moorage.trust.ClusterSecret;
@@ -27,6 +28,7 @@ import java.util.Optional;
  *   DATA/ports.json        where it listens now
  *   DATA/registry/         the log
  *   DATA/last-commit       how far the log must reach
+ *   DATA/first-release     0.4 if that release used the directory before a later one did
  *   DATA/secret            signs tokens and encrypts secrets, unless a cluster has a secret of its own
  *   DATA/plugins/          the operator's zips
  *   DATA/plugins-unpacked/ ours: their content, by hash
@@ -42,13 +44,24 @@ final class DataDirectory implements AutoCloseable {
 
     private final Path dir;
     private final FileChannel pid;
+    private final boolean usedByRelease04;
     private final List<HeldPort> ports = new ArrayList<>();
     private int http;
     private int registry;
 
-    private DataDirectory(Path dir, FileChannel pid) {
+    private DataDirectory(Path dir, FileChannel pid) throws IOException {
         this.dir = dir;
         this.pid = pid;
+        var first = dir.resolve("first-release");
+        if (!Files.exists(first)) {
+            // Release 0.4 was the first to write this file.
+            DiskFiles.replace(first, Files.exists(lastCommit()) ? "0.4\n" : "0.5\n");
+        }
+        usedByRelease04 = Files.readString(first).strip().equals("0.4");
+    }
+
+    boolean wasUsedByRelease04() {
+        return usedByRelease04;
     }
 
     static DataDirectory open(Path dir) throws IOException {

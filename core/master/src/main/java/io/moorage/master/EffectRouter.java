@@ -42,7 +42,7 @@ final class EffectRouter implements LoopOutlet {
         features.agents.links().began(epoch, defaults);
         features.plugins.host().useDefaults(defaults);
         features.plugins.host().began(epoch, features.image.decided());
-        features.publication.ifPresent(node -> node.began(epoch, defaults));
+        features.publication.ifPresent(node -> node.began(epoch, defaults.releaseDefaults()));
     }
 
     @Override

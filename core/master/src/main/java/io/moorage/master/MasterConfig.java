@@ -2,7 +2,7 @@ package io.moorage.master;
 
 import io.moorage.api.PluginId;
 import io.moorage.api.Role;
-import io.moorage.api.scheduler.ReleaseDefaults;
+import io.moorage.api.scheduler.ClusterDefaults;
 import io.moorage.api.scheduler.SchedulerFactory;
 import io.moorage.endpoints.MesosDuration;
 import io.moorage.engine.EngineConfig;
@@ -86,7 +86,7 @@ public record MasterConfig(
             Map<PluginId, Map<String, String>> settings,
             Set<PluginId> trusted,
             List<AllowedDestination> destinations,
-            Optional<ReleaseDefaults> defaults) {
+            Optional<ClusterDefaults> defaults) {
         public static final Plugins NONE = new Plugins(List.of(), Map.of(), Map.of(), Set.of());
 
         public Plugins {

@@ -2,7 +2,7 @@ package io.moorage.master;
 
 import io.moorage.api.Epoch;
 import io.moorage.api.machine.NodeProvider;
-import io.moorage.api.scheduler.ReleaseDefaults;
+import io.moorage.api.scheduler.ClusterDefaults;
 import io.moorage.endpoints.ProcessLog;
 import io.moorage.endpoints.SteadyClock;
 import io.moorage.engine.allocation.DrfAllocator;
@@ -348,8 +348,12 @@ final class MasterFeatures {
     }
 
     /** Returns the defaults that the operator has chosen, or else those of the release that the cluster last ran. */
-    ReleaseDefaults chooseDefaults() {
-        return config.plugins().defaults().orElseGet(() -> LastRelease.of(image.decided()));
+    ClusterDefaults chooseDefaults() {
+        var last = LastRelease.of(image.decided(), resources.data().wasUsedByRelease04());
+        return config.plugins()
+                .defaults()
+                .map(chosen -> last.ran04() || last.minor() == 4 ? chosen.afterRunning04() : chosen)
+                .orElse(last);
     }
 
     private void loadPlugins() throws IOException {
@@ -471,7 +475,7 @@ final class MasterFeatures {
 
     private static String version() {
         var version = Master.class.getPackage().getImplementationVersion();
-        return version == null ? "0.4.0-SNAPSHOT" : version;
+        return version == null ? "0.5.0-SNAPSHOT" : version;
     }
 
     private Optional<Decided> committed() {

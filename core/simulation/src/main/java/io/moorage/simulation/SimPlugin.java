@@ -6,12 +6,12 @@ import io.moorage.api.StatusReason;
 import io.moorage.api.StatusUuid;
 import io.moorage.api.TaskStatus;
 import io.moorage.api.scheduler.Batch;
+import io.moorage.api.scheduler.ClusterDefaults;
 import io.moorage.api.scheduler.Delivery;
 import io.moorage.api.scheduler.Incarnation;
 import io.moorage.api.scheduler.IoCall;
 import io.moorage.api.scheduler.IoDelivery;
 import io.moorage.api.scheduler.IoEvent;
-import io.moorage.api.scheduler.ReleaseDefaults;
 import io.moorage.api.scheduler.Request;
 import io.moorage.api.scheduler.RequestId;
 import io.moorage.api.scheduler.Response;
@@ -71,11 +71,7 @@ public final class SimPlugin {
                         new TreeMap<>(state.entries()),
                         world.wallClock(),
                         world.bits(),
-                        Map.of(
-                                IoCall.AwaitWithdrawal.CONFIG_KEY,
-                                "true",
-                                ReleaseDefaults.CONFIG_KEY,
-                                ReleaseDefaults.LATEST.release()))
+                        ClusterDefaults.LATEST.addTo(Map.of(IoCall.AwaitWithdrawal.CONFIG_KEY, "true")))
                 .withClockStep(master.takeClockStep(id)));
         master.submit(
                 new Command.SubscribePlugin(id, incarnation, factory.describe().framework()));

@@ -8,7 +8,7 @@ import io.moorage.api.Resources;
 import io.moorage.api.Role;
 import io.moorage.api.RolePriority;
 import io.moorage.api.Value;
-import io.moorage.api.scheduler.ReleaseDefaults;
+import io.moorage.api.scheduler.ClusterDefaults;
 import io.moorage.api.scheduler.Scheduler;
 import io.moorage.api.scheduler.SchedulerDescription;
 import io.moorage.api.scheduler.SchedulerFactory;
@@ -71,7 +71,7 @@ final class CombinedWorld {
         @Override
         public Scheduler create(Start start) {
             var config = new HashMap<>(start.config());
-            config.put(ReleaseDefaults.CONFIG_KEY, release);
+            config.putAll(ClusterDefaults.parse(release).orElseThrow().addTo(Map.of()));
             return factory.create(new Start(start.incarnation(), start.state(), start.now(), start.entropy(), config));
         }
     }
@@ -92,7 +92,7 @@ final class CombinedWorld {
         reclaim = world.chance(0.35);
         guaranteed = world.chance(0.3);
         crowded = world.chance(0.35);
-        var release = pick("0.3", "0.4", "0.4");
+        var release = pick("0.3", "0.4", "0.5");
         cluster.host(SharedPool.SERVICE, new WithDefaults(new ServiceSchedulerFactory(), release))
                 .host(BatchWatch.BATCH, new WithDefaults(new BatchSchedulerFactory(), release))
                 .host(PoolWorld.POOLS, provider);

@@ -32,12 +32,12 @@ import io.moorage.api.demand.Demand;
 import io.moorage.api.discovery.ServiceAddresses;
 import io.moorage.api.scheduler.AgentFate;
 import io.moorage.api.scheduler.Batch;
+import io.moorage.api.scheduler.ClusterDefaults;
 import io.moorage.api.scheduler.Delivery;
 import io.moorage.api.scheduler.Incarnation;
 import io.moorage.api.scheduler.IoCall;
 import io.moorage.api.scheduler.IoDelivery;
 import io.moorage.api.scheduler.IoEvent;
-import io.moorage.api.scheduler.ReleaseDefaults;
 import io.moorage.api.scheduler.RequestId;
 import io.moorage.api.scheduler.Response;
 import io.moorage.api.scheduler.SchedulerCall;
@@ -127,8 +127,8 @@ public final class SchedulerHost {
     private long number;
     private boolean applying;
     private Filters lastFilters = Filters.NONE;
-    private final Map<String, String> config = new TreeMap<>(
-            Map.of("hostname", "localhost", ReleaseDefaults.CONFIG_KEY, ReleaseDefaults.LATEST.release()));
+    private final Map<String, String> config =
+            new TreeMap<>(ClusterDefaults.LATEST.addTo(Map.of("hostname", "localhost")));
 
     public SchedulerHost(SchedulerFactory factory, long seed) {
         this.factory = factory;

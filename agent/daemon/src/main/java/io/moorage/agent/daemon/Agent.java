@@ -38,7 +38,7 @@ import io.moorage.api.containerizer.ContainerConfig;
 import io.moorage.api.containerizer.ContainerEvent;
 import io.moorage.api.containerizer.Containerizer;
 import io.moorage.api.discovery.ServiceAddresses;
-import io.moorage.api.scheduler.ReleaseDefaults;
+import io.moorage.api.scheduler.ClusterDefaults;
 import io.moorage.codec.RecordCodec;
 import io.moorage.endpoints.SteadyClock;
 import io.moorage.link.AddressReceiver;
@@ -114,7 +114,7 @@ public final class Agent implements AutoCloseable {
     private Optional<ToAgent.Protection> protection = Optional.empty();
     private Consumer<ToAgent.Protection> onProtection = first -> {};
     private volatile Supplier<Predicate<Withdrawal>> addressUse = () -> withdrawal -> false;
-    private volatile ReleaseDefaults defaults = ReleaseDefaults.V0_3;
+    private volatile ClusterDefaults defaults = new ClusterDefaults(3, false);
 
     /**
      * Starts an agent; returns when it listens and its journal is replayed, not when a master has registered it.
@@ -349,7 +349,7 @@ public final class Agent implements AutoCloseable {
     }
 
     /** Returns the defaults that the last leader has announced. */
-    public ReleaseDefaults defaults() {
+    public ClusterDefaults defaults() {
         return defaults;
     }
 
@@ -559,7 +559,7 @@ public final class Agent implements AutoCloseable {
             if (message instanceof ToAgent.Leading leading) {
                 rotation.leading(leading.archives());
                 requests.leading(leading.capabilities());
-                defaults = ReleaseDefaults.parse(leading.defaults()).orElse(ReleaseDefaults.V0_3);
+                defaults = ClusterDefaults.of(leading.clusterDefaults(), leading.defaults());
             }
             if (message instanceof ToAgent.Registered) {
                 requests.registered(request -> link.send(linkId, request));

@@ -5,7 +5,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * The release whose behavior a cluster keeps where two releases differ and no behavior serves both.
+ * The release whose behavior a cluster keeps where two releases differ and no behavior serves both. A cluster with the
+ * defaults of 0.5 or later has {@link #V0_4} here; {@link ClusterDefaults} tells them apart.
  *
  * @since 0.4
  */

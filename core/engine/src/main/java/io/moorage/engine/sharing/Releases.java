@@ -10,7 +10,6 @@ import io.moorage.api.TaskState;
 import io.moorage.api.demand.ElasticTasks;
 import io.moorage.api.demand.ReleaseRequest;
 import io.moorage.api.demand.SharingLabels;
-import io.moorage.api.scheduler.ReleaseDefaults;
 import io.moorage.api.scheduler.SchedulerEvent;
 import io.moorage.engine.command.Outbox;
 import io.moorage.engine.command.Result;
@@ -215,7 +214,7 @@ final class Releases {
                 && !framework.tasks().isEmpty()
                 && labels.containsKey(SharingLabels.ELASTIC)
                 && !(labels.containsKey(SharingLabels.ELASTIC_BY_DEFAULT)
-                        && LastRelease.of(view.decided()) == ReleaseDefaults.V0_2);
+                        && !LastRelease.of(view.decided()).atLeast(3));
     }
 
     /** Returns the tasks that their frameworks would stop. Those that are already leaving use up their workload's spare count. */

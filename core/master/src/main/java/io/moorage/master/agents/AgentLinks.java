@@ -2,7 +2,7 @@ package io.moorage.master.agents;
 
 import io.moorage.api.AgentId;
 import io.moorage.api.Epoch;
-import io.moorage.api.scheduler.ReleaseDefaults;
+import io.moorage.api.scheduler.ClusterDefaults;
 import io.moorage.engine.command.Command;
 import io.moorage.link.ToAgent;
 import io.moorage.link.ToMaster;
@@ -41,7 +41,7 @@ public final class AgentLinks {
     private final SharedEncoding shared = new SharedEncoding();
     private final AtomicLong numbers = new AtomicLong();
     private volatile List<String> masters = List.of();
-    private volatile ReleaseDefaults defaults = ReleaseDefaults.V0_3;
+    private volatile ClusterDefaults defaults = new ClusterDefaults(3, false);
     private volatile Optional<Epoch> epoch = Optional.empty();
 
     private volatile Optional<LogArchive> archive = Optional.empty();
@@ -135,7 +135,7 @@ public final class AgentLinks {
     }
 
     /** On the loop. */
-    public void began(Epoch begun, ReleaseDefaults chosen) {
+    public void began(Epoch begun, ClusterDefaults chosen) {
         defaults = chosen;
         epoch = Optional.of(begun);
     }
@@ -227,7 +227,7 @@ public final class AgentLinks {
         return config;
     }
 
-    ReleaseDefaults defaults() {
+    ClusterDefaults defaults() {
         return defaults;
     }
 

@@ -402,8 +402,9 @@ final class AgentSession implements FrameSender.Port<ToAgent> {
                 links.masterVersion(),
                 Capabilities.MASTER,
                 Optional.of(links.loop().startPosition()),
-                links.defaults().release(),
-                links.archive().isPresent()));
+                links.defaults().releaseDefaults().release(),
+                links.archive().isPresent(),
+                links.defaults().text()));
     }
 
     private void register(ToMaster.Register register) {

@@ -5,10 +5,10 @@ import io.moorage.api.FaultDomain;
 import io.moorage.api.FrameworkId;
 import io.moorage.api.FrameworkInfo;
 import io.moorage.api.PluginId;
+import io.moorage.api.scheduler.ClusterDefaults;
 import io.moorage.api.scheduler.Incarnation;
 import io.moorage.api.scheduler.IoCall;
 import io.moorage.api.scheduler.IoEvent;
-import io.moorage.api.scheduler.ReleaseDefaults;
 import io.moorage.api.scheduler.Request;
 import io.moorage.api.scheduler.RequestId;
 import io.moorage.api.scheduler.SchedulerEvent;
@@ -90,7 +90,7 @@ public final class PluginHost implements AutoCloseable {
     private volatile boolean closed;
     private volatile UsageTable usage = new UsageTable(InstantSource.system());
     private volatile Optional<BiConsumer<IoCall.AwaitWithdrawal, Consumer<IoEvent>>> withdrawals = Optional.empty();
-    private volatile ReleaseDefaults defaults = ReleaseDefaults.V0_3;
+    private volatile ClusterDefaults defaults = new ClusterDefaults(3, false);
     private volatile @Nullable HostLinks hosts;
     private volatile @Nullable NodeProviders providers;
     private volatile Supplier<List<ExtensionZips.Loaded>> loadedProviders = List::of;
@@ -207,14 +207,14 @@ public final class PluginHost implements AutoCloseable {
         return led.leads() && loop.offer(led.epoch(), command);
     }
 
-    public ReleaseDefaults defaults() {
+    public ClusterDefaults defaults() {
         return defaults;
     }
 
     // ---- from the loop
 
     /** Sets the defaults of the leadership that is about to begin. */
-    public void useDefaults(ReleaseDefaults chosen) {
+    public void useDefaults(ClusterDefaults chosen) {
         defaults = chosen;
     }
 
@@ -528,9 +528,8 @@ public final class PluginHost implements AutoCloseable {
     Map<String, String> settings(PluginSource source) {
         var own = new HashMap<>(address.get());
         withdrawals.ifPresent(any -> own.put(IoCall.AwaitWithdrawal.CONFIG_KEY, "true"));
-        own.put(ReleaseDefaults.CONFIG_KEY, defaults.release());
         own.put(IoCall.SendHttp.ALLOWED_CONFIG_KEY, outbound.allowedFor(source.id()));
-        return SettingChanges.overlay(own, source.settings());
+        return SettingChanges.overlay(defaults.addTo(own), source.settings());
     }
 
     Duration callbackTimeout() {

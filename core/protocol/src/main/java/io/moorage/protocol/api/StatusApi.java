@@ -65,8 +65,12 @@ public final class StatusApi {
             String name,
             String state,
 
-            @Field("The release whose defaults the cluster has, such as 0.4.")
+            @Field("The release whose defaults the cluster has, but at most 0.4.")
             String defaults,
+
+            @Field(
+                    "The release whose defaults the cluster has, such as 0.5. 0.3+0.4 is a cluster with those of 0.3 that has run 0.4.")
+            String clusterDefaults,
 
             @Field(inline = true) Optional<AllocatorPlugin> plugin) {}
 

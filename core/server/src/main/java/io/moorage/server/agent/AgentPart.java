@@ -157,7 +157,7 @@ public final class AgentPart {
             names.connect(agent);
             secrets.connect(agent::resolveSecrets, agent::secretVersions);
             fileUpdates.connect(id -> agent.image().roleOf(id), agent::filesChanged);
-            fetcher.cache().follow(agent::defaults);
+            fetcher.cache().follow(() -> agent.defaults().releaseDefaults());
             fetcher.connect(id -> agent.image().roleOf(id));
             fetcher.inputs().connect(agent::readInput);
             fetcher.bundles().connect(agent.bundles()::read);

@@ -3,7 +3,7 @@ package io.moorage.server.master;
 import io.moorage.api.FaultDomain;
 import io.moorage.api.MinAllocatable;
 import io.moorage.api.PluginId;
-import io.moorage.api.scheduler.ReleaseDefaults;
+import io.moorage.api.scheduler.ClusterDefaults;
 import io.moorage.api.tenancy.LaunchPolicy;
 import io.moorage.cli.client.FailedException;
 import io.moorage.cli.client.MasterAddress;
@@ -66,7 +66,7 @@ public final class MasterOptions {
 
     @Option(
             names = "--defaults",
-            paramLabel = "0.2|0.3|0.4",
+            paramLabel = "0.2|0.3|0.4|0.5",
             description =
                     "release whose behavior applies where releases differ (default: the one that the cluster last ran)")
     private Optional<String> defaults = Optional.empty();
@@ -261,11 +261,12 @@ public final class MasterOptions {
                 defaults.ring());
     }
 
-    private static ReleaseDefaults releaseDefaults(String release) {
-        return ReleaseDefaults.parse(release)
+    private static ClusterDefaults releaseDefaults(String release) {
+        return ClusterDefaults.parse(release)
+                .filter(known -> ClusterDefaults.LATEST.atLeast(known.minor()))
                 .orElseThrow(() -> FailedException.usage(
                         "Invalid value for --defaults: '%s'.".formatted(release),
-                        "Expected 0.2, 0.3 or 0.4.",
-                        "Example: --defaults 0.4"));
+                        "Expected 0.2, 0.3, 0.4 or 0.5.",
+                        "Example: --defaults 0.5"));
     }
 }

@@ -72,7 +72,11 @@ public final class PluginFeature implements Feature {
                 call -> call.respond(host.allocator()
                         .map(this::describe)
                         .orElseGet(() -> new StatusApi.Allocator(
-                                "drf", "RUNNING", host.defaults().release(), Optional.empty()))));
+                                "drf",
+                                "RUNNING",
+                                earlierDefaults(),
+                                host.defaults().text(),
+                                Optional.empty()))));
         new PluginRoutes(host).mount(routes);
         replication.ifPresent(zips -> zips.start(routes));
     }
@@ -89,6 +93,14 @@ public final class PluginFeature implements Feature {
                 dropped,
                 chosen.failures());
         return new StatusApi.Allocator(
-                chosen.name(), chosen.state().name(), host.defaults().release(), Optional.of(plugin));
+                chosen.name(),
+                chosen.state().name(),
+                earlierDefaults(),
+                host.defaults().text(),
+                Optional.of(plugin));
+    }
+
+    private String earlierDefaults() {
+        return host.defaults().releaseDefaults().release();
     }
 }
