@@ -43,8 +43,9 @@ class DefinitionFieldsTest {
                                 .map("/ipAddress/discovery/ports/"::concat),
                         Stream.of("/container/appc"))
                 .toArray(String[]::new));
-        // SharedFields converts the first three before the reader sees them.
+        // SharedFields handles the first four before the reader sees them.
         fields.assertUnread(
+                "/sharedFields",
                 "/command",
                 "/image",
                 "/workdir",
@@ -65,8 +66,8 @@ class DefinitionFieldsTest {
         var fields = compare("pod", json -> PodReader.read(json, Optional.empty()));
 
         fields.assertUnlisted();
-        // SharedFields converts "workdir" before the reader sees it.
-        fields.assertUnread("/workdir", "/containers/workdir", "/containers/image/labels");
+        // SharedFields handles the first three before the reader sees it.
+        fields.assertUnread("/sharedFields", "/workdir", "/containers/workdir", "/containers/image/labels");
     }
 
     @Test
@@ -75,8 +76,9 @@ class DefinitionFieldsTest {
 
         // The shared reader looks for Marathon's spellings too.
         fields.assertUnlisted("/networks");
-        // SharedFields converts the first three before the reader sees them.
+        // SharedFields handles the first four before the reader sees them.
         fields.assertUnread(
+                "/sharedFields",
                 "/id",
                 "/image",
                 "/workdir",

@@ -4,9 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.moorage.api.ContainerInfo;
 import io.moorage.api.FetchUri;
+import io.moorage.api.scheduler.ClusterDefaults;
 import io.moorage.testkit.SchedulerHost;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class CronKindTest {
     private static final String KIND = "/moorage/v1/workloads/cron";
@@ -44,6 +48,56 @@ class CronKindTest {
                     .map(FetchUri::value)
                     .isEqualTo(read ? List.of("bundle:" + bundle, "http://h/a") : List.of("http://h/a"));
         });
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
+            0.3     | "'name':'nightly'"                     | false
+            0.3     | "'name':'nightly','sharedFields':true" | true
+            0.3     | "'id':'nightly'"                       | true
+            0.3+0.4 | "'name':'nightly'"                     | true
+            """)
+    void shouldIgnoreTheSharedFieldsAsRelease03Did(String defaults, String name, boolean read) {
+        var host = host(defaults);
+
+        var definition = DEFINITION.replace("'name':'nightly'", name + ",'image':'img','env':{'A':'b'}");
+        assertThat(host.request("POST", KIND, definition).status()).isEqualTo(201);
+
+        var job = host.get(ONE).path("definition");
+        assertThat(job.at("/container/image").asText()).isEqualTo(read ? "img" : "");
+        assertThat(job.path("environmentVariables")).hasSize(read ? 1 : 0);
+    }
+
+    @Test
+    void shouldReportAnInvalidEnvAloneAndOnlyWhereItIsRead() {
+        var definition = DEFINITION.replace("}", ",'env':'production'}");
+
+        assertThat(host("0.3").request("POST", KIND, definition).status()).isEqualTo(201);
+        assertThat(host("0.5").request("POST", KIND, definition).body().toUtf8())
+                .contains("Must be an object")
+                .doesNotContain("Unknown field");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", "'type':'MESOS',", "'image':'img',"})
+    void shouldRejectAPersistentVolumeButAcceptAHostPath(String type) {
+        var host = host("0.5");
+        var definition =
+                DEFINITION.replace("}", ",'container':{" + type + "'volumes':[{'containerPath':'/data',%s}]}}");
+
+        for (var path : List.of(KIND, "/v1/scheduler/definition")) {
+            var response = host.request("POST", path, definition.formatted("'persistent':{'size':8}"));
+            assertThat(response.status()).isBetween(400, 422);
+            assertThat(response.body().toUtf8()).contains("cannot have a persistent volume", "outputs");
+        }
+        assertThat(host.request("POST", KIND, definition.formatted("'hostPath':'/srv','mode':'RW'"))
+                        .status())
+                .isEqualTo(201);
+    }
+
+    private static SchedulerHost host(String defaults) {
+        return new SchedulerHost(new CronSchedulerFactory(), 1)
+                .withDefaults(ClusterDefaults.parse(defaults).orElseThrow());
     }
 
     @Test

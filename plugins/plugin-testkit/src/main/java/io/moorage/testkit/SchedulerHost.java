@@ -191,6 +191,17 @@ public final class SchedulerHost {
         return this;
     }
 
+    /**
+     * Gives the cluster other defaults than those of a new one, and restarts the scheduler.
+     *
+     * @since 0.5
+     */
+    public SchedulerHost withDefaults(ClusterDefaults defaults) {
+        config.putAll(defaults.addTo(Map.of()));
+        restart();
+        return this;
+    }
+
     /** Adds an agent in a fault domain. It is offered whatever its region. */
     public AgentId addAgent(String name, double cpus, FaultDomain domain) {
         var id = addAgent(name, cpus);

@@ -34,9 +34,12 @@ public record ClusterDefaults(int minor, boolean ran04) {
     }
 
     public static ClusterDefaults of(Start start) {
-        return of(
-                start.config().getOrDefault(CONFIG_KEY, ""),
-                start.config().getOrDefault(ReleaseDefaults.CONFIG_KEY, ""));
+        return of(start.config());
+    }
+
+    /** Reads a scheduler's {@link Start#config}. */
+    public static ClusterDefaults of(Map<String, String> config) {
+        return of(config.getOrDefault(CONFIG_KEY, ""), config.getOrDefault(ReleaseDefaults.CONFIG_KEY, ""));
     }
 
     /**

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.moorage.cli.client.ExitCode;
 import io.moorage.cli.client.FailedException;
 import io.moorage.cli.client.Json;
+import io.moorage.cli.client.MasterDefaults;
 import io.moorage.cli.client.Surroundings;
 import io.moorage.cli.client.UserFile;
 import io.moorage.cli.command.AskingVerb;
@@ -20,6 +21,7 @@ import io.moorage.cli.workload.kind.RunRequest;
 import io.moorage.cli.workload.kind.Submission;
 import io.moorage.cli.workload.service.JointDeployment;
 import io.moorage.cli.workload.service.Pod;
+import io.moorage.workload.spec.SharedFieldsOptIn;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -87,6 +89,7 @@ public final class RunVerb extends AskingVerb {
                     "The file defines a batch job, and batch jobs have no deployments.",
                     "Retry without --force.");
         }
+        definitions.forEach(this::removeIgnoredFields);
         definitions.forEach(new Workdirs(this, master(), !dryRun, replace)::resolve);
         var submissions = submissions(definitions);
         var results = dryRun ? submissions.stream().map(Submission::preview).toList() : apply(submissions);
@@ -104,6 +107,26 @@ public final class RunVerb extends AskingVerb {
                             sameMaster()));
         }
         return submissions.stream().anyMatch(Submission::neverFits) ? ExitCode.REFUSED : ExitCode.OK;
+    }
+
+    /** The master would ignore these fields too, but a {@code workdir} must not be uploaded first. */
+    private void removeIgnoredFields(Definition definition) {
+        var keys = SharedFieldsOptIn.keysWithoutOptIn(definition.kindName(), definition.json());
+        if (!definition.namesKind()
+                || keys.isEmpty()
+                || MasterDefaults.read(master()).hasBehaviorOf04()) {
+            return;
+        }
+        for (var key : keys) {
+            warn(
+                    "%s, line %d: '%s' is ignored, because this cluster keeps the behavior of release 0.3. To use it, add '%s: true'."
+                            .formatted(
+                                    file,
+                                    definition.source().line(key.parent(), key.name()),
+                                    key.name(),
+                                    SharedFieldsOptIn.FIELD));
+            key.remove();
+        }
     }
 
     /** A Compose file describes its services completely, so it replaces them. */

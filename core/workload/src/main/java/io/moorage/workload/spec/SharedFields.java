@@ -117,6 +117,12 @@ public final class SharedFields {
         if (image != null && !image.isNull()) {
             container(job).ifPresent(container -> container.putIfAbsent(IMAGE, image));
         }
+        if (job.get("container") instanceof ObjectNode container
+                && container.has("volumes")
+                && !container.has(IMAGE)
+                && !container.has("type")) {
+            container.put("type", "MESOS"); // As in a service; Chronos would require an image.
+        }
         if (job.remove("env") instanceof ObjectNode env) {
             list(job, "environmentVariables").ifPresent(variables -> addVariables(env, variables));
         }

@@ -1,6 +1,8 @@
 package io.moorage.cron.http;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.moorage.api.TaskState;
+import io.moorage.api.scheduler.ClusterDefaults;
 import io.moorage.cron.engine.CronEngine;
 import io.moorage.cron.engine.HistoryEntry;
 import io.moorage.cron.engine.Instance;
@@ -15,6 +17,7 @@ import io.moorage.workload.kind.ListEntry;
 import io.moorage.workload.kind.Workload;
 import io.moorage.workload.notify.Notifier;
 import io.moorage.workload.spec.SharedFields;
+import io.moorage.workload.spec.SharedFieldsOptIn;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.Map;
@@ -26,10 +29,12 @@ public final class CronKind extends ForwardingKind {
     private static final String RUNS = "runs";
 
     private final CronEngine engine;
+    private final ClusterDefaults defaults;
 
     public CronKind(CronEngine engine, Api api) {
         super(api::handle);
         this.engine = engine;
+        defaults = api.defaults;
     }
 
     @Override
@@ -92,14 +97,27 @@ public final class CronKind extends ForwardingKind {
 
     @Override
     public Runnable prepare(Change change, Cursor definition) {
+        SharedFieldsOptIn.removeIgnored("cron", definition.node(), defaults);
+        var job = SharedFields.toChronos(fields(definition));
         SharedFields.validate(definition);
+        volumeProblem(job).ifPresent(problem -> definition.invalidAt("container", "%s", problem));
         if (!definition.problems().all().isEmpty()) {
             return () -> {};
         }
-        var job = SharedFields.toChronos(fields(definition));
         forward(change, "POST", ROOT + "dry-run", Map.of(), JsonText.object().set("job", job));
         return () -> forward(
                 change, "POST", ROOT + (job.path("parents").isEmpty() ? "iso8601" : "dependency"), Map.of(), job);
+    }
+
+    /** Chronos' routes ignore a persistent volume. With a kind it is rejected, because each run would lose what it writes there. */
+    static Optional<String> volumeProblem(JsonNode job) {
+        return job.at("/container/volumes")
+                .valueStream()
+                .filter(volume -> volume.hasNonNull("persistent"))
+                .filter(volume -> !volume.hasNonNull("hostPath") && !volume.hasNonNull("external"))
+                .findFirst()
+                .map(volume -> "A cron job cannot have a persistent volume. To keep a run's files, list them in"
+                        + " 'outputs: {paths: [...]}', or use a hostPath.");
     }
 
     @Override

@@ -7,6 +7,7 @@ import static io.moorage.framework.http.Routes.unknownEndpoint;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.moorage.api.scheduler.ClusterDefaults;
 import io.moorage.api.scheduler.Response;
 import io.moorage.cron.engine.CronEngine;
 import io.moorage.cron.engine.Job;
@@ -22,12 +23,13 @@ import io.moorage.workload.http.Call;
 import io.moorage.workload.http.Revision;
 import io.moorage.workload.json.JsonText;
 import io.moorage.workload.spec.SharedFields;
+import io.moorage.workload.spec.SharedFieldsOptIn;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
 /** The extensions {@code definition} and {@code dry-run}, with which clients edit and validate jobs. */
-record DefinitionRoutes(CronEngine engine) {
+record DefinitionRoutes(CronEngine engine, ClusterDefaults defaults) {
     /** Reads or replaces a job without losing its counters or a concurrent change. */
     Response handle(Turn turn, Call call) {
         requireMethod(call, call.rest().isEmpty() ? "POST" : "GET");
@@ -37,11 +39,12 @@ record DefinitionRoutes(CronEngine engine) {
     }
 
     /** Only a definition that names its kind has the {@link SharedFields}, because imported ones must keep their meaning. */
-    private static ObjectNode inChronosSyntax(ObjectNode job) {
+    private ObjectNode inChronosSyntax(ObjectNode job) {
         if (!job.path("kind").asText().equals("cron")) {
             return job;
         }
-        SharedFields.problem(job).ifPresent(problem -> {
+        SharedFieldsOptIn.removeIgnored("cron", job, defaults);
+        SharedFields.problem(job).or(() -> CronKind.volumeProblem(job)).ifPresent(problem -> {
             throw reject(Kind.INVALID, problem);
         });
         return SharedFields.toChronos(job);

@@ -85,7 +85,7 @@ final class IgnoredSettings {
         }
         var container = json.path("container");
         for (var volume : container.path("volumes")) {
-            if (volume.hasNonNull("persistent")) {
+            if (volume.hasNonNull("persistent") && !definition.namesKind()) {
                 warnings.accept(
                         source.line(volume, "persistent"),
                         "'persistent' is ignored, as in Chronos. Only a hostPath or an external volume keeps data between runs.");
