@@ -8,6 +8,7 @@ import io.moorage.api.demand.SharingLabels;
 import io.moorage.api.discovery.ServiceAddresses;
 import io.moorage.api.machine.MachineLabels;
 import io.moorage.api.scheduler.ClusterAgent;
+import io.moorage.api.scheduler.ClusterDefaults;
 import io.moorage.api.scheduler.Delivery;
 import io.moorage.api.scheduler.ReleaseDefaults;
 import io.moorage.api.scheduler.Request;
@@ -81,7 +82,11 @@ public final class ServiceSchedulerFactory implements SchedulerFactory, Configur
     @Override
     public Scheduler create(Start start) {
         boolean old = ReleaseDefaults.of(start) == ReleaseDefaults.V0_2;
-        var defaults = new ServiceDefaults(volumeRetention, !deleteKeepsVolumes.orElse(!old), old, Packing.of(start));
+        var cluster = ClusterDefaults.of(start);
+        // Releases 0.2 and 0.4 gave a route to the lowest ID, while 0.3 left it with the app that had it.
+        boolean routesQueue = cluster.atLeast(5) || !(old || cluster.hasBehaviorOf04());
+        var defaults = new ServiceDefaults(
+                volumeRetention, !deleteKeepsVolumes.orElse(!old), old, routesQueue, Packing.of(start));
         return new ServiceScheduler(start, describe().framework(), defaultNetwork, defaults);
     }
 

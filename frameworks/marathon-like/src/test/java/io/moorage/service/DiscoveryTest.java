@@ -15,6 +15,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -106,6 +107,53 @@ class DiscoveryTest {
         host.request("DELETE", "/v2/apps/shop/web", "");
 
         assertThat(host.takeCalls()).anyMatch(SchedulerCall.Kill.class::isInstance);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"'', false", "blue, false", "'red,blue', false", "red, true", "red/dev, true"})
+    void shouldLetOnlyACallerWithAllItsRolesChangeARegistration(String roles, boolean allowed) {
+        var owner = Stream.of(roles.split(",", -1))
+                .filter(role -> !role.isEmpty())
+                .map(Role::new)
+                .toList();
+        host.actAs(Requester.of(owner, LaunchPolicy.NONE));
+        host.request("PUT", "/v2/discovery/proxies/p", "");
+        host.restart();
+        actAsTenant(List.of());
+
+        assertThat(poll("").path("registered").asBoolean()).isEqualTo(allowed);
+        for (var method : List.of("PUT", "DELETE")) {
+            assertThat(host.request(method, "/v2/discovery/proxies/p", "{'httpPort':1}")
+                            .status())
+                    .isEqualTo(allowed ? 204 : 403);
+        }
+        host.actAs(Requester.UNRESTRICTED);
+        assertThat(poll("").path("registered").asBoolean()).isEqualTo(!allowed);
+        assertThat(host.get("/v2/discovery/apps/shop/web").has("urls")).isFalse();
+    }
+
+    @Test
+    void shouldIgnoreTheReportsOfATenantThatRegisteredAnOperatorsIdFirst() {
+        actAsTenant(List.of());
+        host.request("PUT", "/v2/discovery/proxies/p", "");
+        host.actAs(Requester.UNRESTRICTED);
+        host.request("PUT", "/v2/discovery/proxies/p", "");
+        host.request("DELETE", "/v2/apps/shop/web", "");
+
+        actAsTenant(List.of());
+        poll("");
+        poll("");
+
+        assertThat(host.takeCalls()).noneMatch(SchedulerCall.Kill.class::isInstance);
+    }
+
+    @Test
+    void shouldListOnlyTheServicePortsThatAProxyOpens() {
+        assertThat(host.get("/v2/discovery/apps/shop/web").path("openPorts")).hasToString("[]");
+
+        host.request("PUT", "/v2/discovery/proxies/p", "{'httpPort':80,'servicePorts':[[1,9],[10101,10101]]}");
+
+        assertThat(host.get("/v2/discovery/apps/shop/web").path("openPorts")).hasToString("[10101]");
     }
 
     @ParameterizedTest

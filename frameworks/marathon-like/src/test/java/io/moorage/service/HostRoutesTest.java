@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.moorage.api.Blob;
 import io.moorage.api.Role;
+import io.moorage.api.scheduler.ClusterDefaults;
 import io.moorage.api.tenancy.LaunchPolicy;
 import io.moorage.api.tenancy.LaunchRules;
 import io.moorage.api.tenancy.Requester;
@@ -22,7 +23,7 @@ class HostRoutesTest {
     private static final String API = "'HAPROXY_0_PATH':'/api/'";
     private static final String OPT_IN = ",'MOORAGE_PATH_ROUTING':'true'";
 
-    private final SchedulerHost host = new SchedulerHost(new ServiceSchedulerFactory(), 1);
+    private SchedulerHost host = new SchedulerHost(new ServiceSchedulerFactory(), 1);
 
     @BeforeEach
     void start() {
@@ -92,7 +93,9 @@ class HostRoutesTest {
     @ParameterizedTest
     @CsvSource({
         "AUTH, realm:user:hash",
-        "BACKEND_NETWORK_ALLOWED_ACL, 10.1.0.0/16",
+        "BACKEND_NETWORK_ALLOWED_ACL, '10.1.0.0/16,'",
+        "BACKEND_NETWORK_ALLOWED_ACL, 10.1.0.0/16 office.test",
+        "HTTP_BACKEND_NETWORK_ALLOWED_ACL, 10.1.0.0/16",
         "BACKEND_HTTP_OPTIONS, http-request deny unless { src 10.0.0.0/8 }",
         "FRONTEND_HEAD, tcp-request connection reject if !office",
         "BIND_OPTIONS, ca-file ca.pem verify required"
@@ -100,9 +103,72 @@ class HostRoutesTest {
     void shouldNotServeAPortWithARestriction(String name, String value) {
         put("admin", "blue", "'HAPROXY_1_VHOST':'open.test','HAPROXY_0_%s':'%s'".formatted(name, value));
 
-        var admin = host.get("/v2/discovery/apps/admin");
+        var admin = host.get("/v2/discovery/apps/admin?addressLists=true");
         assertThat(admin.path("ports")).singleElement().asString().contains("open.test");
         assertThat(admin.path("labelWarnings").toString()).contains("does not serve port 0", "HAPROXY_0_" + name);
+    }
+
+    @Test
+    void shouldGiveAPortWithAnAddressListOnlyToAProxyThatEnforcesIt() {
+        put("admin", "blue", "'HAPROXY_0_BACKEND_NETWORK_ALLOWED_ACL':' 10.1.0.0/16  ::1'");
+        host.request("PUT", "/v2/discovery/proxies/new", "{'httpPort':81,'addressLists':true}");
+
+        assertThat(host.get("/v2/discovery?addressLists=true").findValue("allowed"))
+                .hasToString("[\"10.1.0.0/16\",\"::1\"]");
+        assertThat(host.get("/v2/discovery").findValues("hosts")).allMatch(JsonNode::isEmpty);
+        assertThat(host.get("/v2/discovery/apps/admin").has("labelWarnings")).isFalse();
+
+        host.request("PUT", "/v2/discovery/proxies/old", "{'httpPort':82}");
+        var admin = host.get("/v2/discovery/apps/admin");
+        assertThat(admin.path("urls")).map(JsonNode::asText).containsExactly("http://shop.test:81");
+        assertThat(admin.path("labelWarnings").toString()).contains("cannot enforce address lists");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "0.5, api, false",
+        "0.5, /, false",
+        "0.4, api, false",
+        "0.4, /, true",
+        "0.3+0.4, /, true",
+        "0.3, api, false",
+        "0.3, /, false",
+        "0.2, api, false",
+        "0.2, /, true"
+    })
+    void shouldLeaveARouteWithTheAppThatServesIt(String defaults, String path, boolean lowestIdWins) {
+        host = new SchedulerHost(
+                new ConfiguredFactory(
+                        ClusterDefaults.parse(defaults).orElseThrow().addTo(Map.of())),
+                1);
+        put("site", "blue", "'a':'b'");
+        assertThat(put("api", "blue", "'HAPROXY_0_PATH':'%s'".formatted(path))).startsWith("201");
+        put("site", "blue", "'a':'changed'");
+        put("api", "blue", "'a':'changed','HAPROXY_0_PATH':'%s'".formatted(path));
+        host.restart();
+
+        assertThat(port("site").path("hosts")).hasSize(1);
+        assertThat(port("api").path("hosts")).hasSize(lowestIdWins ? 1 : 0);
+        assertThat(host.get("/v2/discovery?view=ingress").findValues("host")).hasSize(lowestIdWins ? 2 : 1);
+        assertThat(host.get("/v2/discovery/apps/" + (lowestIdWins ? "site" : "api"))
+                        .path("routeConflicts")
+                        .toString())
+                .contains(lowestIdWins ? "of '/api'" : "of '/site'");
+    }
+
+    @Test
+    void shouldPassARouteToTheNextAppWhenItsOwnerLeaves() {
+        put("site", "blue", "'a':'b'");
+        put("next", "blue", "'a':'b'");
+        put("api", "blue", "'HAPROXY_0_PATH':'api'");
+        var cursor = host.get("/v2/discovery").path("cursor").asText();
+
+        host.request("DELETE", "/v2/apps/site", "");
+
+        assertThat(host.get("/v2/discovery?cursor=" + cursor).path("services"))
+                .filteredOn(service -> !service.at("/ports/0/hosts").isEmpty())
+                .map(service -> service.path("id").asText())
+                .containsExactly("/next");
     }
 
     @Test

@@ -3,8 +3,10 @@ package io.moorage.service;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.moorage.api.scheduler.AgentFate;
+import io.moorage.api.scheduler.ClusterDefaults;
 import io.moorage.testkit.SchedulerHost;
 import java.time.Duration;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -91,6 +93,34 @@ class ResidentAppsTest {
         host.recovered(first, AgentFate.GONE);
         host.settle(3);
         assertThat(host.tasksOn(second)).hasSize(1);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            0.2 | /v2/apps/shop/db           | application/json, */*;q=0.5 | true
+            0.2 | /v2/groups/shop?force=true | application/json, */*;q=0.5 | true
+            0.2 | /v2/apps/shop/db?wipe=true | application/json, */*;q=0.5 | false
+            0.2 | /v2/apps/shop/db           | application/json            | false
+            0.3 | /v2/apps/shop/db           | application/json            | true
+            """)
+    void shouldKeepVolumesUnlessTheClientExpectsTheirDeletion(
+            String defaults, String path, String accept, boolean kept) {
+        var old = new SchedulerHost(
+                new ConfiguredFactory(
+                        ClusterDefaults.parse(defaults).orElseThrow().addTo(Map.of())),
+                1);
+        var agent = old.addAgent("a", 4);
+        var none = old.reserved(agent);
+        old.request("PUT", "/v2/apps/shop/db", VALID);
+        old.settle(3);
+        assertThat(old.reserved(agent)).isNotEqualTo(none);
+
+        assertThat(old.requestExactly("DELETE", path, Map.of("accept", accept), "")
+                        .status())
+                .isEqualTo(200);
+        old.settle(10);
+
+        assertThat(old.reserved(agent).equals(none)).isEqualTo(!kept);
     }
 
     private void assertRejected(String body, String path) {

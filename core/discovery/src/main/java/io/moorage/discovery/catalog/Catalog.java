@@ -29,7 +29,7 @@ public final class Catalog<T> {
 
     record Page(String cursor, boolean more, boolean registered, List<JsonNode> services) {}
 
-    /** @param view the query parameters that select the form of the services; empty for {@link Service} */
+    /** @param view the query parameters that select the form of the services */
     public Catalog(MasterApi masters, String view, Class<T> type) {
         this.masters = masters;
         this.view = view;
@@ -44,7 +44,7 @@ public final class Catalog<T> {
     public boolean poll(String report) throws IOException {
         var json = masters.send("GET", PATH + "?cursor=" + cursor + view + report);
         // An older master ignores the view, and has no such field.
-        if (!view.isEmpty() && !json.has("needsDescription")) {
+        if (type != Service.class && !json.has("needsDescription")) {
             throw new IOException("The leading master is too old for 'moor ingress'. Upgrade all masters.");
         }
         var page = read(json, Page.class);

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.util.Collection;
 import java.util.UUID;
+import java.util.function.IntPredicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -12,6 +13,7 @@ import org.slf4j.LoggerFactory;
 public final class Registration {
     private static final Logger LOG = LoggerFactory.getLogger(Registration.class);
     private static final int RETRY_POLLS = 50;
+    private static final int PORT_MAX = 65_535;
     /** More keys would not fit into a request line; the proxy then holds all withdrawn instances. */
     private static final int BUSY_KEYS_MAX = 300;
 
@@ -25,11 +27,22 @@ public final class Registration {
         this.masters = masters;
     }
 
-    /** Returns what the masters need to print public URLs. An HTTPS port of 0 stands for none. */
-    public static ObjectNode description(int httpPort, int httpsPort, Collection<String> groups) {
+    /** Returns what the masters need to print public URLs and ports. An HTTPS port of 0 stands for none. */
+    public static ObjectNode description(
+            int httpPort, int httpsPort, Collection<String> groups, IntPredicate servicePorts) {
         var json =
                 JsonNodeFactory.instance.objectNode().put("httpPort", httpPort).put("httpsPort", httpsPort);
         groups.stream().sorted().forEach(json.putArray("groups")::add);
+        var ranges = json.putArray("servicePorts");
+        int first = 1;
+        for (int port = 1; port <= PORT_MAX + 1; port++) {
+            if (port > PORT_MAX || !servicePorts.test(port)) {
+                if (first < port) {
+                    ranges.addArray().add(first).add(port - 1);
+                }
+                first = port + 1;
+            }
+        }
         return json;
     }
 

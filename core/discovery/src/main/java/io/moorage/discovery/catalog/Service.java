@@ -20,6 +20,7 @@ public record Service(String id, List<Port> ports, List<DiscoveredTask> tasks, l
      * @param hosts the host names of which it gets all paths
      * @param groups the proxy groups that serve it
      * @param routes empty if {@code hosts} says it all
+     * @param allowed the addresses and networks of its clients; empty for all
      */
     public record Port(
             int servicePort,
@@ -27,7 +28,8 @@ public record Service(String id, List<Port> ports, List<DiscoveredTask> tasks, l
             List<String> hosts,
             List<String> groups,
             List<Backend> backends,
-            @JsonSetter(nulls = Nulls.AS_EMPTY) List<HostRoute> routes) {
+            @JsonSetter(nulls = Nulls.AS_EMPTY) List<HostRoute> routes,
+            @JsonSetter(nulls = Nulls.AS_EMPTY) List<String> allowed) {
         public List<HostRoute> allRoutes() {
             return routes.isEmpty()
                     ? hosts.stream()

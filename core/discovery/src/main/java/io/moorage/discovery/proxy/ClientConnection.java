@@ -258,6 +258,12 @@ final class ClientConnection extends ChannelInboundHandlerAdapter {
         return staysOpen;
     }
 
+    void logFailure(String cause) {
+        if (logged != null) {
+            logged.cause = cause;
+        }
+    }
+
     private void logRequest() {
         if (logged != null) {
             log.add(logged);

@@ -39,7 +39,7 @@ final class ConnectionPool {
     }
 
     /** Opens a connection. It replaces an idle one, so that requests which reuse none do not fill the pool. */
-    void open(Service.Backend backend, Consumer<InstanceConnection> connected, Runnable failed) {
+    void open(Service.Backend backend, Consumer<InstanceConnection> connected, Consumer<String> failed) {
         take(backend).ifPresent(InstanceConnection::close);
         connector.connect(
                 backend,

@@ -43,7 +43,8 @@ final class Connector {
                 });
     }
 
-    void connect(Service.Backend backend, Consumer<Channel> connected, Runnable failed) {
+    /** @param failed gets the cause */
+    void connect(Service.Backend backend, Consumer<Channel> connected, Consumer<String> failed) {
         var literal = NetUtil.createInetAddressFromIpAddressString(backend.host());
         if (literal != null) {
             connect(new InetSocketAddress(literal, backend.port()), connected, failed);
@@ -59,13 +60,16 @@ final class Connector {
                 .thenAcceptAsync(address -> connect(address, connected, failed), loop);
     }
 
-    private void connect(InetSocketAddress address, Consumer<Channel> connected, Runnable failed) {
+    private void connect(InetSocketAddress address, Consumer<Channel> connected, Consumer<String> failed) {
         bootstrap.connect(address).addListener((ChannelFuture done) -> {
             if (done.isSuccess()) {
                 connected.accept(done.channel());
             } else {
                 LOG.debug("Cannot connect to {}.", address, done.cause());
-                failed.run();
+                failed.accept(
+                        address.isUnresolved()
+                                ? "unknown host name"
+                                : String.valueOf(done.cause().getMessage()));
             }
         });
     }

@@ -1,5 +1,6 @@
 package io.moorage.discovery.proxy;
 
+import io.moorage.discovery.catalog.Service;
 import io.netty.handler.codec.http.DefaultFullHttpResponse;
 import io.netty.handler.codec.http.HttpContent;
 import io.netty.handler.codec.http.HttpHeaderNames;
@@ -32,6 +33,11 @@ final class Exchange {
 
     /** The informational response whose end the decoder has yet to report. */
     private @Nullable HttpResponse interim;
+
+    /** The latest instance, and why the latest attempt failed. Only the log shows them. */
+    private Service.@Nullable Backend target;
+
+    private String failure = "No instance was left.";
 
     private Body body = Body.NOT_STARTED;
     private boolean requestSent;
@@ -72,21 +78,30 @@ final class Exchange {
             fail(502, "The service did not respond.");
             return;
         }
+        target = backend;
         if (request.authority().isEmpty()) {
-            var host = backend.host().contains(":") ? "[" + backend.host() + "]" : backend.host();
-            request.message().headers().set(HttpHeaderNames.HOST, host + ":" + backend.port());
+            request.message().headers().set(HttpHeaderNames.HOST, address(backend));
         }
         var pooled = mayReuse ? pool.take(backend) : Optional.<InstanceConnection>empty();
         if (pooled.isPresent()) {
             send(pooled.get());
             return;
         }
-        pool.open(backend, this::send, () -> {
+        pool.open(backend, this::send, cause -> {
+            noteFailure("did not accept the connection (%s)".formatted(cause));
             lease.failed();
             if (!done) {
                 connect(mayReuse);
             }
         });
+    }
+
+    private static String address(Service.Backend backend) {
+        return (backend.host().contains(":") ? "[" + backend.host() + "]" : backend.host()) + ":" + backend.port();
+    }
+
+    private void noteFailure(String cause) {
+        failure = "The instance at %s %s.".formatted(address(Objects.requireNonNull(target)), cause);
     }
 
     private void send(InstanceConnection connection) {
@@ -147,7 +162,7 @@ final class Exchange {
         if (part.decoderResult().isFailure() || (part instanceof HttpResponse head && !isValid(head))) {
             ReferenceCountUtil.release(part);
             Objects.requireNonNull(instance).close();
-            instanceFailed("The response of the service is malformed.");
+            instanceFailed("The response of the service is malformed.", "sent a malformed response");
         } else if (part instanceof HttpResponse head) {
             if (head.status().code() < 200) {
                 interim = head;
@@ -229,7 +244,8 @@ final class Exchange {
     }
 
     /** The connection ended before the response did. The instance may have acted on the request. */
-    void instanceFailed(String message) {
+    void instanceFailed(String message, String cause) {
+        noteFailure(halfClosePassed ? cause + ", after the client had closed its side" : cause);
         boolean stale = instance != null && instance.stale();
         instance = null;
         interim = null;
@@ -262,6 +278,7 @@ final class Exchange {
                 client.flush();
             }
         } else if (idleMillis > silenceMillisMax(timeouts, halfClosed)) {
+            noteFailure("sent nothing for %d s".formatted(idleMillis / 1_000));
             fail(504, "The service did not respond in time.");
         } else if (halfClosed && idleMillis > GRACE_MILLIS && instance != null && !halfClosePassed) {
             // Only the instance knows whether to respond, or to cancel a long poll whose client has left.
@@ -279,6 +296,9 @@ final class Exchange {
 
     /** Responds with an error, or cuts the response short in a way that the client notices. */
     void fail(int status, String message) {
+        if (status >= 500) {
+            client.logFailure(failure);
+        }
         abort();
         switch (body) {
             case NOT_STARTED -> client.reject(new Rejection(status, message), false, request.http11());

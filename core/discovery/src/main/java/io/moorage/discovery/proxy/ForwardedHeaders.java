@@ -5,9 +5,12 @@ import io.netty.handler.codec.http.HttpHeaderValues;
 import io.netty.handler.codec.http.HttpHeaders;
 import io.netty.handler.codec.http.HttpVersion;
 import io.netty.util.AsciiString;
+import java.net.InetAddress;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
+import java.util.function.Function;
 
 /** Rewrites the headers of messages for the next hop. */
 final class ForwardedHeaders {
@@ -32,8 +35,18 @@ final class ForwardedHeaders {
      * A client of the proxy.
      *
      * @param trusted whether it is a load balancer, whose statements about a request's origin are kept
+     * @param origins finds a request's origin from the values of {@code X-Forwarded-For}
      */
-    record Client(String address, boolean trusted, boolean tls, int port) {
+    record Client(
+            String address,
+            boolean trusted,
+            boolean tls,
+            int port,
+            Function<List<String>, Optional<InetAddress>> origins) {
+        Optional<InetAddress> origin(HttpHeaders headers) {
+            return origins.apply(headers.getAll(FOR));
+        }
+
         /** Returns whether the request was encrypted when it left its origin. */
         boolean secure(HttpHeaders headers) {
             return tls || (trusted && headers.contains(PROTO, "https", true));

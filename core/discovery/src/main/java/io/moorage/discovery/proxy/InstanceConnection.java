@@ -71,7 +71,7 @@ final class InstanceConnection extends ChannelInboundHandlerAdapter {
             exchange.responsePart(part);
         } else {
             ReferenceCountUtil.release(message);
-            fail();
+            fail("sent unexpected data");
         }
     }
 
@@ -96,21 +96,21 @@ final class InstanceConnection extends ChannelInboundHandlerAdapter {
 
     @Override
     public void channelInactive(ChannelHandlerContext context) {
-        fail();
+        fail("closed the connection before its response was complete");
     }
 
     /** Comes before the decoder sees the end, which would complete a response that has no length. */
     @Override
     public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
         LOG.debug("The connection to {} failed.", channel.remoteAddress(), cause);
-        fail();
+        fail("lost the connection (%s)".formatted(cause.getMessage()));
     }
 
-    private void fail() {
+    private void fail(String cause) {
         var user = exchange;
         close();
         if (user != null) {
-            user.instanceFailed("The service did not respond.");
+            user.instanceFailed("The service did not respond.", cause);
         }
     }
 }

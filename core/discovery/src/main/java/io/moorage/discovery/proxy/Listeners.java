@@ -147,7 +147,9 @@ final class Listeners {
             if (speaksHttp.get()) {
                 serveHttp(channel, false, new Router.ByPort(balancer, lookup));
             } else {
-                Tunnel.connect(channel, outbound(channel).connector(), balancer.lease(lookup), config.timeouts());
+                var client = Optional.of(((InetSocketAddress) channel.remoteAddress()).getAddress());
+                var lease = balancer.lease(lookup.andThen(found -> found.filter(route -> route.allows(() -> client))));
+                Tunnel.connect(channel, outbound(channel).connector(), lease, config.timeouts());
             }
         });
     }
@@ -158,7 +160,8 @@ final class Listeners {
                 address.getAddress().getHostAddress(),
                 config.trusted().contains(address),
                 tls,
-                ((InetSocketAddress) channel.localAddress()).getPort());
+                ((InetSocketAddress) channel.localAddress()).getPort(),
+                forwardedFor -> config.trusted().origin(address.getAddress(), forwardedFor));
         new ClientConnection(channel, client, router, outbound(channel).pool(), config.timeouts(), log).install();
     }
 

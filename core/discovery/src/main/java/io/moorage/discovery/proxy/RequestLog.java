@@ -28,6 +28,7 @@ public final class RequestLog implements AutoCloseable {
 
     private final Optional<Writer> out;
     private final Map<Series, LongAdder> requests = new ConcurrentHashMap<>();
+    private final FailureLog failures = new FailureLog();
     private final LongAdder dropped = new LongAdder();
     private final ThreadPoolExecutor writer = new ThreadPoolExecutor(
             1,
@@ -49,6 +50,8 @@ public final class RequestLog implements AutoCloseable {
         String uri = "";
         String app = "";
         int status;
+        /** Why the instance gave no complete response, or empty. */
+        String cause = "";
 
         Entry(String client) {
             this.client = client;
@@ -78,6 +81,10 @@ public final class RequestLog implements AutoCloseable {
             series = new Series("", entry.status);
         }
         requests.computeIfAbsent(series, key -> new LongAdder()).increment();
+        if (!entry.cause.isEmpty()) {
+            failures.add(entry.app, entry.status, entry.cause, System.nanoTime())
+                    .ifPresent(LOG::warn);
+        }
         if (out.isPresent()) {
             // The query is left out, because it may hold credentials.
             var line = JsonNodeFactory.instance
@@ -90,6 +97,9 @@ public final class RequestLog implements AutoCloseable {
                     .put("app", entry.app)
                     .put("status", entry.status)
                     .put("millis", TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - entry.beganNanos));
+            if (!entry.cause.isEmpty()) {
+                line.put("cause", cut(entry.cause));
+            }
             try {
                 writer.execute(() -> write(out.get(), line + "\n"));
             } catch (RejectedExecutionException full) {

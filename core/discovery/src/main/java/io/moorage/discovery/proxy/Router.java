@@ -8,8 +8,14 @@ interface Router {
     /** Rewrites the request for its service, and returns the lease that chooses instances. Logs the service. */
     Balancer.Lease route(RequestHead head, ForwardedHeaders.Client client, RequestLog.Entry logged) throws Rejection;
 
-    private static void checkHealthy(Routes.Route route, RequestLog.Entry logged) throws Rejection {
-        logged.app = route.service;
+    private static void checkAllowed(Routes.Route route, RequestHead head, ForwardedHeaders.Client client)
+            throws Rejection {
+        if (!route.allows(() -> client.origin(head.message().headers()))) {
+            throw new Rejection(403, "The service does not allow your address.");
+        }
+    }
+
+    private static void checkHealthy(Routes.Route route) throws Rejection {
         if (route.port.backends().isEmpty()) {
             throw new Rejection(503, "The service has no healthy instance.");
         }
@@ -20,11 +26,14 @@ interface Router {
         @Override
         public Balancer.Lease route(RequestHead head, ForwardedHeaders.Client client, RequestLog.Entry logged)
                 throws Rejection {
-            checkHealthy(
-                    lookup.apply(balancer.routes()).orElseThrow(() -> new Rejection(404, "No service has this port.")),
-                    logged);
+            var route =
+                    lookup.apply(balancer.routes()).orElseThrow(() -> new Rejection(404, "No service has this port."));
+            logged.app = route.service;
+            checkAllowed(route, head, client);
+            checkHealthy(route);
             ForwardedHeaders.rewrite(head, client, head.uri(), "");
-            return balancer.lease(lookup);
+            return balancer.lease(
+                    lookup.andThen(found -> found.filter(current -> current.service.equals(route.service))));
         }
     }
 
@@ -58,7 +67,9 @@ interface Router {
                 throw new Rejection(308, "Use HTTPS.", httpsUrl(head));
             }
             var service = match.entry().route().service;
-            checkHealthy(match.entry().route(), logged);
+            logged.app = service;
+            checkAllowed(match.entry().route(), head, client);
+            checkHealthy(match.entry().route());
             ForwardedHeaders.rewrite(head, client, match.uri(), match.stripped());
             return balancer.lease(routes -> Optional.ofNullable(routes.byHost().get(host))
                     .flatMap(current -> current.entry(rule.path()))

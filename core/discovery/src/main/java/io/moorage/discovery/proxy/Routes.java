@@ -1,6 +1,7 @@
 package io.moorage.discovery.proxy;
 
 import io.moorage.discovery.catalog.Service;
+import java.net.InetAddress;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -10,6 +11,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /**
@@ -25,12 +27,29 @@ record Routes(Map<String, Site> byHost, Map<Integer, Route> byPort, Set<String> 
     static final class Route {
         final String service;
         final Service.Port port;
+        private final Networks allowed;
         // Routes are rebuilt at every change, which must not favour the first instance.
         private int next = ThreadLocalRandom.current().nextInt();
 
         Route(String service, Service.Port port) {
             this.service = service;
             this.port = port;
+            allowed = allowed(port);
+        }
+
+        /** The masters validate the list. One that this version cannot read allows no client. */
+        private static Networks allowed(Service.Port port) {
+            try {
+                return Networks.parse(port.allowed());
+            } catch (IllegalArgumentException e) {
+                return Networks.NONE;
+            }
+        }
+
+        /** @param client asked only if the port has an address list; empty if the address is unknown */
+        boolean allows(Supplier<Optional<InetAddress>> client) {
+            return port.allowed().isEmpty()
+                    || client.get().filter(allowed::contains).isPresent();
         }
 
         Optional<Service.Backend> next(Predicate<Service.Backend> usable) {

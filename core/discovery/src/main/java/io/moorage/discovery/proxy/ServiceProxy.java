@@ -1,5 +1,6 @@
 package io.moorage.discovery.proxy;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.moorage.discovery.catalog.Catalog;
 import io.moorage.discovery.catalog.MasterApi;
 import io.moorage.discovery.catalog.Poller;
@@ -40,6 +41,7 @@ public final class ServiceProxy implements AutoCloseable {
     private final Catalog<Service> catalog;
     private final HostCertificates certificates;
     private final Listeners listeners;
+    private final ObjectNode description;
     private volatile Routes routes = Routes.NONE;
 
     private ServiceProxy(EventLoop loop, ProxyConfig config, Supplier<MasterApi> clients, RequestLog log)
@@ -48,7 +50,7 @@ public final class ServiceProxy implements AutoCloseable {
         this.config = config;
         var masters = clients.get();
         registration = new Registration(masters);
-        catalog = new Catalog<>(masters, "", Service.class);
+        catalog = new Catalog<>(masters, "&addressLists=true", Service.class);
         certificates = new HostCertificates(clients.get());
         listeners = new Listeners(loop, config, balancer, certificates, log);
         registration.register();
@@ -64,6 +66,8 @@ public final class ServiceProxy implements AutoCloseable {
             registration.remove();
             throw e;
         }
+        description = Registration.description(httpPort(), httpsPort(), config.groups(), config.servicePorts())
+                .put("addressLists", true);
     }
 
     /**
@@ -118,7 +122,7 @@ public final class ServiceProxy implements AutoCloseable {
     synchronized void poll() throws IOException {
         fetchRoutes();
         applyRoutes();
-        registration.renew(catalog, Registration.description(httpPort(), httpsPort(), config.groups()));
+        registration.renew(catalog, description);
     }
 
     private void fetchRoutes() throws IOException {

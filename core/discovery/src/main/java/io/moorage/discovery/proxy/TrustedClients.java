@@ -1,40 +1,56 @@
 package io.moorage.discovery.proxy;
 
-import io.netty.handler.ipfilter.IpFilterRuleType;
-import io.netty.handler.ipfilter.IpSubnetFilterRule;
 import io.netty.util.NetUtil;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.Collection;
 import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
 
 /** The networks of the load balancers in front of the proxy, which may state a request's origin. */
 public final class TrustedClients {
-    public static final TrustedClients NONE = new TrustedClients(List.of());
+    /** Some load balancers add the client's port. */
+    private static final Pattern WITH_PORT = Pattern.compile("([\\d.]+|\\[.+]):\\d{1,5}");
+
+    public static final TrustedClients NONE = new TrustedClients(Networks.NONE);
     public static final TrustedClients ALL = parse(List.of("0.0.0.0/0", "::/0"));
 
-    private final List<IpSubnetFilterRule> networks;
+    private final Networks networks;
+    private final Networks named;
 
-    private TrustedClients(List<IpSubnetFilterRule> networks) {
+    private TrustedClients(Networks networks) {
         this.networks = networks;
+        named = networks.withoutCatchAll();
     }
 
     /** Reads IP addresses with optional prefix lengths. Throws {@link IllegalArgumentException} for other text. */
     public static TrustedClients parse(Collection<String> networks) {
-        return new TrustedClients(networks.stream().map(TrustedClients::network).toList());
-    }
-
-    private static IpSubnetFilterRule network(String text) {
-        var parts = text.split("/", 2);
-        var address = NetUtil.createInetAddressFromIpAddressString(parts[0]);
-        int bits = address == null ? 0 : address.getAddress().length * Byte.SIZE;
-        int prefix = parts.length == 1 ? bits : parts[1].matches("\\d{1,3}") ? Integer.parseInt(parts[1]) : -1;
-        if (address == null || prefix < 0 || prefix > bits) {
-            throw new IllegalArgumentException("'%s' is not an IP address or a network.".formatted(text));
-        }
-        return new IpSubnetFilterRule(address, prefix, IpFilterRuleType.ACCEPT);
+        return new TrustedClients(Networks.parse(networks));
     }
 
     public boolean contains(InetSocketAddress client) {
-        return networks.stream().anyMatch(network -> network.matches(client));
+        return networks.contains(client.getAddress());
+    }
+
+    /**
+     * Returns the address that an address list must allow: the nearest hop that is not a load balancer. Trust in all
+     * clients does not count here, because any client could then choose its address.
+     *
+     * @param forwardedFor the values of the request's {@code X-Forwarded-For} headers
+     * @return empty if a load balancer has stated something other than an address
+     */
+    Optional<InetAddress> origin(InetAddress peer, List<String> forwardedFor) {
+        var origin = Optional.of(peer);
+        var hops = forwardedFor.isEmpty()
+                ? new String[0]
+                : String.join(",", forwardedFor).split(",", -1);
+        for (int i = hops.length - 1; i >= 0 && origin.filter(named::contains).isPresent(); i--) {
+            var hop = hops[i].strip();
+            var withPort = WITH_PORT.matcher(hop);
+            origin = Optional.ofNullable(
+                    NetUtil.createInetAddressFromIpAddressString(withPort.matches() ? withPort.group(1) : hop));
+        }
+        return origin;
     }
 }

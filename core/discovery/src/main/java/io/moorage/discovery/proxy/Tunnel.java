@@ -29,7 +29,7 @@ final class Tunnel {
         lease.next()
                 .ifPresentOrElse(
                         backend -> connector.connect(
-                                backend, instance -> join(client, instance, lease, timeouts, false), () -> {
+                                backend, instance -> join(client, instance, lease, timeouts, false), cause -> {
                                     lease.failed();
                                     connect(client, connector, lease, timeouts);
                                 }),

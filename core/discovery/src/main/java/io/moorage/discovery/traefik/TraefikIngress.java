@@ -46,6 +46,7 @@ public final class TraefikIngress implements AutoCloseable {
     private final CompletableFuture<Boolean> serving = new CompletableFuture<>();
     private final IngressSettings settings;
     private final Registration registration;
+    private final ObjectNode ports;
     private final Catalog<PublishedService> catalog;
     private final HostCertificates secrets;
     private final Withdrawals withdrawals;
@@ -63,6 +64,11 @@ public final class TraefikIngress implements AutoCloseable {
         this.settings = settings;
         var masters = clients.get();
         registration = new Registration(masters);
+        ports = Registration.description(
+                settings.http().getPort(),
+                settings.https().getPort(),
+                settings.groups(),
+                Set.copyOf(settings.servicePorts())::contains);
         catalog = new Catalog<>(masters, "&view=ingress", PublishedService.class);
         secrets = new HostCertificates(clients.get());
         withdrawals = new Withdrawals(settings.drain());
@@ -173,8 +179,7 @@ public final class TraefikIngress implements AutoCloseable {
 
     /** Each app's first problem comes before any app's second, so that one app cannot use up the room. */
     private ObjectNode description() {
-        var json = Registration.description(
-                settings.http().getPort(), settings.https().getPort(), settings.groups());
+        var json = ports.deepCopy();
         var byApp = json.put("traefik", true).putObject("problems");
         var byHost = new TreeMap<>(acme.problems());
         if (!settings.hasAcme()) {

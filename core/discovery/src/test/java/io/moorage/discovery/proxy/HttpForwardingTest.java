@@ -64,6 +64,41 @@ class HttpForwardingTest {
         assertThat(through.log.metrics()).contains("{app=\"/web\",code=\"200\"} 1", "{app=\"\",code=\"404\"} 1");
     }
 
+    @ParameterizedTest
+    @CsvSource({"'', closed the connection", "nonsense||, sent a malformed response"})
+    void shouldLogWhyAnInstanceFailed(String response, String cause) throws IOException {
+        var client = through.http(POST + "Content-Length: 0||");
+        var server = through.accept();
+        server.head();
+        server.send(response).close();
+
+        assertThat(client.rest()).startsWith("HTTP/1.1 502").doesNotContain("localhost");
+        Await.until("a line", () -> through.accessLog.toString().endsWith("\n"));
+        assertThat(through.accessLog.toString()).contains("\"cause\":\"The instance at localhost:", cause);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void shouldEnforceAnAddressListOnEveryPort(boolean http) throws IOException {
+        through.serve(http, List.of("192.0.2.0/24"));
+        assertThat(through.masters.lastRequest()).contains("addressLists=true");
+        assertThat(through.http(GET).head()).startsWith("HTTP/1.1 403");
+        if (http) {
+            assertThat(through.connect(through.tcpPort).send(GET).head()).startsWith("HTTP/1.1 403");
+        } else {
+            assertThat(through.connect(through.tcpPort).rest()).isEmpty();
+        }
+
+        through.serve(http, List.of("192.0.2.0/24", "127.0.0.1"));
+        for (int port : List.of(through.tcpPort, through.proxy.httpPort())) {
+            var client = through.connect(port).send("POST /in HTTP/1.1|Host: web.test||");
+            var server = through.accept();
+            assertThat(server.head()).startsWith("POST /in");
+            server.send(OK);
+            assertThat(client.head()).startsWith("HTTP/1.1 200");
+        }
+    }
+
     @Test
     void shouldRemoveHopByHopHeadersButNotTheLengthOrHost() throws IOException {
         var hop =

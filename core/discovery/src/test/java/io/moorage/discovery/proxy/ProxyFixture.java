@@ -60,8 +60,12 @@ final class ProxyFixture implements AutoCloseable {
 
     /** Without routes, the instance gets all of {@code web.test}. Its address is a name, as that of many agents is. */
     void serve(Service.HostRoute... routes) throws IOException {
+        serve(false, List.of(), routes);
+    }
+
+    void serve(boolean http, List<String> allowed, Service.HostRoute... routes) throws IOException {
         var backends = List.of(new Service.Backend("one", "localhost", instance.getLocalPort()));
-        var port = new Service.Port(tcpPort, false, List.of("web.test"), List.of(), backends, List.of(routes));
+        var port = new Service.Port(tcpPort, http, List.of("web.test"), List.of(), backends, List.of(routes), allowed);
         masters.serve(new Service("/web", List.of(port), List.of(), 0));
         proxy.poll();
     }

@@ -192,8 +192,10 @@ class ServiceProxyTest {
                                 List.of("web.test"),
                                 List.of("public"),
                                 List.of(backends),
+                                List.of(),
                                 List.of()),
-                        new Service.Port(0, true, List.of("private.test"), List.of(), List.of(backends), List.of())),
+                        new Service.Port(
+                                0, true, List.of("private.test"), List.of(), List.of(backends), List.of(), List.of())),
                 List.of(),
                 0));
         proxy.poll();

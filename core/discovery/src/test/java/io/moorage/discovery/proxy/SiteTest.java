@@ -98,7 +98,7 @@ class SiteTest {
 
     private static Site site(String... paths) {
         var site = new Site();
-        var port = new Service.Port(0, true, List.of(), List.of(), List.of(), List.of());
+        var port = new Service.Port(0, true, List.of(), List.of(), List.of(), List.of(), List.of());
         for (var path : paths) {
             var rule = new Service.HostRoute("web.test", path, path.equals("/api/v2") ? path : "", "", false);
             site.add(new Site.Entry(rule, new Routes.Route(path.isEmpty() ? "root" : path, port)));

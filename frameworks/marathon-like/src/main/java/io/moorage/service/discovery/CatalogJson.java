@@ -6,7 +6,6 @@ import io.moorage.api.discovery.ServiceAddresses;
 import io.moorage.api.discovery.ServiceHostName;
 import io.moorage.api.tenancy.Requester;
 import io.moorage.service.engine.HostRoutes;
-import io.moorage.service.engine.RouteConflicts;
 import io.moorage.service.engine.ServiceState;
 import io.moorage.service.engine.stored.App;
 import io.moorage.service.engine.stored.Instance;
@@ -25,23 +24,23 @@ final class CatalogJson {
     private CatalogJson() {}
 
     /** Also writes the addresses that agents get. */
-    static ObjectNode writeAlone(ServiceState state, App app, Requester caller, List<Proxies.Frontend> frontends) {
-        var json = write(state, app);
+    static ObjectNode writeAlone(
+            ServiceState state, App app, Requester caller, List<Proxies.Frontend> frontends, boolean addressLists) {
+        var json = write(state, app, addressLists);
         writePublished(json.putObject("published"), AppAddresses.of(state, app));
         if (HostRoutes.ignoresPaths(app)) {
             json.put("pathLabelsIgnored", true);
         }
-        var ingress = new IngressJson(app, caller);
+        var ingress = new IngressJson(state, app, caller);
         ingress.urls(frontends).forEach(url -> json.withArrayProperty("urls").add(url));
+        ingress.openPorts(frontends).forEach(json.putArray("openPorts")::add);
         ingress.warnings(frontends)
                 .forEach(warning -> json.withArrayProperty("labelWarnings").add(warning));
         HostRoutes.pathProblem(app)
                 .ifPresent(problem ->
                         json.withArrayProperty("labelWarnings").add("The path labels have no effect. " + problem));
-        RouteConflicts.of(
-                        app,
-                        state.apps(),
-                        other -> caller.owns(other.definition().roles().role()))
+        state.routes()
+                .conflicts(app, caller::owns)
                 .forEach(message -> json.withArrayProperty("routeConflicts").add(message));
         return json;
     }
@@ -128,7 +127,8 @@ final class CatalogJson {
                 : working;
     }
 
-    static ObjectNode write(ServiceState state, App app) {
+    /** @param addressLists whether the reader enforces {@code allowed}; other readers must not get such ports */
+    static ObjectNode write(ServiceState state, App app, boolean addressLists) {
         var instances = InstanceAddress.of(state, app, Instance::works);
         var json = JsonText.object()
                 .put("id", app.id().value())
@@ -136,18 +136,24 @@ final class CatalogJson {
                 .put("createdAt", app.createdAt().toEpochMilli());
         var ports = json.putArray("ports");
         var labels = new ProxyLabels(app.definition());
-        var routes = HostRoutes.of(app);
+        var routes = state.routes().published(app);
         var backends = orUnreachable(state, app, instances);
         var access = new LoadBalancerLabels(app.definition().labels());
-        labels.served().filter(index -> !access.restrict(index)).forEach(index -> {
+        labels.served().filter(index -> serves(access, index, addressLists)).forEach(index -> {
             var port = ports.addObject();
             writePort(port, labels, index, backends);
+            access.addressList(index)
+                    .forEach(network -> port.withArrayProperty("allowed").add(network));
             writeHosts(
                     port, routes.stream().filter(route -> route.port() == index).toList());
         });
         var tasks = json.putArray("tasks");
         instances.forEach(address -> writeTask(tasks.addObject(), address));
         return json;
+    }
+
+    static boolean serves(LoadBalancerLabels access, int port, boolean addressLists) {
+        return !(addressLists ? access.unenforceable(port) : access.restrict(port));
     }
 
     private static void writePort(ObjectNode json, ProxyLabels labels, int index, List<InstanceAddress> instances) {

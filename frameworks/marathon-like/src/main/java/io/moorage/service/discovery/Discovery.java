@@ -44,7 +44,7 @@ public final class Discovery {
 
     public Discovery(ServiceEngine engine, Map<String, Blob> stored, boolean masterAwaitsWithdrawals) {
         this.engine = engine;
-        revisions = new Revisions(engine.state().apps());
+        revisions = new Revisions(engine.state().apps(), engine.state().routes());
         proxies = new Proxies(stored);
         engine.state().listen(revisions);
         withdrawals = new Withdrawals(engine);
@@ -82,7 +82,8 @@ public final class Discovery {
                                         app,
                                         turn.caller(),
                                         proxies.frontends(
-                                                app.definition().roles().role())));
+                                                app.definition().roles().role()),
+                                        enforcesAddressLists(call)));
                     case "similar" -> Optional.of(CatalogJson.writeSimilar(id, view.apps()));
                     default -> Optional.<ObjectNode>empty();
                 })
@@ -118,6 +119,10 @@ public final class Discovery {
     private Response registration(Turn turn, Call call, String id) {
         if (!id.matches("[\\w-]{1,64}")) {
             return Answer.message(400, "A proxy ID must have 1 to 64 letters, digits, dashes or underscores.");
+        }
+        if (proxies.contains(id) && !proxies.belongsTo(id, turn.caller())) {
+            return Answer.message(
+                    403, "Cannot change proxy '%s': it belongs to another role. Choose another ID.".formatted(id));
         }
         return switch (call.method()) {
             case "PUT" -> register(turn, call, id);
@@ -158,17 +163,18 @@ public final class Discovery {
                 cursor.matches() && cursor.group(1).equals(series) ? Long.parseLong(cursor.group(2)) : Revisions.NONE;
         var proxy = call.parameter("proxy").orElse("");
         var busy = Set.copyOf(List.of(call.parameter("busy").orElse("").split(",", -1)));
-        if (proxies.report(proxy, known, busy, turn.now())) {
+        boolean registered = proxies.belongsTo(proxy, turn.caller());
+        if (registered && proxies.report(proxy, known, busy, turn.now())) {
             replanHeld();
         }
         Function<App, ObjectNode> writer = ingress
-                ? app -> new IngressJson(app, turn.caller()).write(engine.state())
-                : app -> CatalogJson.write(engine.state(), app);
+                ? app -> new IngressJson(engine.state(), app, turn.caller()).write()
+                : app -> CatalogJson.write(engine.state(), app, enforcesAddressLists(call));
         return Answer.json(
                 200,
                 page(engine.view(turn), series, known, writer)
-                        .put("registered", proxies.contains(proxy))
-                        .put("needsDescription", proxies.contains(proxy) && !proxies.described(proxy)));
+                        .put("registered", registered)
+                        .put("needsDescription", registered && !proxies.described(proxy)));
     }
 
     private ObjectNode page(TenantView view, String series, long known, Function<App, ObjectNode> writer) {
@@ -189,6 +195,10 @@ public final class Discovery {
             view.apps().stream().map(app -> app.id().value()).forEach(json.putArray("ids")::add);
         }
         return json.put("cursor", series + "." + reached).put("more", reached < revisions.latest());
+    }
+
+    private static boolean enforcesAddressLists(Call call) {
+        return call.flag("addressLists", false);
     }
 
     private void replanHeld() {

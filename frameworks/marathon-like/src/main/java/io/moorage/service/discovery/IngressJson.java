@@ -2,7 +2,6 @@ package io.moorage.service.discovery;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.moorage.api.tenancy.Requester;
-import io.moorage.service.engine.HostRoutes;
 import io.moorage.service.engine.HostRoutes.Route;
 import io.moorage.service.engine.ServiceState;
 import io.moorage.service.engine.stored.App;
@@ -27,6 +26,7 @@ final class IngressJson {
     /** Traefik would read a wildcard or a final dot as a match for other host names. */
     private static final Pattern HOST = Pattern.compile("(?=.{1,253}$)[a-z0-9_-]{1,63}(\\.[a-z0-9_-]{1,63})*");
 
+    private final ServiceState state;
     private final App app;
     private final ProxyLabels labels;
     private final IngressLabels options;
@@ -34,14 +34,15 @@ final class IngressJson {
     private final List<String> problems = new ArrayList<>();
     private final List<String> granted;
 
-    IngressJson(App app, Requester caller) {
+    IngressJson(ServiceState state, App app, Requester caller) {
+        this.state = state;
         this.app = app;
         labels = new ProxyLabels(app.definition());
         options = new IngressLabels(app.definition().labels());
         var rules = caller.rules(app.definition().roles().role());
         granted = rules.map(own -> own.lists().getOrDefault("proxy_hosts", List.of()))
                 .orElse(List.of("*"));
-        for (var route : HostRoutes.of(app)) {
+        for (var route : state.routes().published(app)) {
             if (!HOST.matcher(route.host()).matches()) {
                 problems.add("Traefik does not serve '%.253s'. Use a host name without a wildcard, port or final dot."
                         .formatted(route.host()));
@@ -55,7 +56,7 @@ final class IngressJson {
     }
 
     /** A port with an invalid label keeps its routes without instances, so that no other route gets its requests. */
-    ObjectNode write(ServiceState state) {
+    ObjectNode write() {
         var json = JsonText.object()
                 .put("id", app.id().value())
                 .put("role", app.definition().roles().role().value());
@@ -65,7 +66,7 @@ final class IngressJson {
         }
         var ports = json.putArray("ports");
         var instances = CatalogJson.backends(state, app);
-        var weights = weights(state, instances);
+        var weights = weights(instances);
         for (int index : published()) {
             var own = options(index);
             var port = ports.addObject()
@@ -92,21 +93,41 @@ final class IngressJson {
     /** Returns the URL of each route at each of these proxies that serves it. */
     List<String> urls(List<Proxies.Frontend> frontends) {
         var urls = new ArrayList<String>();
-        var access = new LoadBalancerLabels(app.definition().labels());
-        var restricted = labels.served().filter(access::restrict).boxed().toList();
         for (var frontend : frontends) {
-            var served = frontend.traefik() ? routes : HostRoutes.of(app);
+            var served = frontend.traefik() ? routes : state.routes().published(app);
+            var open = labels.served()
+                    .filter(index -> serves(frontend, index))
+                    .boxed()
+                    .toList();
             var secure = served.stream()
                     .filter(route -> !route.tlsSecret().isEmpty() || (frontend.traefik() && options.acme(route.port())))
                     .map(Route::host)
                     .collect(Collectors.toSet());
             for (var route : served) {
-                if (frontend.serves(route.groups()) && (frontend.traefik() || !restricted.contains(route.port()))) {
+                if (open.contains(route.port())) {
                     urls.add(frontend.url(route.host(), secure.contains(route.host())) + route.path());
                 }
             }
         }
         return urls.stream().distinct().toList();
+    }
+
+    /** Returns the service ports that one of these proxies opens. */
+    List<Integer> openPorts(List<Proxies.Frontend> frontends) {
+        return labels.served()
+                .filter(index -> frontends.stream()
+                        .filter(frontend -> serves(frontend, index) && frontend.mayOpen(labels.servicePort(index)))
+                        .anyMatch(frontend ->
+                                (frontend.traefik() ? explicitPort(index) : labels.servicePort(index)) != 0))
+                .mapToObj(labels::servicePort)
+                .toList();
+    }
+
+    private boolean serves(Proxies.Frontend frontend, int index) {
+        return frontend.serves(labels.groups(index))
+                && (frontend.traefik()
+                        || CatalogJson.serves(
+                                new LoadBalancerLabels(options.labels()), index, frontend.addressLists()));
     }
 
     /** Returns the labels that have no effect, and the problems that these proxies report. */
@@ -116,7 +137,15 @@ final class IngressJson {
                         frontend.traefik() && labels.served().anyMatch(index -> frontend.serves(labels.groups(index))))
                 .toList();
         if (traefiks.isEmpty()) {
-            var warnings = new ArrayList<>(new LoadBalancerLabels(options.labels()).warnings());
+            var access = new LoadBalancerLabels(options.labels());
+            var warnings = new ArrayList<>(access.warnings());
+            labels.served()
+                    .filter(index -> access.restrict(index) && !access.unenforceable(index))
+                    .filter(index -> frontends.stream()
+                            .anyMatch(frontend -> !frontend.addressLists() && frontend.serves(labels.groups(index))))
+                    .forEach(index -> warnings.add(
+                            "A running proxy does not serve port %d, because it cannot enforce address lists. Upgrade it."
+                                    .formatted(index)));
             if (!options.needingTraefik().isEmpty()) {
                 warnings.add("These labels need Traefik, but no 'moor ingress' serves the app: %s."
                         .formatted(String.join(", ", options.needingTraefik())));
@@ -157,7 +186,7 @@ final class IngressJson {
     }
 
     /** Gives the canaries together their share, until they are promoted. */
-    private ToLongFunction<InstanceAddress> weights(ServiceState state, List<InstanceAddress> instances) {
+    private ToLongFunction<InstanceAddress> weights(List<InstanceAddress> instances) {
         var percent = options.canaryPercent();
         long canaries = instances.stream()
                 .filter(address -> app.matches(address.instance()))

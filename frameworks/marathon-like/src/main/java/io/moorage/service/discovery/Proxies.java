@@ -49,19 +49,37 @@ final class Proxies {
      * @param httpsPort 0 for none
      * @param groups empty for all
      * @param problems messages by app ID
+     * @param servicePorts the service ports that it opens, as pairs of first and last; missing if it did not report them
      */
-    record Frontend(boolean traefik, int httpPort, int httpsPort, List<String> groups, JsonNode problems) {
+    record Frontend(
+            boolean traefik,
+            boolean addressLists,
+            int httpPort,
+            int httpsPort,
+            List<String> groups,
+            JsonNode problems,
+            JsonNode servicePorts) {
         static Frontend read(JsonNode json) {
             return new Frontend(
                     json.path("traefik").asBoolean(),
+                    json.path("addressLists").asBoolean(),
                     json.path("httpPort").asInt(),
                     json.path("httpsPort").asInt(),
                     json.path("groups").valueStream().map(JsonNode::asText).toList(),
-                    json.path("problems"));
+                    json.path("problems"),
+                    json.path("servicePorts"));
         }
 
         boolean serves(List<String> groupsOfPort) {
             return groups.isEmpty() || !Collections.disjoint(groups, groupsOfPort);
+        }
+
+        boolean mayOpen(int servicePort) {
+            return !servicePorts.isArray()
+                    || servicePorts
+                            .valueStream()
+                            .anyMatch(range -> range.path(0).asInt() <= servicePort
+                                    && servicePort <= range.path(1).asInt());
         }
 
         String url(String host, boolean tls) {
@@ -87,9 +105,12 @@ final class Proxies {
                                         .toList())));
     }
 
-    /** Returns false if the caller's roles have too many proxies. */
+    /**
+     * Returns false if the caller's roles have too many proxies. A caller with more roles takes the registration over, so
+     * that a team cannot keep control of an ID by registering it first.
+     */
     boolean register(String id, Requester caller) {
-        if (byId.containsKey(id)) {
+        if (byId.containsKey(id) && covers(byId.get(id).owner, caller)) {
             return true;
         }
         if (byId.values().stream()
@@ -129,6 +150,15 @@ final class Proxies {
 
     boolean contains(String id) {
         return byId.containsKey(id);
+    }
+
+    /** Returns whether the proxy is registered, and the caller has all of its roles. */
+    boolean belongsTo(String id, Requester caller) {
+        return byId.containsKey(id) && covers(caller, byId.get(id).owner);
+    }
+
+    private static boolean covers(Requester wider, Requester other) {
+        return !wider.confined() || (other.confined() && other.roles().stream().allMatch(wider::owns));
     }
 
     /** Records what a proxy has applied and still uses. Returns whether that differs from its last report. */

@@ -3,6 +3,7 @@ package io.moorage.service.discovery;
 import io.moorage.api.Role;
 import io.moorage.api.TaskId;
 import io.moorage.service.engine.EngineListener;
+import io.moorage.service.engine.RouteOwners;
 import io.moorage.service.engine.stored.App;
 import io.moorage.service.engine.stored.Instance;
 import io.moorage.service.model.AppId;
@@ -13,6 +14,7 @@ import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /** Numbers the changes of the catalog, so that a poll costs only as much as has changed. Not stored. */
 final class Revisions implements EngineListener {
@@ -22,10 +24,12 @@ final class Revisions implements EngineListener {
     private final NavigableMap<Long, AppId> appsByRevision = new TreeMap<>();
     private final Map<AppId, Long> revisionsByApp = new HashMap<>();
     private final Map<TaskId, Long> withdrawals = new HashMap<>();
+    private final RouteOwners routes;
     private long latest;
     private long lastRemoval;
 
-    Revisions(Collection<App> apps) {
+    Revisions(Collection<App> apps, RouteOwners routes) {
+        this.routes = routes;
         apps.forEach(app -> changed(app.id()));
     }
 
@@ -41,6 +45,10 @@ final class Revisions implements EngineListener {
         if (before.isPresent() && !before.map(Revisions::role).equals(after.map(Revisions::role))) {
             lastRemoval = latest;
         }
+        Stream.concat(before.stream(), after.stream())
+                .flatMap(routes::queuedWith)
+                .distinct()
+                .forEach(this::changed);
     }
 
     @Override

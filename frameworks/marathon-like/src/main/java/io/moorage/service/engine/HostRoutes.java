@@ -31,6 +31,10 @@ public final class HostRoutes {
      */
     public record Route(
             int port, String host, String path, String strip, String tlsSecret, boolean redirect, List<String> groups) {
+        String address() {
+            return host + path;
+        }
+
         /** Routes in different groups are meant for different proxies. */
         boolean collidesWith(Route other) {
             return host.equals(other.host)

@@ -59,6 +59,7 @@ public final class ServiceState {
     private final ChangeLog changes = new ChangeLog(writer, quarantine);
     private final SharedAppParts parts = new SharedAppParts();
     private final RoleUse roles = new RoleUse();
+    private final RouteOwners routes = new RouteOwners();
     private final Set<AppId> touched = new TreeSet<>();
     /** The roles of deleted apps that are still stopping. After a failover, tenants no longer see those. */
     private final Map<AppId, Role> deletedRoles = new HashMap<>();
@@ -88,6 +89,10 @@ public final class ServiceState {
 
     PersistentVolumes volumes() {
         return volumes;
+    }
+
+    public RouteOwners routes() {
+        return routes;
     }
 
     public Notifier notifier() {
@@ -259,8 +264,9 @@ public final class ServiceState {
         writer.delete(StateKey.GROUP.of(path));
     }
 
-    void put(App app) {
-        var before = app(app.id());
+    void put(App changed) {
+        var before = app(changed.id());
+        var app = routes.queue(changed, before, defaults);
         keep(app);
         var stored = Blob.utf8(JsonText.print(StateCodec.write(app)));
         writer.put(StateKey.APP.of(app.id()), stored);
@@ -276,12 +282,14 @@ public final class ServiceState {
     }
 
     private void keep(App app) {
+        routes.add(app);
         roles.add(app.definition().roles().role());
         app.definition().networking().servicePorts().forEach(port -> servicePortUses.merge(port, 1, Integer::sum));
         Optional.ofNullable(apps.put(app.id().value(), parts.share(app))).ifPresent(this::release);
     }
 
     private void release(App app) {
+        routes.remove(app);
         roles.remove(app.definition().roles().role());
         for (int port : app.definition().networking().servicePorts()) {
             servicePortUses.computeIfPresent(port, (same, uses) -> uses == 1 ? null : uses - 1);

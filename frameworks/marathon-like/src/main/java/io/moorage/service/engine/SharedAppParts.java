@@ -18,7 +18,8 @@ final class SharedAppParts {
                 app.lastScalingAt(),
                 app.sameConfigs(),
                 app.createdAt(),
-                app.pathsNeedOptIn());
+                app.pathsNeedOptIn(),
+                app.routePositions());
     }
 
     private AppDefinition share(AppDefinition app) {

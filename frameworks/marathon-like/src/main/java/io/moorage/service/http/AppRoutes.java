@@ -87,7 +87,7 @@ record AppRoutes(ServiceEngine engine) {
                         turn,
                         id,
                         call.flag("force", true),
-                        call.flag("wipe", engine.state().defaults().deleteWipes())));
+                        MarathonCall.wipe(call, engine.state().defaults())));
     }
 
     Response restart(Turn turn, Call call, List<String> path) {

@@ -50,7 +50,7 @@ record GroupRoutes(ServiceEngine engine) {
                                 turn,
                                 group,
                                 force(call),
-                                call.flag("wipe", engine.state().defaults().deleteWipes())));
+                                MarathonCall.wipe(call, engine.state().defaults())));
             default -> throw wrongMethod("GET, POST, PUT, PATCH or DELETE");
         };
     }

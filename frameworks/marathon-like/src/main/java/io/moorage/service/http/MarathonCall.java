@@ -4,6 +4,7 @@ import static io.moorage.framework.http.Routes.reject;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.moorage.framework.model.Refusal.Kind;
+import io.moorage.service.engine.ServiceDefaults;
 import io.moorage.service.engine.TenantView;
 import io.moorage.service.engine.stored.App;
 import io.moorage.service.model.AppId;
@@ -14,6 +15,9 @@ import java.util.List;
 
 /** Reads the parts that Marathon's requests have in common, and rejects a request in which one is invalid. */
 final class MarathonCall {
+    /** Up to release 0.3, only this header distinguishes the CLI from Marathon's clients. */
+    private static final String ACCEPT_OF_CLI = "application/json, */*;q=0.5";
+
     private MarathonCall() {}
 
     static AppId appId(List<String> path) {
@@ -43,6 +47,15 @@ final class MarathonCall {
             case Parsed.Document document -> document.node();
             case Parsed.Malformed malformed -> throw reject(Refusals.invalidJson("", malformed.sentence()));
         };
+    }
+
+    /**
+     * Returns whether a DELETE deletes persistent volumes at once. The CLI must ask for that: the {@code moor rm} of 0.3,
+     * which promises to keep them, sends the same request as the {@code moor rm --purge} of 0.2.
+     */
+    static boolean wipe(Call call, ServiceDefaults defaults) {
+        boolean cli = ACCEPT_OF_CLI.equals(call.request().headers().get("accept"));
+        return call.flag("wipe", defaults.deleteWipes() && !cli);
     }
 
     static boolean force(Call call) {

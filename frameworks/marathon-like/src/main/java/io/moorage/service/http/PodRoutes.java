@@ -92,7 +92,7 @@ record PodRoutes(ServiceEngine engine) {
                                 turn,
                                 pod.id(),
                                 force(call),
-                                call.flag("wipe", engine.state().defaults().deleteWipes())));
+                                MarathonCall.wipe(call, engine.state().defaults())));
                 yield new Response(202, Map.of(MarathonAnswer.DEPLOYMENT_HEADER, change.deploymentId()), Blob.EMPTY);
             }
             default -> throw wrongMethod("GET, PUT or DELETE");

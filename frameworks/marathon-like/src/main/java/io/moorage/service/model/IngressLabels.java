@@ -8,7 +8,6 @@ import java.util.Map;
 import java.util.OptionalInt;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 /** The labels that only Traefik applies. The index is that of a port of the app. */
 public record IngressLabels(Map<String, String> labels) {
@@ -18,7 +17,6 @@ public record IngressLabels(Map<String, String> labels) {
     private static final String STICKY = "HAPROXY_%d_STICKY";
     private static final String PROTOCOL = "MOORAGE_%d_PROTOCOL";
     private static final String ACME = "MOORAGE_%d_ACME";
-    private static final int NETWORKS_MAX = 100;
 
     private static final Pattern OWN = Pattern.compile("MOORAGE_(\\d+_(PROTOCOL|ACME)|CANARY_PERCENT)");
     private static final Pattern APPLIED =
@@ -29,13 +27,6 @@ public record IngressLabels(Map<String, String> labels) {
             + "(\\$2[aby]\\$(0[4-9]|10)\\$[./A-Za-z0-9]{53}"
             + "|\\$(apr1|1)\\$[./A-Za-z0-9]{1,8}\\$[./A-Za-z0-9]{22}"
             + "|\\{SHA}[+/A-Za-z0-9]{27}=)");
-
-    private static final String OCTET = "(25[0-5]|2[0-4]\\d|1\\d\\d|[1-9]?\\d)";
-    private static final Pattern IPV4 = Pattern.compile("(%1$s\\.){3}%1$s(/(3[0-2]|[12]?\\d))?".formatted(OCTET));
-    private static final Pattern IPV6 = Pattern.compile(
-            ("((%1$s:){7}%1$s|(?!([^/]*?\\p{XDigit}(?![0-9a-fA-F])){8})(%1$s(:%1$s){0,6})?::(%1$s(:%1$s){0,6})?)"
-                            + "(/(12[0-8]|1[01]\\d|[1-9]?\\d))?")
-                    .formatted("\\p{XDigit}{1,4}"));
 
     /**
      * What Traefik does for one port.
@@ -65,20 +56,15 @@ public record IngressLabels(Map<String, String> labels) {
         } else if (!login.isEmpty() && !http) {
             problems.add("%s needs HTTP. Set HAPROXY_%d_MODE to 'http'.".formatted(AUTH.formatted(index), index));
         }
-        var allowed = Stream.of(value(ALLOWED, index).split("\\s+", -1))
-                .filter(network -> !network.isEmpty())
-                .toList();
-        if (allowed.size() > NETWORKS_MAX || !allowed.stream().allMatch(IngressLabels::isNetwork)) {
-            problems.add("%s must have up to %d addresses or networks, such as '10.1.0.0/16 10.2.0.7'."
-                    .formatted(ALLOWED.formatted(index), NETWORKS_MAX));
-        }
+        var access = new LoadBalancerLabels(labels);
+        access.addressListProblem(index).ifPresent(problems::add);
         if (others().restrict(index)) {
             problems.add(
                     "Another label restricts access in a way that only HAProxy can enforce. Replace it with %s or %s."
                             .formatted(AUTH.formatted(index), ALLOWED.formatted(index)));
         }
         return problems.isEmpty()
-                ? new Port(!protocol.equals("http"), sticky, login, allowed, List.of())
+                ? new Port(!protocol.equals("http"), sticky, login, access.addressList(index), List.of())
                 : new Port(false, false, "", List.of(), List.copyOf(problems));
     }
 
@@ -109,11 +95,6 @@ public record IngressLabels(Map<String, String> labels) {
         var rest = new TreeMap<>(labels);
         rest.keySet().removeIf(APPLIED.asMatchPredicate());
         return new LoadBalancerLabels(rest);
-    }
-
-    private static boolean isNetwork(String text) {
-        return text.length() <= 43
-                && (IPV4.matcher(text).matches() || IPV6.matcher(text).matches());
     }
 
     /** The first of the choices is the default. */

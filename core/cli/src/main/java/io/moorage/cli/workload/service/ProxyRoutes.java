@@ -26,7 +26,9 @@ final class ProxyRoutes {
             }
             port.path("routes").forEach(route -> addresses.add(route(route)));
             if (!addresses.isEmpty()) {
-                field.accept("proxy", String.join(", ", addresses));
+                var allowed = String.join(" ", Json.texts(port.path("allowed")));
+                field.accept(
+                        "proxy", String.join(", ", addresses) + (allowed.isEmpty() ? "" : "; only for " + allowed));
             }
         }
         Json.texts(service.path("urls")).forEach(url -> field.accept("URL", url));

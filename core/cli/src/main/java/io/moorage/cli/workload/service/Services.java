@@ -133,7 +133,7 @@ public record Services(MasterClient master) implements BundledKind {
     }
 
     Optional<JsonNode> discovery(String id) {
-        return optional("/v2/discovery/apps", id);
+        return optional(MasterClient.path("/v2/discovery/apps", id) + "?addressLists=true");
     }
 
     /** An older master reports no conflicts. */
@@ -171,9 +171,11 @@ public record Services(MasterClient master) implements BundledKind {
 
     /** Returns empty for an older master, which has neither discovery nor autoscaling. */
     private Optional<JsonNode> optional(String route, String id) {
-        return Optional.of(master.get(MasterClient.path(route, id)))
-                .filter(Answer::ok)
-                .map(Answer::json);
+        return optional(MasterClient.path(route, id));
+    }
+
+    private Optional<JsonNode> optional(String path) {
+        return Optional.of(master.get(path)).filter(Answer::ok).map(Answer::json);
     }
 
     Answer create(JsonNode app) {

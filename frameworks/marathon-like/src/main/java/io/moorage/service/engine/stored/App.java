@@ -5,6 +5,7 @@ import io.moorage.service.model.AppId;
 import io.moorage.service.model.Rollout;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 
 /**
  * An app as it is wanted now.
@@ -15,6 +16,7 @@ import java.util.List;
  * @param sameConfigs earlier configuration versions that equal this one and still had instances when it was stored
  * @param createdAt the first version, or the epoch for an app from before release 0.3
  * @param pathsNeedOptIn whether it was created under the defaults of release 0.2
+ * @param routePositions by host name and path, its position behind the apps that already had the route; 0 if absent
  */
 public record App(
         AppDefinition definition,
@@ -23,9 +25,23 @@ public record App(
         Instant lastScalingAt,
         List<Instant> sameConfigs,
         Instant createdAt,
-        boolean pathsNeedOptIn) {
+        boolean pathsNeedOptIn,
+        Map<String, Integer> routePositions) {
     public App {
         sameConfigs = List.copyOf(sameConfigs);
+        routePositions = Map.copyOf(routePositions);
+    }
+
+    /** Creates a version that gets its route positions when it is stored. */
+    public App(
+            AppDefinition definition,
+            Instant version,
+            Instant configVersion,
+            Instant lastScalingAt,
+            List<Instant> sameConfigs,
+            Instant createdAt,
+            boolean pathsNeedOptIn) {
+        this(definition, version, configVersion, lastScalingAt, sameConfigs, createdAt, pathsNeedOptIn, Map.of());
     }
 
     /** Returns the first version of an app. */
@@ -52,7 +68,13 @@ public record App(
                 lastScalingAt,
                 sameConfigs,
                 createdAt,
-                pathsNeedOptIn);
+                pathsNeedOptIn,
+                routePositions);
+    }
+
+    public App withRoutePositions(Map<String, Integer> positions) {
+        return new App(
+                definition, version, configVersion, lastScalingAt, sameConfigs, createdAt, pathsNeedOptIn, positions);
     }
 
     public Rollout rollout() {

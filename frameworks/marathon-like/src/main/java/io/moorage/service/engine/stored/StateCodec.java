@@ -26,8 +26,10 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /** Writes and reads the stored records: JSON, each with its version in {@code v}. What cannot be read is thrown as it is. */
@@ -51,6 +53,9 @@ public final class StateCodec {
         if (app.pathsNeedOptIn()) {
             json.put("pathsNeedOptIn", true);
         }
+        new TreeMap<>(app.routePositions())
+                .forEach((route, position) ->
+                        json.withObjectProperty("routePositions").put(route, position));
         if (!app.createdAt().equals(Instant.EPOCH)) {
             json.put("createdAt", app.createdAt().toEpochMilli());
         }
@@ -68,7 +73,11 @@ public final class StateCodec {
                         .map(at -> Instant.ofEpochMilli(at.longValue()))
                         .toList(),
                 Instant.ofEpochMilli(json.path("createdAt").longValue()),
-                json.path("pathsNeedOptIn").booleanValue());
+                json.path("pathsNeedOptIn").booleanValue(),
+                json.path("routePositions")
+                        .propertyStream()
+                        .collect(Collectors.toMap(
+                                Map.Entry::getKey, route -> route.getValue().intValue())));
     }
 
     private static AppDefinition readDefinition(JsonNode json) {
