@@ -3,17 +3,22 @@ package io.moorage.plugin.s3;
 import io.moorage.api.settings.Setting;
 import io.moorage.api.settings.Settings;
 import java.net.URI;
-import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import software.amazon.awssdk.auth.credentials.AwsBasicCredentials;
+import software.amazon.awssdk.auth.credentials.AwsCredentialsProvider;
 import software.amazon.awssdk.auth.credentials.AwsSessionCredentials;
+import software.amazon.awssdk.auth.credentials.ProfileCredentialsProvider;
 import software.amazon.awssdk.auth.credentials.StaticCredentialsProvider;
+import software.amazon.awssdk.auth.credentials.WebIdentityTokenFileCredentialsProvider;
 import software.amazon.awssdk.awscore.defaultsmode.DefaultsMode;
-import software.amazon.awssdk.awscore.retry.AwsRetryStrategy;
+import software.amazon.awssdk.core.SdkSystemSetting;
 import software.amazon.awssdk.core.checksums.RequestChecksumCalculation;
 import software.amazon.awssdk.core.checksums.ResponseChecksumValidation;
-import software.amazon.awssdk.http.urlconnection.UrlConnectionHttpClient;
+import software.amazon.awssdk.http.SdkHttpClient;
+import software.amazon.awssdk.profiles.ProfileFile;
+import software.amazon.awssdk.profiles.ProfileFileSystemSetting;
 import software.amazon.awssdk.regions.Region;
 import software.amazon.awssdk.services.s3.S3Client;
 
@@ -33,7 +38,7 @@ final class S3Account {
             matching("sessionToken", "a session token", "\\p{Graph}+");
     static final List<Setting<?>> SETTINGS = List.of(ENDPOINT, REGION, KEY_ID, SECRET_KEY, SESSION_TOKEN);
 
-    private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(10);
+    private static final Pattern AMAZON = Pattern.compile("(?i)https?://[^/]+\\.amazonaws\\.com(\\.cn)?([:/].*)?");
 
     private final Settings settings;
 
@@ -47,18 +52,17 @@ final class S3Account {
     }
 
     /** Creates a client. Without a region, this may query the instance metadata service. */
-    S3Client connect(Duration readTimeout) {
+    S3Client connect(SdkHttpClient http) {
         var builder = S3Client.builder()
                 // The host's environment could select AUTO, which queries the instance metadata service.
                 .defaultsMode(DefaultsMode.STANDARD)
-                // Many compatible servers reject the optional checksums.
-                .requestChecksumCalculation(RequestChecksumCalculation.WHEN_REQUIRED)
                 .responseChecksumValidation(ResponseChecksumValidation.WHEN_REQUIRED)
-                .httpClientBuilder(UrlConnectionHttpClient.builder()
-                        .connectionTimeout(CONNECT_TIMEOUT)
-                        .socketTimeout(readTimeout))
-                // An upload's content can be read only once, and the master repeats failed calls.
-                .overrideConfiguration(config -> config.retryStrategy(AwsRetryStrategy.doNotRetry()));
+                .httpClient(http)
+                .overrideConfiguration(config -> config.retryStrategy(Retries.transientFailures()));
+        // Many compatible servers reject the optional checksums. Amazon's Object Lock needs them.
+        if (settings.get(ENDPOINT).filter(url -> !AMAZON.matcher(url).matches()).isPresent()) {
+            builder.requestChecksumCalculation(RequestChecksumCalculation.WHEN_REQUIRED);
+        }
         settings.get(ENDPOINT)
                 .ifPresent(url -> builder.endpointOverride(URI.create(url)).forcePathStyle(true));
         settings.get(REGION).map(Region::of).ifPresent(builder::region);
@@ -68,8 +72,31 @@ final class S3Account {
                     settings.get(SESSION_TOKEN).isEmpty()
                             ? AwsBasicCredentials.create(keys.get(0), keys.get(1))
                             : AwsSessionCredentials.create(keys.get(0), keys.get(1), keys.get(2))));
+        } else {
+            role().ifPresent(builder::credentialsProvider);
         }
         return builder.build();
+    }
+
+    /** Returns the provider of a configured role. If that fails, the default chain would go on to another identity. */
+    private static Optional<AwsCredentialsProvider> role() {
+        if (SdkSystemSetting.AWS_ACCESS_KEY_ID
+                .getStringValue()
+                .filter(id -> !id.isBlank())
+                .isPresent()) {
+            return Optional.empty();
+        }
+        if (SdkSystemSetting.AWS_WEB_IDENTITY_TOKEN_FILE
+                .getStringValue()
+                .filter(file -> !file.isBlank())
+                .isPresent()) {
+            return Optional.of(WebIdentityTokenFileCredentialsProvider.create());
+        }
+        return ProfileFile.defaultProfileFile()
+                .profile(ProfileFileSystemSetting.AWS_PROFILE.getStringValueOrThrow())
+                .filter(profile -> profile.properties().keySet().stream()
+                        .anyMatch(key -> key.equals("role_arn") || key.startsWith("sso_")))
+                .map(profile -> ProfileCredentialsProvider.create());
     }
 
     /** Returns the key's ID, its secret and the session token, as far as they are set. */

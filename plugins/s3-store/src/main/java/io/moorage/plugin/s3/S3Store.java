@@ -7,7 +7,6 @@ import io.moorage.api.store.ObjectKeys;
 import io.moorage.api.store.ObjectStore;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.UncheckedIOException;
 import java.nio.file.NoSuchFileException;
 import java.time.Duration;
 import java.util.List;
@@ -15,12 +14,17 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.pf4j.Extension;
-import software.amazon.awssdk.core.exception.SdkException;
+import software.amazon.awssdk.core.exception.NonRetryableException;
+import software.amazon.awssdk.core.exception.RetryableException;
 import software.amazon.awssdk.core.sync.RequestBody;
+import software.amazon.awssdk.http.SdkHttpClient;
+import software.amazon.awssdk.http.urlconnection.UrlConnectionHttpClient;
 import software.amazon.awssdk.services.s3.S3Client;
+import software.amazon.awssdk.services.s3.model.GetObjectResponse;
 import software.amazon.awssdk.services.s3.model.NoSuchKeyException;
 import software.amazon.awssdk.services.s3.model.S3Exception;
 
@@ -30,7 +34,9 @@ public final class S3Store implements ObjectStore, Configurable {
     private static final Pattern LOCATION = Pattern.compile("([a-z0-9][a-z0-9.-]{1,61}[a-z0-9])(?:/(.+?))?/?");
     private static final int RANGE_NOT_SATISFIABLE = 416;
     private static final int DETAIL_LENGTH_MAX = 500;
+    private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(10);
 
+    private final Supplier<SdkHttpClient> http;
     private final Duration timeout;
     private final AtomicReference<@Nullable S3Client> client = new AtomicReference<>();
     private S3Account account = new S3Account(Settings.of(S3Account.SETTINGS, Map.of()));
@@ -42,6 +48,16 @@ public final class S3Store implements ObjectStore, Configurable {
     }
 
     S3Store(Duration timeout) {
+        this(
+                timeout,
+                () -> UrlConnectionHttpClient.builder()
+                        .connectionTimeout(CONNECT_TIMEOUT)
+                        .socketTimeout(timeout)
+                        .build());
+    }
+
+    S3Store(Duration timeout, Supplier<SdkHttpClient> http) {
+        this.http = http;
         this.timeout = timeout;
     }
 
@@ -77,7 +93,12 @@ public final class S3Store implements ObjectStore, Configurable {
             var upload = new Upload(content, length);
             var body = RequestBody.fromContentProvider(() -> upload, length, "application/octet-stream");
             return upload.send(
-                    () -> s3.putObject(request -> request.bucket(bucket).key(path), body), timeout);
+                    () -> s3.putObject(
+                            request -> request.bucket(bucket)
+                                    .key(path)
+                                    .overrideConfiguration(config -> config.addPlugin(Retries.NONE)),
+                            body),
+                    timeout);
         });
     }
 
@@ -86,17 +107,11 @@ public final class S3Store implements ObjectStore, Configurable {
         // A range cannot be empty, and an empty read must still detect a missing object.
         var range = "bytes=" + offset + "-" + (offset + Math.max(length, 1) - 1);
         return call("read", key, (s3, path) -> {
-            try (var in =
-                    s3.getObject(request -> request.bucket(bucket).key(path).range(range))) {
-                var size = in.response().contentLength();
-                var bytes = in.readNBytes(length);
-                if (size != null && bytes.length < Math.min(size, length)) {
-                    throw new IOException("The response ended early.");
-                }
-                if (offset > 0 && bytes.length > 0 && in.response().contentRange() == null) {
-                    throw new IOException("The server ignored the requested range.");
-                }
-                return bytes;
+            try {
+                // Reading inside the call lets the SDK repeat a response that breaks off.
+                return s3.getObject(
+                        request -> request.bucket(bucket).key(path).range(range),
+                        (response, in) -> body(response, in, offset, length));
             } catch (S3Exception e) {
                 if (e.statusCode() == RANGE_NOT_SATISFIABLE) {
                     return new byte[0];
@@ -104,6 +119,22 @@ public final class S3Store implements ObjectStore, Configurable {
                 throw e;
             }
         });
+    }
+
+    private static byte[] body(GetObjectResponse response, InputStream in, long offset, int length) {
+        try {
+            var size = response.contentLength();
+            var bytes = in.readNBytes(length);
+            if (size != null && bytes.length < Math.min(size, length)) {
+                throw new IOException("The response ended early.");
+            }
+            if (offset > 0 && bytes.length > 0 && response.contentRange() == null) {
+                throw NonRetryableException.create("The server ignored the requested range.");
+            }
+            return bytes;
+        } catch (IOException e) {
+            throw RetryableException.create(String.valueOf(e.getMessage()), e);
+        }
     }
 
     @Override
@@ -146,14 +177,16 @@ public final class S3Store implements ObjectStore, Configurable {
             throw new NoSuchFileException(key);
         } catch (ExecutionException e) {
             throw failure(action, path, Objects.requireNonNullElse(e.getCause(), e));
-        } catch (SdkException | IOException | UncheckedIOException e) {
+        } catch (IOException | RuntimeException e) {
+            // Providers of credentials throw more than SdkException.
             throw failure(action, path, e);
         }
     }
 
     /** Creates the client on first use, because finding the default region may need the network. No call waits for another. */
     private S3Client client() {
-        return Objects.requireNonNull(client.updateAndGet(known -> known == null ? account.connect(timeout) : known));
+        return Objects.requireNonNull(
+                client.updateAndGet(known -> known == null ? account.connect(http.get()) : known));
     }
 
     /** Omits the cause, because a server's errors about signatures may quote the request's headers. */
