@@ -21,6 +21,7 @@ import io.moorage.api.format.Compatible;
 import io.moorage.api.format.Requires;
 import io.moorage.api.format.TypeName;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
@@ -95,9 +96,26 @@ public sealed interface ToMaster extends LinkMessage {
      *
      * @param role in which its framework holds its resources, if a master ever said it
      * @param status how it stands, without a uuid: what a master that knows of no status of it can tell others
+     * @param runningSince when it started, which the status does not show
      */
     record ReportedTask(
-            FrameworkId frameworkId, TaskInfo task, TaskState state, Optional<Role> role, Optional<TaskStatus> status) {
+            FrameworkId frameworkId,
+            TaskInfo task,
+            TaskState state,
+            Optional<Role> role,
+            Optional<TaskStatus> status,
+
+            @Compatible("Only orders the victims of preemption.")
+            Optional<Instant> runningSince) {
+        public ReportedTask(
+                FrameworkId frameworkId,
+                TaskInfo task,
+                TaskState state,
+                Optional<Role> role,
+                Optional<TaskStatus> status) {
+            this(frameworkId, task, state, role, status, Optional.empty());
+        }
+
         public ReportedTask(FrameworkId frameworkId, TaskInfo task, TaskState state) {
             this(frameworkId, task, state, Optional.empty(), Optional.empty());
         }
@@ -106,6 +124,7 @@ public sealed interface ToMaster extends LinkMessage {
             // An older agent leaves these out, and a codec then gives null.
             role = role == null ? Optional.empty() : role;
             status = status == null ? Optional.empty() : status;
+            runningSince = runningSince == null ? Optional.empty() : runningSince;
         }
     }
 

@@ -11,6 +11,7 @@ import io.moorage.link.EncodedSize;
 import io.moorage.link.LinkProtocol;
 import io.moorage.link.ToMaster;
 import io.moorage.link.ToMaster.ReportedTask;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.IdentityHashMap;
@@ -86,7 +87,13 @@ final class TaskList {
         boolean reportsBody =
                 task.check().filter(check -> !check.reportBodyUntil().isEmpty()).isPresent();
         // A byte of the body that is not UTF-8 becomes three.
-        return size.of(new ReportedTask(frameworkId, listed(task, state), state))
+        return size.of(new ReportedTask(
+                        frameworkId,
+                        listed(task, state),
+                        state,
+                        Optional.empty(),
+                        Optional.empty(),
+                        Optional.of(Instant.MAX)))
                 + STATUS_BYTES
                 + (reportsBody ? 3L * CheckStatus.Body.BYTES_MAX : 0);
     }
@@ -127,7 +134,8 @@ final class TaskList {
                                 listed(task, held.state()),
                                 held.state(),
                                 held.terms().role(),
-                                Statuses.standing(turn, held)))));
+                                Statuses.standing(turn, held),
+                                held.since()))));
         long excess = size.of(withTasks.apply(tasks)) + ENVELOPE_BYTES - LinkProtocol.FRAME_BYTES_MAX;
         if (excess > 0) {
             turn.note("The registration exceeds the frame limit by %d bytes, so it omits details of the largest tasks."
@@ -162,7 +170,8 @@ final class TaskList {
                 .data(Blob.EMPTY)
                 .files(Optional.empty())
                 .build();
-        return new ReportedTask(entry.frameworkId(), task, entry.state(), entry.role(), entry.status());
+        return new ReportedTask(
+                entry.frameworkId(), task, entry.state(), entry.role(), entry.status(), entry.runningSince());
     }
 
     private static ReportedTask withoutStatus(ReportedTask entry) {

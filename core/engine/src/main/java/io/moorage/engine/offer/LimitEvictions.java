@@ -2,7 +2,6 @@ package io.moorage.engine.offer;
 
 import io.moorage.api.Resources;
 import io.moorage.api.Role;
-import io.moorage.api.TaskStatus;
 import io.moorage.engine.change.DurableChange;
 import io.moorage.engine.change.Preemption;
 import io.moorage.engine.command.Result;
@@ -80,9 +79,8 @@ final class LimitEvictions {
                         .isPresent();
     }
 
-    /** The time of the latest status, which is the start unless a health check has changed since. */
     private static Instant runningSince(LiveTask task) {
-        return task.status().map(TaskStatus::timestamp).orElse(Instant.MAX);
+        return task.runningSince().orElse(Instant.MAX);
     }
 
     private static Resources revocable(LiveTask task) {

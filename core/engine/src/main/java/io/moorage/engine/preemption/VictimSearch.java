@@ -16,6 +16,9 @@ import java.util.stream.Stream;
  * Priority and Preemption").
  */
 public final class VictimSearch {
+    private static final Comparator<Candidate> COSTLIER =
+            Comparator.comparingDouble(candidate -> -candidate.lostWork());
+
     private final UnaryOperator<List<Candidate>> together;
 
     /** @param together returns as many of the tasks as may be stopped together, preferring earlier ones */
@@ -26,19 +29,21 @@ public final class VictimSearch {
     /** Returns the cheapest victims; empty if all candidates together do not make enough room. */
     public Optional<Victims> on(AgentRoom agent, Resources need) {
         var larger = Comparator.<Candidate>comparingDouble(candidate -> -part(candidate.frees(), need));
-        var orders = new ArrayList<>(List.of(larger, larger.reversed()));
+        var orders = new ArrayList<>(List.of(larger, larger.reversed(), COSTLIER.thenComparing(larger)));
         if (agent.candidates().stream().anyMatch(candidate -> candidate.group().size() > 1)) {
             // With the members of each group side by side, the victims come from as few groups as possible.
             var byGroup = Comparator.<Candidate>comparingInt(
                     candidate -> candidate.group().size());
             Stream.of(byGroup, byGroup.reversed())
-                    .map(order -> order.thenComparing(
-                            candidate -> candidate.group().getFirst().toString()))
+                    .map(order -> order.thenComparing(COSTLIER)
+                            .thenComparing(
+                                    candidate -> candidate.group().getFirst().toString()))
                     .forEach(order -> orders.add(order.thenComparing(larger)));
         }
         return orders.stream()
                 .map(order -> Comparator.comparingInt((Candidate candidate) -> -candidate.priority())
                         .thenComparing(order)
+                        .thenComparing(COSTLIER)
                         .thenComparing(candidate -> candidate.task().toString()))
                 .flatMap(importantFirst -> spare(agent, need, importantFirst).stream())
                 .min(Victims.BEST_FIRST);
@@ -83,6 +88,7 @@ public final class VictimSearch {
     /** As much of the need as the agent can make room for. */
     public Resources most(AgentRoom agent, Resources need) {
         var order = Comparator.comparingInt((Candidate candidate) -> -candidate.priority())
+                .thenComparing(COSTLIER)
                 .thenComparing(candidate -> candidate.task().toString());
         var allowed = allowed(agent, order);
         return agent.devices()

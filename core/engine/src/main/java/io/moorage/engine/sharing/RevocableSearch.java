@@ -2,10 +2,8 @@ package io.moorage.engine.sharing;
 
 import io.moorage.api.AgentId;
 import io.moorage.api.TaskKey;
-import io.moorage.api.TaskStatus;
 import io.moorage.engine.change.Claimant;
 import io.moorage.engine.state.LiveTask;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -107,18 +105,14 @@ final class RevocableSearch {
                 .map(tasks -> new Victim(
                         owner(tasks.getFirst()),
                         tasks,
-                        tasks.stream().mapToLong(this::runMillis).sum()))
+                        tasks.stream()
+                                .mapToLong(task -> task.runMillis(cluster.now))
+                                .sum()))
                 .toList();
     }
 
     private boolean isLent(LiveTask task) {
         return task.info().resources().anyRevocable() && room.containsKey(task.agentId());
-    }
-
-    /** The latest status is the start unless a check has changed since. */
-    private long runMillis(LiveTask task) {
-        return Duration.between(task.status().map(TaskStatus::timestamp).orElse(cluster.now), cluster.now)
-                .toMillis();
     }
 
     /** Places no further work on these agents. */

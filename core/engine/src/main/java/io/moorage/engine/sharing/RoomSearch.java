@@ -13,6 +13,7 @@ import io.moorage.engine.preemption.VictimSearch;
 import io.moorage.engine.preemption.Victims;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -44,6 +45,8 @@ final class RoomSearch {
     private final Map<AgentSpace, List<Running>> candidates = new LinkedHashMap<>();
     private final List<Running> leaving;
     private final Map<TaskKey, List<TaskKey>> groupKeys = new HashMap<>();
+    private final Map<TaskKey, Double> groupWork = new HashMap<>();
+    private List<AgentSpace> cheapestFirst = List.of();
 
     /** The tasks to stop for the current unit, and all that are lost with them. */
     private final List<Running> victims = new ArrayList<>();
@@ -220,7 +223,7 @@ final class RoomSearch {
             return true;
         }
         var options = new PriorityQueue<>(Comparator.comparing(Option::victims, Victims.BEST_FIRST));
-        candidates.keySet().stream()
+        agentsToCompare().stream()
                 .filter(space -> !work.gang() || space.region.equals(scope.getFirst().region))
                 .filter(space -> work.mayUse(piece, space))
                 .flatMap(space -> option(piece, space, placement).stream())
@@ -246,6 +249,21 @@ final class RoomSearch {
             current.ifPresent(options::add);
         }
         return left == 0;
+    }
+
+    /** Orders the agents by their cheapest candidate, because only the first ones are compared. */
+    private List<AgentSpace> agentsToCompare() {
+        if (cheapestFirst.isEmpty()) {
+            var cheaper = Comparator.comparingInt(this::rank)
+                    .thenComparingInt(task -> isElastic(task) ? 1 : task.group.size())
+                    .thenComparingDouble(this::lostWork);
+            cheapestFirst = candidates.values().stream()
+                    .map(tasks -> Collections.min(tasks, cheaper))
+                    .sorted(cheaper)
+                    .map(task -> task.space)
+                    .toList();
+        }
+        return cheapestFirst;
     }
 
     private long fill(Work.Piece piece, AgentSpace space, Placement placement, long wanted) {
@@ -302,9 +320,6 @@ final class RoomSearch {
 
     private Candidate candidate(Running task) {
         var key = task.task.key();
-        int rank = isElastic(task)
-                ? ELASTIC + Objects.requireNonNull(cluster.elastic().get(key)).rank()
-                : priority(task.task.role());
         var group = isElastic(task) || task.group.size() == 1
                 ? List.of(key)
                 : groupKeys.computeIfAbsent(
@@ -312,7 +327,28 @@ final class RoomSearch {
                         first -> task.group.stream()
                                 .map(member -> member.task.key())
                                 .toList());
-        return new Candidate(key, task.task.role(), rank, cluster.axes.resources(task.frees), group);
+        return new Candidate(
+                key, task.task.role(), rank(task), cluster.axes.resources(task.frees), group, lostWork(task));
+    }
+
+    private int rank(Running task) {
+        return isElastic(task)
+                ? ELASTIC
+                        + Objects.requireNonNull(cluster.elastic().get(task.task.key()))
+                                .rank()
+                : priority(task.task.role());
+    }
+
+    private double lostWork(Running task) {
+        return isElastic(task) || task.group.size() == 1
+                ? workOf(task)
+                : groupWork.computeIfAbsent(
+                        task.group.getFirst().task.key(),
+                        first -> task.group.stream().mapToDouble(this::workOf).sum());
+    }
+
+    private double workOf(Running task) {
+        return cluster.axes.dominant(task.frees) * task.task.runMillis(cluster.now);
     }
 
     /** Returns as many of the tasks as can be stopped together, preferring earlier ones. */

@@ -4,6 +4,7 @@ import io.moorage.api.AgentId;
 import io.moorage.api.ExecutorKey;
 import io.moorage.api.TaskKey;
 import io.moorage.api.TaskState;
+import io.moorage.api.TaskStatus;
 import io.moorage.engine.change.LiveChange;
 import io.moorage.engine.change.LiveChange.AgentConnected;
 import io.moorage.engine.change.LiveChange.AgentDisconnected;
@@ -36,6 +37,7 @@ import io.moorage.engine.change.LiveChange.TaskForgotten;
 import io.moorage.engine.change.LiveChange.TaskUpdated;
 import io.moorage.engine.change.LiveChange.TasksLaunched;
 import io.moorage.link.RunningExecutor;
+import java.time.Instant;
 import java.util.Optional;
 import org.pcollections.HashTreePMap;
 
@@ -94,7 +96,8 @@ public final class LiveAppliers {
                                 task.agentId(),
                                 task.latest(),
                                 task.status(),
-                                true)));
+                                true,
+                                task.runningSince())));
             case LiveChange.ExecutorAdded added -> executorAdded(draft, added.agentId(), added.executor());
             case LiveChange.ExecutorRemoved removed -> executorRemoved(draft, removed.agentId(), removed.executor());
             case TaskUpdated updated -> taskUpdated(draft, updated);
@@ -133,7 +136,8 @@ public final class LiveAppliers {
                     change.agentId(),
                     reported.state(),
                     reported.status(),
-                    true));
+                    true,
+                    reported.runningSince().or(() -> runningAt(reported.status()))));
         }
     }
 
@@ -167,7 +171,8 @@ public final class LiveAppliers {
                         change.agentId(),
                         TaskState.TASK_STAGING,
                         Optional.empty(),
-                        false))
+                        false,
+                        Optional.empty()))
                 .toList();
         draft.addTasks(change.agentId(), change.frameworkId(), tasks, change.resources());
     }
@@ -192,7 +197,12 @@ public final class LiveAppliers {
                 task.agentId(),
                 latest,
                 change.status().isPresent() ? change.status() : task.status(),
-                true);
+                true,
+                task.runningSince().or(() -> runningAt(change.status())));
+    }
+
+    private static Optional<Instant> runningAt(Optional<TaskStatus> status) {
+        return status.filter(known -> known.state() == TaskState.TASK_RUNNING).map(TaskStatus::timestamp);
     }
 
     private static void taskForgotten(LiveDraft draft, TaskForgotten change) {

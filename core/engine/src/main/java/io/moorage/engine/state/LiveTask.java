@@ -7,6 +7,8 @@ import io.moorage.api.TaskInfo;
 import io.moorage.api.TaskKey;
 import io.moorage.api.TaskState;
 import io.moorage.api.TaskStatus;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.Optional;
 
 /**
@@ -16,6 +18,7 @@ import java.util.Optional;
  * @param latest the newest state that the agent told; a terminal one holds no resources
  * @param status the newest that was passed on to the framework, or how the task stood when its agent registered; absent before the first
  * @param acceptedByAgent whether the agent ever said that it has the task: if not, its loss is TASK_DROPPED, else TASK_GONE
+ * @param runningSince when it started; absent until then
  */
 public record LiveTask(
         TaskKey key,
@@ -24,7 +27,18 @@ public record LiveTask(
         AgentId agentId,
         TaskState latest,
         Optional<TaskStatus> status,
-        boolean acceptedByAgent) {
+        boolean acceptedByAgent,
+        Optional<Instant> runningSince) {
+    public LiveTask {
+        // A page of an older master leaves it out, and a codec then gives null.
+        runningSince = runningSince == null ? Optional.empty() : runningSince;
+    }
+
+    /** Returns the time for which it has run, which is the work that a restart repeats. */
+    public long runMillis(Instant now) {
+        return Math.max(0, Duration.between(runningSince.orElse(now), now).toMillis());
+    }
+
     /** Returns whether the task only serves the agent's other tasks, as a log shipper does. */
     public boolean auxiliary() {
         return "true".equals(info.labels().get(DrainConfig.LAST_LABEL));

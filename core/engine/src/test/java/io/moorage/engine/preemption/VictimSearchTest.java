@@ -111,7 +111,7 @@ class VictimSearchTest {
     void shouldCountAMemberAsItsWholeGang() {
         var members = List.of(task(BATCH, 0, 1), task(BATCH, 0, 1), task(BATCH, 0, 1));
         var keys = members.stream().map(Candidate::task).toList();
-        var gang = members.stream().map(one -> new Candidate(one.task(), one.role(), 0, one.frees(), keys));
+        var gang = members.stream().map(one -> new Candidate(one.task(), one.role(), 0, one.frees(), keys, 0));
         agent(
                 Resources.NONE,
                 Stream.concat(gang, Stream.of(task(BATCH, 0, 1), task(BATCH, 0, 1)))
