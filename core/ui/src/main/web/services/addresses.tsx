@@ -16,6 +16,8 @@ interface Discovery extends ProxyRoutes {
   published: Published;
   /** Where the running proxies serve the app. */
   urls?: string[];
+  /** Present if the launch policy closes the app's ports. */
+  protection?: { metricsPorts: string[]; monitoringRoles: string[]; monitoringAddresses: string[] };
 }
 
 /** The name in tasks leads nowhere without a stable port, so such a service shows its Mesos-DNS name instead. */
@@ -34,6 +36,15 @@ function inCluster({ visibleTo, ports }: Published, role: string): Fact[] {
   ];
 }
 
+function access({ protection }: Discovery): Fact[] {
+  if (!protection) return [];
+  const clients = [...protection.monitoringRoles.map((role) => `Role ${role}`), ...protection.monitoringAddresses];
+  return [
+    ['Ports', 'Protected from other tenants'],
+    ['Monitoring', protection.metricsPorts.length > 0 ? clients.join(', ') || 'Not admitted by the launch policy' : ''],
+  ];
+}
+
 export function Addresses({ id, role }: { id: string; role: string }) {
   // Addresses rarely change, and the response lists every instance.
   const { data } = useData<Discovery>(servicePath('discovery/apps', id), { intervalMillis: 30_000 });
@@ -44,7 +55,7 @@ export function Addresses({ id, role }: { id: string; role: string }) {
     <>
       <Card title="Addresses">
         <div class="columns definition">
-          <Facts items={[dnsName(data), ...(data.published.ports.length > 0 ? inCluster(data.published, role) : [])]} />
+          <Facts items={[dnsName(data), ...(data.published.ports.length > 0 ? inCluster(data.published, role) : []), ...access(data)]} />
           <Facts
             items={[
               ['Public URLs', data.urls?.map((url) => <div key={url}><ExternalLink url={url} /></div>)],

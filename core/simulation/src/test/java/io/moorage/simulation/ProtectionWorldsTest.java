@@ -26,8 +26,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 class ProtectionWorldsTest {
     private static final Role ROLE = new Role("red/db");
     private static final List<Member> MEMBERS = List.of(new Member(ROLE, "root"));
-    private static final Optional<ServiceProtection> SETTING =
-            Optional.of(new ServiceProtection(List.of(new Role("edge")), List.of("10.0.0.0/8")));
+    private static final Optional<ServiceProtection> SETTING = Optional.of(new ServiceProtection(
+            List.of(new Role("edge")), List.of("10.0.0.0/8"), List.of(new Role("watch")), List.of()));
 
     static IntStream seeds() {
         return IntStream.rangeClosed(1, TestTier.seeds(1, 30));

@@ -47,14 +47,30 @@ public interface PortFilter extends Isolator {
      * @param users the IDs of the users who may connect to every port
      * @param publishedPorts the host ports to which ingresses may connect
      * @param ingressAddresses IPv4 addresses and networks
+     * @param metricsPorts the host ports to which the monitoring users and addresses may connect; since 0.5
      */
     @Experimental(since = "0.4")
     record Access(
             List<Integer> users,
             List<Integer> publishedPorts,
             List<Integer> ingressUsers,
-            List<String> ingressAddresses) {
+            List<String> ingressAddresses,
+            List<Integer> metricsPorts,
+            List<Integer> monitoringUsers,
+            List<String> monitoringAddresses) {
+        /** Creates an access that admits no monitoring. */
+        public Access(
+                List<Integer> users,
+                List<Integer> publishedPorts,
+                List<Integer> ingressUsers,
+                List<String> ingressAddresses) {
+            this(users, publishedPorts, ingressUsers, ingressAddresses, List.of(), List.of(), List.of());
+        }
+
         public Access {
+            metricsPorts = List.copyOf(metricsPorts);
+            monitoringUsers = List.copyOf(monitoringUsers);
+            monitoringAddresses = List.copyOf(monitoringAddresses);
             users = List.copyOf(users);
             publishedPorts = List.copyOf(publishedPorts);
             ingressUsers = List.copyOf(ingressUsers);

@@ -3,6 +3,7 @@ package io.moorage.api.tenancy;
 import io.moorage.api.Experimental;
 import io.moorage.api.Role;
 import io.moorage.api.TaskInfo;
+import io.moorage.api.format.Requires;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -12,12 +13,21 @@ import java.util.stream.Stream;
  *
  * @param ingressRoles the top-level roles whose tasks may connect to published ports
  * @param ingressAddresses the IPv4 networks from which programs other than tasks may connect to them
+ * @param monitoringRoles the top-level roles whose tasks may connect to {@linkplain #isMetricsPort metrics ports}; since 0.5
+ * @param monitoringAddresses the IPv4 networks from which programs other than tasks may connect to them; since 0.5
  * @since 0.4
  */
 @Experimental(since = "0.4")
-public record ServiceProtection(List<Role> ingressRoles, List<String> ingressAddresses) {
+public record ServiceProtection(
+        List<Role> ingressRoles,
+        List<String> ingressAddresses,
+        @Requires(ServiceProtection.MONITORING_CAPABILITY) List<Role> monitoringRoles,
+        @Requires(ServiceProtection.MONITORING_CAPABILITY) List<String> monitoringAddresses) {
     /** The capability of masters that store the setting, and of agents that receive it. */
     public static final String CAPABILITY = "protect-services";
+
+    /** The same for the two lists of monitoring; since 0.5. */
+    public static final String MONITORING_CAPABILITY = "protect-monitoring";
 
     /** The limit of each list. */
     public static final int ENTRIES_MAX = 32;
@@ -27,19 +37,41 @@ public record ServiceProtection(List<Role> ingressRoles, List<String> ingressAdd
 
     /** Accepts only numbers as addresses, because they become part of a script that root runs. */
     public ServiceProtection {
-        ingressRoles = List.copyOf(ingressRoles);
-        ingressAddresses = List.copyOf(ingressAddresses);
-        if (ingressRoles.size() > ENTRIES_MAX
-                || !ingressRoles.stream().allMatch(role -> covers(role) && role.equals(topOf(role)))) {
-            throw new IllegalArgumentException(
-                    "'ingress_roles' must list up to %d top-level roles other than '*' and 'stateful'"
-                            .formatted(ENTRIES_MAX));
+        ingressRoles = checkedRoles("ingress_roles", ingressRoles);
+        ingressAddresses = checkedNetworks("ingress_addresses", ingressAddresses);
+        monitoringRoles = monitoringRoles == null ? List.of() : checkedRoles("monitoring_roles", monitoringRoles);
+        monitoringAddresses =
+                monitoringAddresses == null ? List.of() : checkedNetworks("monitoring_addresses", monitoringAddresses);
+    }
+
+    /** Creates a setting that admits no monitoring. */
+    public ServiceProtection(List<Role> ingressRoles, List<String> ingressAddresses) {
+        this(ingressRoles, ingressAddresses, List.of(), List.of());
+    }
+
+    private static List<Role> checkedRoles(String key, List<Role> roles) {
+        if (roles.size() > ENTRIES_MAX || !roles.stream().allMatch(role -> covers(role) && role.equals(topOf(role)))) {
+            throw new IllegalArgumentException("'%s' must list up to %d top-level roles other than '*' and 'stateful'"
+                    .formatted(key, ENTRIES_MAX));
         }
-        if (ingressAddresses.size() > ENTRIES_MAX || !ingressAddresses.stream().allMatch(NETWORK.asMatchPredicate())) {
-            throw new IllegalArgumentException(
-                    "'ingress_addresses' must list up to %d IPv4 addresses or networks, such as 10.1.0.0/16"
-                            .formatted(ENTRIES_MAX));
+        return List.copyOf(roles);
+    }
+
+    private static List<String> checkedNetworks(String key, List<String> networks) {
+        if (networks.size() > ENTRIES_MAX || !networks.stream().allMatch(NETWORK.asMatchPredicate())) {
+            throw new IllegalArgumentException("'%s' must list up to %d IPv4 addresses or networks, such as 10.1.0.0/16"
+                    .formatted(key, ENTRIES_MAX));
         }
+        return List.copyOf(networks);
+    }
+
+    /**
+     * Returns whether monitoring may connect to the port of this name: {@code metrics} or {@code metrics-SUFFIX}.
+     *
+     * @since 0.5
+     */
+    public static boolean isMetricsPort(String name) {
+        return name.equals("metrics") || name.startsWith("metrics-");
     }
 
     /** Returns whether a role's tasks need an agent that enforces the setting. All do but those of the default roles. */

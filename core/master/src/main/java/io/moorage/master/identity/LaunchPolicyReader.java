@@ -58,12 +58,19 @@ public final class LaunchPolicyReader {
 
     private ServiceProtection protection(JsonNode file) {
         var entry = field(file, "protect_services", JsonNode::isObject, "an object, which may be empty");
-        requireKnown(entry, Stream.of("ingress_roles", "ingress_addresses"));
+        requireKnown(
+                entry, Stream.of("ingress_roles", "ingress_addresses", "monitoring_roles", "monitoring_addresses"));
         int line = source.line(file, "protect_services");
         var roles = values(entry, "ingress_roles");
         var addresses = values(entry, "ingress_addresses");
+        var monitoringRoles = values(entry, "monitoring_roles");
+        var monitoringAddresses = values(entry, "monitoring_addresses");
         try {
-            return new ServiceProtection(roles.stream().map(Role::new).toList(), addresses);
+            return new ServiceProtection(
+                    roles.stream().map(Role::new).toList(),
+                    addresses,
+                    monitoringRoles.stream().map(Role::new).toList(),
+                    monitoringAddresses);
         } catch (IllegalArgumentException e) {
             throw new InvalidTextException(line, String.valueOf(e.getMessage()));
         }

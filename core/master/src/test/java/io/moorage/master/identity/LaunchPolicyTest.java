@@ -74,6 +74,22 @@ class LaunchPolicyTest {
     }
 
     @Test
+    void shouldReadWhoMayConnectToMetricsPorts() {
+        var form = "{\"protect_services\": {\"monitoring_roles\": [\"%s\"], \"monitoring_addresses\": [\"%s\"]}}";
+
+        var read = LaunchPolicyReader.read(form.formatted("watch", "10.0.0.1"))
+                .serviceProtection()
+                .orElseThrow();
+
+        assertThat(read.monitoringRoles()).containsExactly(new Role("watch"));
+        assertThat(read.monitoringAddresses()).containsExactly("10.0.0.1");
+        assertThatThrownBy(() -> LaunchPolicyReader.read(form.formatted("*", "10.0.0.1")))
+                .hasMessageContaining("'monitoring_roles' must list");
+        assertThatThrownBy(() -> LaunchPolicyReader.read(form.formatted("watch", "10.0.0.1; drop")))
+                .hasMessageContaining("'monitoring_addresses' must list");
+    }
+
+    @Test
     void shouldPassOnlyNetworksAndTopLevelRolesToTheFirewall() {
         var form = "{\"protect_services\": {\"ingress_roles\": [\"%s\"], \"ingress_addresses\": [\"%s\"]}}";
         assertThat(LaunchPolicyReader.read("{}").serviceProtection()).isEmpty();

@@ -13,6 +13,7 @@ import io.moorage.link.LaunchTerms;
 import io.moorage.link.ToAgent.Protection;
 import java.io.IOException;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
@@ -73,21 +74,44 @@ final class ServiceAccess implements PortFilter.Rules {
                 .map(service -> access(protection.orElseThrow(), service, container.environment()));
     }
 
-    private PortFilter.Access access(Protection protection, ServiceAddresses service, Map<String, String> variables) {
+    PortFilter.Access access(Protection protection, ServiceAddresses service, Map<String, String> variables) {
         var setting = protection.setting().orElseThrow();
         var readers = Stream.concat(Stream.of(service.tenant()), service.visibleTo().stream());
-        var published = service.ports().stream()
-                .flatMap(port -> port.ingressVariables().stream()
+        boolean monitored = !setting.monitoringRoles().isEmpty()
+                || !setting.monitoringAddresses().isEmpty();
+        return new PortFilter.Access(
+                users(protection, readers, service::isVisibleTo),
+                hostPorts(service, ServiceAddresses.Port::ingressVariables, variables),
+                users(protection, setting.ingressRoles().stream(), setting::isIngress),
+                setting.ingressAddresses(),
+                monitored ? hostPorts(service, ServiceAccess::metricsVariables, variables) : List.of(),
+                users(
+                        protection,
+                        setting.monitoringRoles().stream(),
+                        role -> setting.monitoringRoles().contains(ServiceProtection.topOf(role))),
+                setting.monitoringAddresses());
+    }
+
+    /** Returns for each port the value of the first of its variables that the instance has. */
+    private static List<Integer> hostPorts(
+            ServiceAddresses service,
+            Function<ServiceAddresses.Port, List<String>> names,
+            Map<String, String> variables) {
+        return service.ports().stream()
+                .flatMap(port -> names.apply(port).stream()
                         .filter(variables::containsKey)
                         .limit(1)
                         .map(variables::get))
                 .filter(value -> value.matches("[0-9]{1,5}"))
-                .map(Integer::valueOf);
-        return new PortFilter.Access(
-                users(protection, readers, service::isVisibleTo),
-                published.sorted().toList(),
-                users(protection, setting.ingressRoles().stream(), setting::isIngress),
-                setting.ingressAddresses());
+                .map(Integer::valueOf)
+                .sorted()
+                .toList();
+    }
+
+    /** Returns the variables in which a pod's container and an app's task get the host port of a metrics port. */
+    private static List<String> metricsVariables(ServiceAddresses.Port port) {
+        var name = port.name().toUpperCase(Locale.ROOT).replaceAll("[^A-Z0-9_]", "_");
+        return ServiceProtection.isMetricsPort(port.name()) ? List.of("EP_HOST_" + name, "PORT_" + name) : List.of();
     }
 
     /** Returns the users that the roles have by default, and those of the members that pass the test. */

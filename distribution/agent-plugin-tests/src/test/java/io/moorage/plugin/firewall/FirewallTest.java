@@ -125,7 +125,30 @@ class FirewallTest extends IsolatorContract {
         assertThat(kernel).doesNotContain("drop");
     }
 
+    @ParameterizedTest
+    @CsvSource({"31000, true", "31001, false"})
+    void shouldAdmitMonitoringOnlyToAMetricsPortAlsoAfterARestart(int metricsPort, boolean admitted) {
+        var task = task(1000, 31_000, Map.of());
+        var rules = new FakeRules();
+        rules.access = new PortFilter.Access(
+                List.of(7), List.of(), List.of(8), List.of(), List.of(metricsPort), List.of(9), List.of("10.9.0.1"));
+        var first = (PortFilter) start();
+        first.follow(rules);
+        first.prepare(task);
+        assertThat(kernel).contains(admitted ? "{ 1000, 7, 9, 4294967295 }" : "{ 1000, 7, 4294967295 }");
+        assertThat(kernel.contains("ip saddr 10.9.0.1")).isEqualTo(admitted);
+        var before = kernel;
+        first.close();
+
+        kernel = "";
+        start(task.config()).watch(task.config().containerId());
+
+        assertThat(kernel).isEqualTo(before);
+    }
+
     private static final class FakeRules implements PortFilter.Rules {
+        PortFilter.Access access =
+                new PortFilter.Access(List.of(7), List.of(31_000), List.of(8), List.of("10.0.0.0/8"));
         boolean complete = true;
         boolean enabled = true;
 
@@ -141,7 +164,7 @@ class FirewallTest extends IsolatorContract {
 
         @Override
         public Optional<PortFilter.Access> of(ContainerConfig container) {
-            return Optional.of(new PortFilter.Access(List.of(7), List.of(31_000), List.of(8), List.of("10.0.0.0/8")));
+            return Optional.of(access);
         }
     }
 

@@ -2,6 +2,7 @@ package io.moorage.service.discovery;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.moorage.api.tenancy.LaunchPolicy;
 import io.moorage.service.engine.ServiceState;
 import io.moorage.service.engine.stored.App;
 import io.moorage.service.engine.stored.Instance;
@@ -34,14 +35,18 @@ final class PrometheusTargets {
                         if (port.protocol().contains("tcp")
                                 && (names.isEmpty()
                                         || port.name().filter(names::contains).isPresent())) {
-                            writeGroup(groups.addObject(), address, index);
+                            writeGroup(
+                                    groups.addObject(),
+                                    address,
+                                    index,
+                                    call.request().caller().policy());
                         }
                     }
                 });
         return groups;
     }
 
-    private static void writeGroup(ObjectNode json, InstanceAddress address, int index) {
+    private static void writeGroup(ObjectNode json, InstanceAddress address, int index, LaunchPolicy policy) {
         var endpoint = address.endpoints().get(index);
         var app = address.launched();
         var host = endpoint.host().contains(":") ? "[" + endpoint.host() + "]" : endpoint.host();
@@ -54,6 +59,7 @@ final class PrometheusTargets {
                 .put(PREFIX + "port_name", endpoint.port().name().orElse(""))
                 .put(PREFIX + "role", app.roles().role().value())
                 .put(PREFIX + "host", address.instance().place().host());
+        ProtectionJson.of(app, policy).ifPresent(setting -> labels.put(PREFIX + "protected", "true"));
         putAll(labels, "app_label_", app.labels());
         putAll(
                 labels,

@@ -14,18 +14,27 @@ import java.util.stream.Stream;
 record AccessFile(Path path) {
     private static final String VERSION = "1";
 
+    /** Has three more lines, and is written only if they are needed. */
+    private static final String MONITORING_VERSION = "2";
+
     void write(Optional<Access> access) throws IOException {
         if (access.isEmpty()) {
             Files.deleteIfExists(path);
             return;
         }
         var known = access.get();
+        boolean monitored = !known.monitoringUsers().isEmpty()
+                || !known.monitoringAddresses().isEmpty();
         var lines = Stream.of(
-                        List.of(VERSION),
+                        List.of(monitored ? MONITORING_VERSION : VERSION),
                         known.users(),
                         known.publishedPorts(),
                         known.ingressUsers(),
-                        known.ingressAddresses())
+                        known.ingressAddresses(),
+                        known.metricsPorts(),
+                        known.monitoringUsers(),
+                        known.monitoringAddresses())
+                .limit(monitored ? 8 : 5)
                 .map(values -> values.stream().map(String::valueOf).collect(Collectors.joining(" ")))
                 .toList();
         Files.move(Files.write(Path.of(path + ".new"), lines), path, StandardCopyOption.ATOMIC_MOVE);
@@ -38,11 +47,17 @@ record AccessFile(Path path) {
         }
         var lines = Files.readAllLines(path);
         try {
-            if (lines.size() == 5
-                    && lines.getFirst().equals(VERSION)
-                    && lines.getLast().matches("[0-9./ ]*")) {
+            boolean monitored = lines.size() == 8 && lines.getFirst().equals(MONITORING_VERSION);
+            if ((monitored || (lines.size() == 5 && lines.getFirst().equals(VERSION)))
+                    && lines.stream().allMatch(line -> line.matches("[0-9./ ]*"))) {
                 return Optional.of(new Access(
-                        numbers(lines.get(1)), numbers(lines.get(2)), numbers(lines.get(3)), words(lines.get(4))));
+                        numbers(lines.get(1)),
+                        numbers(lines.get(2)),
+                        numbers(lines.get(3)),
+                        words(lines.get(4)),
+                        numbers(monitored ? lines.get(5) : ""),
+                        numbers(monitored ? lines.get(6) : ""),
+                        words(monitored ? lines.get(7) : "")));
             }
         } catch (NumberFormatException damaged) {
             // Handled below.

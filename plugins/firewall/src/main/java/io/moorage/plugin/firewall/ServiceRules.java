@@ -80,17 +80,22 @@ final class ServiceRules {
     private static Stream<String> admitted(int port, Ruleset.Task task) {
         var access = task.access().orElseThrow();
         boolean published = access.publishedPorts().contains(port);
+        boolean metrics = access.metricsPorts().contains(port);
+        var networks = Stream.concat(
+                access.ingressAddresses().stream().filter(network -> published),
+                access.monitoringAddresses().stream().filter(network -> metrics));
         var tags = Stream.of(
-                        List.of(task.uid()), access.users(), published ? access.ingressUsers() : List.<Integer>of())
+                        List.of(task.uid()),
+                        access.users(),
+                        published ? access.ingressUsers() : List.<Integer>of(),
+                        metrics ? access.monitoringUsers() : List.<Integer>of())
                 .flatMap(List::stream)
                 .distinct()
                 .map(uid -> Long.toString(tag(uid)))
                 .collect(Collectors.joining(", "));
         return Stream.concat(
                 Stream.of("tcp ackseq { %s, %d }".formatted(tags, AGENT)),
-                access.ingressAddresses().stream()
-                        .filter(network -> published)
-                        .map(network -> "tcp ackseq { 0, %d } ip saddr %s".formatted(ROOT, network)));
+                networks.map(network -> "tcp ackseq { 0, %d } ip saddr %s".formatted(ROOT, network)));
     }
 
     /** Returns the script for a container's network namespace that closes its private address, or opens it. */

@@ -5,6 +5,7 @@ import io.moorage.api.discovery.ServiceHostName;
 import io.moorage.cli.client.Json;
 import java.util.function.BiConsumer;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** The lines of {@code moor describe} about the addresses that other tasks get for an app or pod. */
 final class PublishedAddresses {
@@ -30,6 +31,24 @@ final class PublishedAddresses {
         if (!published.path("visibleTo").isEmpty()) {
             field.accept("visible to", String.join(", ", Json.texts(published.path("visibleTo"))));
         }
+        var protection = discovery.path("protection");
+        if (protection.isObject()) {
+            field.accept("protected", "by the launch policy; connections from other tenants and from hosts time out");
+        }
+        if (!protection.path("metricsPorts").isEmpty()) {
+            field.accept("monitoring", monitoring(protection));
+        }
+    }
+
+    private static String monitoring(JsonNode protection) {
+        var ports = String.join(", ", Json.texts(protection.path("metricsPorts")));
+        var clients = Stream.concat(
+                        Json.texts(protection.path("monitoringRoles")).stream().map("role '%s'"::formatted),
+                        Json.texts(protection.path("monitoringAddresses")).stream())
+                .collect(Collectors.joining(", "));
+        return clients.isEmpty()
+                ? "not admitted to %s; an operator can add 'monitoring_roles' to 'protect_services'".formatted(ports)
+                : "%s may connect to %s".formatted(clients, ports);
     }
 
     private static String addresses(JsonNode all) {

@@ -1,0 +1,33 @@
+package io.moorage.service.discovery;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.moorage.api.Role;
+import io.moorage.api.tenancy.LaunchPolicy;
+import io.moorage.api.tenancy.ServiceProtection;
+import io.moorage.service.model.AppDefinition;
+import java.util.Optional;
+
+/** Shows how the launch policy's {@code protect_services} applies to an app. */
+final class ProtectionJson {
+    private ProtectionJson() {}
+
+    /** Returns the setting if it closes the app's ports. */
+    static Optional<ServiceProtection> of(AppDefinition app, LaunchPolicy policy) {
+        return policy.serviceProtection()
+                .filter(setting -> setting.protects(app.roles().role())
+                        && !app.options().visibleTo().contains(Role.DEFAULT));
+    }
+
+    /** Adds {@code protection} to a protected app that has ports. */
+    static void write(ObjectNode json, AppDefinition app, LaunchPolicy policy) {
+        of(app, policy).filter(setting -> !app.networking().ports().isEmpty()).ifPresent(setting -> {
+            var protection = json.putObject("protection");
+            app.networking().ports().stream()
+                    .flatMap(port -> port.name().stream())
+                    .filter(ServiceProtection::isMetricsPort)
+                    .forEach(protection.putArray("metricsPorts")::add);
+            setting.monitoringRoles().stream().map(Role::value).forEach(protection.putArray("monitoringRoles")::add);
+            setting.monitoringAddresses().forEach(protection.putArray("monitoringAddresses")::add);
+        });
+    }
+}
