@@ -98,7 +98,11 @@ public final class DoctorVerb extends AskingVerb {
         if (!cluster.unavailable()) {
             cluster.orFail("Cannot list the agents.", "Check the master's log.");
         }
-        agents = Json.elements(cluster.json().path("agents"));
+        agents = cluster.json()
+                .path("agents")
+                .valueStream()
+                .filter(agent -> !agent.path("standing").asText().equals("GONE"))
+                .toList();
         agents();
         grid(master.get("/moorage/v1/grid").json());
         if (ready.ok()) {
@@ -179,6 +183,12 @@ public final class DoctorVerb extends AskingVerb {
                     .flatMap(file -> file.warning().stream())
                     .forEach(warning -> findings.add(new Finding(true, true, "rules", warning)));
             FirewallCheck.unenforced(rules, agents).ifPresent(problem -> bad("firewall", problem));
+            FirewallCheck.monitoring(
+                            rules,
+                            agents,
+                            () -> master().get("/v2/discovery/prometheus?port=metrics")
+                                    .json())
+                    .ifPresent(warning -> findings.add(new Finding(true, true, "firewall", warning)));
         }
     }
 
@@ -261,6 +271,7 @@ public final class DoctorVerb extends AskingVerb {
         }
         // Docker and root are optional, so these do not change the exit code.
         AgentRuntimes.warnings(agents).forEach(warning -> findings.add(new Finding(true, true, "runtimes", warning)));
+        HostnameCheck.warnings(agents).forEach(warning -> findings.add(new Finding(true, true, "hostname", warning)));
         FirewallCheck.warning(agents).ifPresent(warning -> findings.add(new Finding(true, true, "firewall", warning)));
     }
 

@@ -2,26 +2,25 @@ package io.moorage.server.doctor;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.moorage.api.AgentPluginStatus;
+import io.moorage.api.tenancy.ServiceProtection;
 import io.moorage.cli.client.AgentRuntimes;
+import io.moorage.cli.client.Json;
 import io.moorage.protocol.api.RulesApi;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 
-/** Reports the agents that lack the {@code firewall} plugin in a cluster that uses it. */
+/** Reports the agents that lack the {@code firewall} plugin in a cluster that uses it, and monitoring that it blocks. */
 final class FirewallCheck {
     private FirewallCheck() {}
 
     /** Names the agents that cannot enforce the launch policy's {@code protect_services}, if it has that. */
     static Optional<String> unenforced(RulesApi.Rules rules, List<JsonNode> agents) {
-        boolean required = rules.files().stream()
-                .filter(file -> file.kind().equals("launchPolicy"))
-                .flatMap(file -> file.text().stream())
-                .anyMatch(text -> text.contains("\"protect_services\""));
+        boolean required = setting(rules).isObject();
         var lacking = without(
-                agents.stream()
-                        .filter(agent -> agent.path("connected").asBoolean(true))
-                        .toList(),
+                agents,
                 plugin -> plugin.path("provides").asText().contains(AgentPluginStatus.PORT_FILTER + " ")
                         && plugin.path("state").asText().equals("RUNNING"));
         return required && !lacking.isEmpty()
@@ -32,8 +31,66 @@ final class FirewallCheck {
                 : Optional.empty();
     }
 
+    /**
+     * Warns if protected services cannot be scraped.
+     *
+     * @param targets fetches Prometheus' targets
+     */
+    static Optional<String> monitoring(RulesApi.Rules rules, List<JsonNode> agents, Supplier<JsonNode> targets) {
+        var setting = setting(rules);
+        if (!setting.isObject()) {
+            return Optional.empty();
+        }
+        if (!setting.path("monitoring_roles").isEmpty()
+                || !setting.path("monitoring_addresses").isEmpty()) {
+            return Optional.of(connected(agents)
+                            .filter(FirewallCheck::predatesMonitoring)
+                            .map(agent -> agent.path("hostname").asText())
+                            .toList())
+                    .filter(old -> !old.isEmpty())
+                    .map(old ->
+                            "%s cannot admit monitoring. Upgrade the agent and run 'moor plugin install firewall' there."
+                                    .formatted(AgentRuntimes.hosts(old)));
+        }
+        var closed = targets.get()
+                .valueStream()
+                .map(target -> target.path("labels"))
+                .filter(labels -> labels.has("__meta_marathon_protected"))
+                .map(labels -> labels.path("__meta_marathon_app").asText())
+                .distinct()
+                .toList();
+        return closed.isEmpty()
+                ? Optional.empty()
+                : Optional.of(("'protect_services' admits no monitoring to the port 'metrics' of %s. Add "
+                                + "'monitoring_roles' or 'monitoring_addresses' to it.")
+                        .formatted(AgentRuntimes.hosts(closed)));
+    }
+
+    private static boolean predatesMonitoring(JsonNode agent) {
+        return !Json.texts(agent.path("capabilities")).contains(ServiceProtection.MONITORING_CAPABILITY)
+                || agent.path("plugins")
+                        .valueStream()
+                        .anyMatch(plugin -> plugin.path("id").asText().equals("firewall")
+                                && plugin.path("version").asText().startsWith("0.4."));
+    }
+
+    private static JsonNode setting(RulesApi.Rules rules) {
+        return rules.files().stream()
+                .filter(file -> file.kind().equals("launchPolicy"))
+                .flatMap(file -> file.text().stream())
+                .findFirst()
+                .map(Json::read)
+                .orElseGet(Json::object)
+                .path("protect_services");
+    }
+
+    /** The plugins of other agents are unknown. */
+    private static Stream<JsonNode> connected(List<JsonNode> agents) {
+        return agents.stream().filter(agent -> agent.path("connected").asBoolean(true));
+    }
+
     private static List<String> without(List<JsonNode> agents, Predicate<JsonNode> plugin) {
-        return agents.stream()
+        return connected(agents)
                 .filter(agent -> agent.path("plugins").valueStream().noneMatch(plugin))
                 .map(agent -> agent.path("hostname").asText())
                 .toList();
@@ -41,7 +98,7 @@ final class FirewallCheck {
 
     static Optional<String> warning(List<JsonNode> agents) {
         var lacking = without(agents, plugin -> plugin.path("id").asText().equals("firewall"));
-        return lacking.isEmpty() || lacking.size() == agents.size()
+        return lacking.isEmpty() || lacking.size() == connected(agents).count()
                 ? Optional.empty()
                 : Optional.of(
                         "missing on %s, where protected engines cannot start. Run 'moor plugin install firewall' there."

@@ -73,6 +73,49 @@ class DoctorVerbTest {
     }
 
     @Test
+    void shouldNotGuessThePluginsOfAnUnreachableAgent() {
+        master.answerNow("GET /moorage/v1/state", 200, """
+                {"agents": [{"hostname": "a", "plugins": [{"id": "firewall"}]}, {"hostname": "b", "connected": false}]}""");
+
+        assertThat(terminal.run("doctor").output())
+                .contains("1 of 2 disconnected")
+                .doesNotContain("firewall");
+    }
+
+    @Test
+    void shouldWarnOfAmbiguousHostnamesAndIgnoreGoneAgents() {
+        master.answerNow("GET /moorage/v1/state", 200, """
+                {"agents": [{"id": "c-A0", "hostname": "localhost", "ip": "127.0.0.1"},
+                  {"id": "c-A1", "hostname": "localhost", "ip": "10.0.0.2"}, {"id": "c-A2", "hostname": "b"},
+                  {"id": "c-A3", "hostname": "b", "standing": "GONE", "connected": false}]}""");
+
+        assertThat(terminal.run("doctor").output())
+                .contains("agents A0, A1 share the name 'localhost'", "agent A1 at 10.0.0.2", "3 agents connected")
+                .doesNotContain("agent A0", "'b'");
+    }
+
+    @Test
+    void shouldWarnIfProtectionKeepsMonitoringOut() {
+        var rules = """
+                {"version": 1, "idPrefixes": [], "files": [
+                  {"kind": "launchPolicy", "stored": true, "source": "applied", "text": "{\\"protect_services\\": {%s}}"}]}""";
+        master.answerNow("GET /v2/discovery/prometheus", 200, """
+                [{"labels": {"__meta_marathon_app": "/open"}},
+                 {"labels": {"__meta_marathon_app": "/closed", "__meta_marathon_protected": "true"}}]""");
+        master.answerNow("GET /moorage/v1/state", 200, """
+                {"agents": [{"hostname": "new", "capabilities": ["protect-monitoring"]}, {"hostname": "old"},
+                  {"hostname": "old-zip", "capabilities": ["protect-monitoring"], "plugins": [{"id": "firewall", "version": "0.4.0"}]}]}""");
+
+        master.answerNow("GET /moorage/v1/rules", 200, rules.formatted(""));
+        assertThat(terminal.run("doctor").output()).contains("admits no monitoring to the port 'metrics' of /closed.");
+
+        master.answerNow("GET /moorage/v1/rules", 200, rules.formatted("\\\"monitoring_roles\\\": [\\\"watch\\\"]"));
+        assertThat(terminal.run("doctor").output())
+                .contains("firewall old, old-zip cannot admit monitoring")
+                .doesNotContain("/closed");
+    }
+
+    @Test
     void shouldNameTheConnectedAgentsThatCannotProtectServices() throws IOException {
         master.answerNow("GET /moorage/v1/rules", 200, """
                 {"version": 1, "idPrefixes": [], "files": [
