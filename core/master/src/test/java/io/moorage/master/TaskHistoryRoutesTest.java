@@ -52,7 +52,12 @@ class TaskHistoryRoutesTest {
                         .isEmpty();
                 assertThat(tenant.ask("GET", HISTORY + "capacity", "").statusCode())
                         .isEqualTo(403);
-                assertThat(tenant.ask("GET", redFiles, "").body()).contains("the agent is not connected");
+                assertThat(tenant.ask("GET", redFiles, "").body())
+                        .contains(
+                                "the agent is not connected",
+                                "is unreachable",
+                                "has no archive",
+                                "\"agentState\":\"unreachable\"");
             }
             assertThat(confined.ask("GET", blueFiles, "").statusCode()).isEqualTo(403);
             assertThat(master.get("/moorage/v1/peer/history").statusCode()).isEqualTo(404);

@@ -35,8 +35,20 @@ public final class AgentFiles {
     public static final class AgentFilesException extends RuntimeException {
         private static final long serialVersionUID = 1L;
 
+        private final String agentState;
+
         AgentFilesException(String sentence) {
+            this(sentence, "");
+        }
+
+        public AgentFilesException(String sentence, String agentState) {
             super(sentence, null, false, false);
+            this.agentState = agentState;
+        }
+
+        /** Returns {@code disconnected} or {@code unreachable} if the cause is the agent, and otherwise nothing. */
+        public String agentState() {
+            return agentState;
         }
     }
 

@@ -18,6 +18,7 @@ import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpServerResponse;
+import io.vertx.core.json.JsonObject;
 import io.vertx.ext.web.RoutingContext;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -97,7 +98,14 @@ public final class FileRoutes implements Feature {
     }
 
     static void refuse(RoutingContext context, Throwable error) {
-        if (error instanceof AgentFiles.AgentFilesException
+        if (error instanceof AgentFiles.AgentFilesException away
+                && !away.agentState().isEmpty()) {
+            context.response().putHeader("retry-after", "1");
+            Answers.json(
+                    context.response(),
+                    503,
+                    JsonObject.of("message", away.getMessage(), "agentState", away.agentState()));
+        } else if (error instanceof AgentFiles.AgentFilesException
                 || error instanceof TaskFileSource.NotYetException
                 || error instanceof ArchiveReader.UnavailableException) {
             Answers.later(context, String.valueOf(error.getMessage()));

@@ -2,6 +2,7 @@ package io.moorage.master.files;
 
 import io.moorage.api.AgentId;
 import io.moorage.api.TaskKey;
+import io.moorage.engine.state.LiveAgent;
 import io.moorage.link.ToMaster;
 import io.moorage.master.agents.AgentFiles;
 import io.moorage.master.archive.ArchiveReader;
@@ -138,7 +139,7 @@ public final class TaskFileSource {
             if (alive(place)
                     || (result.succeeded()
                             && !error.apply(result.result()).contains(ToMaster.FileContent.NO_SANDBOX))) {
-                return fromAgent;
+                return withCause(place, fromAgent, "");
             }
             return archived(
                             place,
@@ -146,8 +147,36 @@ public final class TaskFileSource {
                                     ? read.apply(reader, run)
                                     : Future.succeededFuture(Optional.<T>empty()))
                     .compose(found -> found.map(Future::succeededFuture)
-                            .orElseGet(() -> isGone(place.agentId()) ? Future.failedFuture(gone(place)) : fromAgent));
+                            .orElseGet(() -> isGone(place.agentId())
+                                    ? Future.failedFuture(gone(place))
+                                    : withCause(place, fromAgent, ", and " + notArchived())));
         });
+    }
+
+    /** Blames a failed read on the agent if this leader has lost it, rather than waits for it after a failover. */
+    private <T> Future<T> withCause(Place place, Future<T> fromAgent, String detail) {
+        var published = master.loop().published();
+        var state = published.state();
+        var id = place.agentId();
+        var live = state.agent(id);
+        var agent = state.decided().agent(id);
+        if (fromAgent.succeeded()
+                || !published.leads()
+                || agent.isEmpty()
+                || state.live().awaited().containsKey(id)
+                || live.filter(LiveAgent::connected).isPresent()) {
+            return fromAgent;
+        }
+        return Future.failedFuture(new AgentFiles.AgentFilesException(
+                "The task's host '%s' is unreachable (the agent is not connected)%s."
+                        .formatted(agent.get().hostname(), detail),
+                live.isPresent() ? "disconnected" : "unreachable"));
+    }
+
+    private String notArchived() {
+        return archive.isPresent()
+                ? "the task's files are not in the archive"
+                : "the cluster has no archive (see --archive)";
     }
 
     private <T> Future<Optional<T>> archived(
@@ -197,11 +226,7 @@ public final class TaskFileSource {
         return new HttpException(
                 404,
                 "Agent '%s', which ran the task, is gone, and %s."
-                        .formatted(
-                                place.agentId().value(),
-                                archive.isPresent()
-                                        ? "the task's files are not in the archive"
-                                        : "the cluster has no archive (see --archive)"));
+                        .formatted(place.agentId().value(), notArchived()));
     }
 
     private static String normalized(String path) {
