@@ -127,6 +127,16 @@ class SecuredMasterTest {
     }
 
     @Test
+    void shouldNotReadmitAnAgentThatTheClusterDoesNotKnow() throws Exception {
+        var token = JoinToken.parse(token(1, Duration.ofMinutes(1))).readmitting("host9");
+
+        var answer = join(token.text(secret), Identity.newKey());
+
+        assertThat(answer.statusCode()).isEqualTo(403);
+        assertThat(message(answer)).contains("Cannot readmit agent 'host9': no agent has this ID or hostname");
+    }
+
+    @Test
     void shouldCountARepeatedJoinRequestOnce() throws Exception {
         var token = token(1, Duration.ofMinutes(1));
         var key = Identity.newKey();

@@ -98,8 +98,8 @@ public record Identity(PrivateKey key, X509Certificate certificate, X509Certific
         }
         if (key == null || certificates.size() != 2) {
             throw new IOException(
-                    "'%s' is not a valid identity file: expected a key and two certificates. Rejoin the cluster with 'moor agent join TOKEN'."
-                            .formatted(file));
+                    "'%s' is not a valid identity file: expected a key and two certificates. Delete it. %s"
+                            .formatted(file, JoinToken.READMISSION));
         }
         return new Identity(key, certificates.get(0), certificates.get(1));
     }

@@ -15,7 +15,8 @@ import java.util.Optional;
  * Lets agents join for a while: {@code moor-join-1.CONTENT.PROOF}. It names the masters and the key of their authority, so that the agent
  * trusts nobody at first sight. The proof follows from the cluster secret; any master can check it, and nobody else can make it.
  *
- * @param id unique; that of its uses
+ * @param id unique; that of its uses. {@code @AGENT} follows in a token that readmits an agent, because older agents parse
+ *     no further field
  * @param uses how many agents may join with it
  * @param fingerprint of the authority, as {@link Certificates#fingerprint} gives it
  * @param masters where they listen, as {@code HOST:PORT}
@@ -23,6 +24,11 @@ import java.util.Optional;
 public record JoinToken(String id, Instant expires, int uses, String fingerprint, List<String> masters) {
     public static final Duration LIFE_MAX = Duration.ofDays(7);
     public static final int USES_MAX = 1_000;
+
+    /** How an agent with an unusable certificate returns. */
+    public static final String READMISSION =
+            "To keep the agent's ID and volumes, run 'moor cluster token --master HOST:PORT --agent AGENT' on a master's host, with its ID or hostname from 'moor agents'. Then run 'moor agent join TOKEN' with the same data directory.";
+
     private static final int CHARS_MAX = 4_096;
     private static final String VERSION_1 = "moor-join-1";
     private static final String PURPOSE = "join";
@@ -41,6 +47,25 @@ public record JoinToken(String id, Instant expires, int uses, String fingerprint
                 uses,
                 Certificates.fingerprint(authority.certificate()),
                 masters);
+    }
+
+    /**
+     * Returns a token that gives a known agent a new certificate for its old identity.
+     *
+     * @param agent its ID, ID suffix or hostname
+     * @throws IllegalArgumentException if that cannot be the name of an agent
+     */
+    public JoinToken readmitting(String agent) {
+        if (!agent.matches("[^|\\p{Cntrl}]{1,255}")) {
+            throw new IllegalArgumentException("Expected an agent's ID, ID suffix or hostname.");
+        }
+        return new JoinToken(id + "@" + agent, expires, 1, fingerprint, masters);
+    }
+
+    /** Returns the agent that this token readmits; empty if it admits new agents. */
+    public Optional<String> agent() {
+        int at = id.indexOf('@');
+        return at < 0 ? Optional.empty() : Optional.of(id.substring(at + 1));
     }
 
     /** What is typed on the other host. */

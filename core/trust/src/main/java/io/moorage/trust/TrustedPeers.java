@@ -51,9 +51,8 @@ public final class TrustedPeers extends CertificateCheck {
                         "The certificate has no role that this version recognizes. Upgrade the older side."));
         var now = clock.instant();
         if (now.isAfter(certificate.getNotAfter().toInstant())) {
-            throw new CertificateException(
-                    "The certificate of %s expired at %s. Join again with a new token: 'moor agent join TOKEN'."
-                            .formatted(peer, certificate.getNotAfter().toInstant()));
+            throw new CertificateException(("The certificate of %s expired at %s. " + JoinToken.READMISSION)
+                    .formatted(peer, certificate.getNotAfter().toInstant()));
         }
         // The authority never postdates, so a later start means that a clock was wrong. Rejecting the peer would also
         // block its renewal.

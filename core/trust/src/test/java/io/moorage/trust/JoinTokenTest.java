@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Random;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -30,6 +31,29 @@ class JoinTokenTest {
         assertThat(token.fingerprint()).isEqualTo(Certificates.fingerprint(cluster.authority.certificate()));
         assertThat(JoinToken.check(cluster.secret, text, NOW).token()).contains(token);
         assertThat(token.toString()).doesNotContain(text.substring(text.length() - 20));
+    }
+
+    @Test
+    void shouldCarryAnyAcceptedAgentName() {
+        var cluster = new TestCluster(dir, "one");
+        var token = JoinToken.of(cluster.authority, NOW.plusSeconds(60), 1, List.of("10.0.0.1:5050"));
+        assertThat(token.agent()).isEmpty();
+        var random = new Random(1);
+        for (int i = 0; i < 50; i++) {
+            var name = new StringBuilder("host")
+                    .insert(random.nextInt(5), "@.,-|é\n".charAt(random.nextInt(7)))
+                    .toString();
+            if (name.contains("|") || name.contains("\n")) {
+                assertThatThrownBy(() -> token.readmitting(name)).hasMessageContaining("hostname");
+            } else {
+                var text = token.readmitting(name).text(cluster.secret);
+                assertThat(JoinToken.check(cluster.secret, text, NOW)
+                                .token()
+                                .orElseThrow()
+                                .agent())
+                        .contains(name);
+            }
+        }
     }
 
     @Test

@@ -4,6 +4,7 @@ import io.moorage.agent.daemon.AgentSettings.Address;
 import io.moorage.trust.Certificates;
 import io.moorage.trust.Identity;
 import io.moorage.trust.IdentityKeys;
+import io.moorage.trust.JoinToken;
 import io.moorage.trust.PeerRole;
 import io.moorage.trust.TrustedPeers;
 import io.vertx.core.Vertx;
@@ -53,8 +54,8 @@ final class AgentIdentity {
         outdated = !present.identifiesAuthorityKey();
         if (!clock.instant().isBefore(present.expires())) {
             throw new IOException(
-                    "The agent certificate expired at %s because the agent was offline too long to renew it. Rejoin with a new token: 'moor agent join TOKEN'."
-                            .formatted(present.expires()));
+                    "The agent certificate expired at %s because the agent was offline too long to renew it. %s"
+                            .formatted(present.expires(), JoinToken.READMISSION));
         }
         client = client(new HttpClientOptions());
     }
@@ -83,7 +84,7 @@ final class AgentIdentity {
     KeyCertOptions keysFor(String host) throws IOException {
         if (!present.names(host)) {
             throw new IOException(
-                    "Cannot listen on %s: the agent certificate covers %s. It covers the address that the master saw the agent join from, unless that is the master's own. Listen on a covered address or on loopback, or join with this --http and an empty data directory."
+                    "Cannot listen on %s: the agent certificate covers %s. It covers the address that the master saw the agent join from, unless that is the master's own. Listen on a covered address or on loopback, or join again with this --http and a token from 'moor cluster token --agent AGENT'."
                             .formatted(
                                     host,
                                     present.addresses().isEmpty()

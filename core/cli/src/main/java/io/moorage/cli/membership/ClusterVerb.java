@@ -72,6 +72,13 @@ public final class ClusterVerb extends Verb {
             description = "for token: lifetime, such as 30m or 12h (default: 1h; at most 7d)")
     private Optional<String> ttl = Optional.empty();
 
+    @Option(
+            names = "--agent",
+            paramLabel = "AGENT",
+            description = "for token: readmit this agent (ID, ID suffix or hostname) with its ID and volumes, for"
+                    + " example after its certificate has expired")
+    private Optional<String> agent = Optional.empty();
+
     public ClusterVerb(Surroundings surroundings) {
         super(surroundings);
     }
@@ -147,13 +154,26 @@ public final class ClusterVerb extends Verb {
                 ? List.of(ZooKeeperLookup.leader(named, "--master"))
                 : MasterAddress.parseAll(named, "--master");
         var addresses = listed.stream().map(MasterAddress::authority).toList();
-        var token = JoinToken.of(Authority.of(secret), now().plus(life), uses, addresses);
+        var token = forAgent(JoinToken.of(Authority.of(secret), now().plus(life), uses, addresses));
         answer(Json.object()
                 .put("token", token.text(secret))
                 .put("expiresAt", token.expires().toString())
                 .put("uses", uses));
         say(token.text(secret));
         return ExitCode.OK;
+    }
+
+    private JoinToken forAgent(JoinToken token) {
+        var what = "Invalid arguments for 'moor cluster token'.";
+        if (agent.isPresent() && uses != 1) {
+            throw FailedException.usage(what, "A token with --agent can be used only once.", "Omit --uses.");
+        }
+        try {
+            return agent.map(token::readmitting).orElse(token);
+        } catch (IllegalArgumentException invalid) {
+            throw FailedException.usage(
+                    what, String.valueOf(invalid.getMessage()), "Pass --agent a name from 'moor agents'.");
+        }
     }
 
     private ExitCode rotate() {

@@ -59,8 +59,23 @@ public sealed interface DurableChange extends Change {
         }
     }
 
+    /** @param hostname present if the agent has returned with another name */
     @TypeName("AgentReadmitted")
-    record AgentReadmitted(AgentId agentId, Instant at) implements DurableChange {}
+    record AgentReadmitted(
+            AgentId agentId,
+            Instant at,
+
+            @Compatible("An older master keeps the old name, and a newer leader corrects it at the next registration.")
+            Optional<String> hostname)
+            implements DurableChange {
+        public AgentReadmitted {
+            hostname = hostname == null ? Optional.empty() : hostname;
+        }
+
+        public AgentReadmitted(AgentId agentId, Instant at) {
+            this(agentId, at, Optional.empty());
+        }
+    }
 
     /** From here on the agent is only whoever has a certificate for this name. */
     @TypeName("AgentIdentified")

@@ -43,7 +43,11 @@ public record ChangeText(Function<AgentId, String> hostname, Function<FrameworkI
         return switch (change) {
             case DurableChange.AgentAdmitted c ->
                 info(Subject.Type.AGENT, c.agentId().value(), "Agent '%s' joined the cluster.".formatted(c.hostname()));
-            case DurableChange.AgentReadmitted c -> agent(c.agentId(), false, "rejoined the cluster");
+            case DurableChange.AgentReadmitted c ->
+                agent(
+                        c.agentId(),
+                        false,
+                        "rejoined the cluster" + (c.hostname().isPresent() ? " with a new hostname" : ""));
             case DurableChange.AgentMarkedUnreachable c -> agent(c.agentId(), true, "became unreachable");
             case DurableChange.AgentDeactivated c -> agent(c.agentId(), false, "was deactivated");
             case DurableChange.AgentDrainStarted c ->

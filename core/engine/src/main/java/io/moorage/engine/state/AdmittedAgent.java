@@ -78,14 +78,18 @@ public record AdmittedAgent(
     }
 
     AdmittedAgent with(Standing other, Instant at) {
-        return with(other, at, List.of());
+        return with(hostname, other, at, List.of());
     }
 
-    private AdmittedAgent with(Standing other, Instant at, List<TaskKey> ended) {
+    AdmittedAgent readmitted(Optional<String> newName, Instant at) {
+        return with(newName.orElse(hostname), Standing.ADMITTED, at, List.of());
+    }
+
+    private AdmittedAgent with(String name, Standing other, Instant at, List<TaskKey> ended) {
         return new AdmittedAgent(
                 id,
                 slot,
-                hostname,
+                name,
                 other,
                 at,
                 converted,
@@ -100,7 +104,7 @@ public record AdmittedAgent(
     }
 
     AdmittedAgent takenDown(Instant at, List<TaskKey> ended) {
-        return with(Standing.DOWN, at, ended);
+        return with(hostname, Standing.DOWN, at, ended);
     }
 
     AdmittedAgent with(Resources others) {

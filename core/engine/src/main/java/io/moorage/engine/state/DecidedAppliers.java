@@ -56,7 +56,7 @@ public final class DecidedAppliers {
             case NumbersGiven given -> decided.withNumbers(given.nextAgentNumber(), given.nextFrameworkNumber());
             case AgentAdmitted admitted -> agentAdmitted(decided, admitted);
             case AgentReadmitted readmitted ->
-                agent(decided, readmitted.agentId(), agent -> agent.with(Standing.ADMITTED, readmitted.at()));
+                agent(decided, readmitted.agentId(), agent -> agent.readmitted(readmitted.hostname(), readmitted.at()));
             case AgentIdentified identified ->
                 agent(decided, identified.agentId(), agent -> agent.identified(identified.identity()));
             case AgentMarkedUnreachable marked ->

@@ -107,7 +107,8 @@ final class RandomDecisions {
                         Optional.of(new RentedMachine("m", "pool"))
                                 .filter(machine -> decided.nextAgentNumber() % 2 == 0));
             case 1 -> new AgentMarkedUnreachable(agent(), instant());
-            case 2 -> new AgentReadmitted(agent(), instant());
+            case 2 ->
+                new AgentReadmitted(agent(), instant(), Optional.of("renamed").filter(name -> random.nextBoolean()));
             case 3, 4 -> subscribed(decided);
             case 5 -> new FrameworkDisconnected(framework(decided), instant());
             case 6 -> new FrameworkTornDown(framework(decided), instant());

@@ -1,6 +1,7 @@
 package io.moorage.master.agents;
 
 import io.moorage.engine.state.AdmittedAgent;
+import io.moorage.engine.state.ClusterState;
 import io.moorage.engine.state.Decided;
 import io.moorage.trust.JoinToken;
 import io.moorage.trust.MasterTrust;
@@ -23,7 +24,7 @@ import java.util.Set;
 /**
  * Gives agents their certificates: one for a new name to who has a token, the next one for its name to who has one already. A name begins with
  * the id of the token that it came by, so the registry's agents tell how often that was used; those that have not registered yet are
- * remembered here, and forgotten with this process.
+ * remembered here, and forgotten with this process. So is the use of a token that readmits an agent under its old name.
  */
 public final class Enrolment {
     private static final int NAME_BYTES = 6;
@@ -51,14 +52,20 @@ public final class Enrolment {
      *
      * @param address from which it asks, and at which its own port may be reached
      */
-    public Answer join(String tokenText, String publicKey, String address, Decided decided, Instant now) {
+    public Answer join(String tokenText, String publicKey, String address, ClusterState state, Instant now) {
         var checked = JoinToken.check(trust.secret(), tokenText, now);
         if (checked.token().isEmpty()) {
             return Answer.no(checked.problem());
         }
         var key = key(publicKey);
         var token = checked.token().get();
-        return take(token, key, decided, now)
+        var readmission = token.agent().map(agent -> Readmission.of(agent, state));
+        var problem = readmission.flatMap(Readmission::problem);
+        if (problem.isPresent()) {
+            return Answer.no(problem.get());
+        }
+        return take(token, key, state.decided(), now)
+                .map(name -> readmission.flatMap(Readmission::identity).orElse(name))
                 .map(name -> issue(key, name, address, now))
                 .orElseGet(() -> Answer.no(
                         "The join token has reached its usage limit of %d. Create a new one with 'moor cluster token'."
@@ -79,13 +86,14 @@ public final class Enrolment {
         given.keySet().removeIf(other -> !other.expires().isAfter(now));
         var names = given.computeIfAbsent(token, any -> new HashSet<>());
         var used = new HashSet<>(names);
+        var prefix = token.id().split("@", 2)[0] + "-";
         decided.agents().values().stream()
                 .flatMap(agent -> agent.identity().stream())
-                .filter(name -> name.startsWith(token.id() + "-"))
+                .filter(name -> name.startsWith(prefix))
                 .forEach(used::add);
         // The name follows from the key, so an agent that repeats a request after a timeout uses the token only once.
         var bytes = trust.secret().derive("agent name " + HexFormat.of().formatHex(key.getEncoded()));
-        var name = token.id() + "-" + HexFormat.of().formatHex(bytes, 0, NAME_BYTES);
+        var name = prefix + HexFormat.of().formatHex(bytes, 0, NAME_BYTES);
         if (used.size() >= token.uses() && !used.contains(name)) {
             return Optional.empty();
         }

@@ -46,7 +46,7 @@ record EnrolmentRoutes(Vertx vertx, MasterLoop loop, AgentEntrance entrance, Enr
                         text(body, "token"),
                         text(body, "publicKey"),
                         address(context),
-                        loop.published().state().decided(),
+                        loop.published().state(),
                         now));
     }
 

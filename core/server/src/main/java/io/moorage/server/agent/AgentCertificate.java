@@ -9,6 +9,7 @@ import io.moorage.trust.Authority;
 import io.moorage.trust.Certificates;
 import io.moorage.trust.ClusterSecret;
 import io.moorage.trust.Identity;
+import io.moorage.trust.JoinToken;
 import io.moorage.trust.Peer;
 import io.moorage.trust.PeerRole;
 import java.io.IOException;
@@ -28,6 +29,7 @@ import java.util.UUID;
  * <pre>
  *   DATA/identity.pem    its key, its certificate and that of the authority; mode 0600
  *   DATA/masters         those it joined, one HOST:PORT a line
+ *   DATA/readmission     the ID of the last token that readmitted it
  * </pre>
  */
 public final class AgentCertificate {
@@ -57,13 +59,27 @@ public final class AgentCertificate {
             throw FailedException.refused(
                     "The agent in '%s' belongs to another cluster.".formatted(data),
                     "Its certificate was issued by a different CA than the one in the token.",
-                    "Use a different --data directory, or empty this one if the other cluster no longer exists.");
+                    "Use a different --data directory. If only the cluster's secret was replaced, delete '%s'. %s"
+                            .formatted(file(), JoinToken.READMISSION));
         }
-        if (known.filter(held -> held.expires().isAfter(surroundings.clock().instant()))
-                .isEmpty()) {
-            joining.join(file(), source(ownHosts));
+        if (token.agent().isPresent() && !Files.exists(data.resolve("journal"))) {
+            throw FailedException.refused(
+                    "Cannot readmit agent '%s'.".formatted(token.agent().get()),
+                    "No agent has run in '%s'.".formatted(data),
+                    "Pass the agent's data directory with --data, or use a token without --agent.");
         }
+        var used = data.resolve("readmission");
         try {
+            // A valid certificate may be one that the master rejects, but a repeated command needs no second one.
+            boolean readmits = token.agent().isPresent()
+                    && !(Files.exists(used) && Files.readString(used).equals(token.id()));
+            var now = surroundings.clock().instant();
+            if (readmits || known.filter(held -> held.expires().isAfter(now)).isEmpty()) {
+                joining.join(file(), source(ownHosts));
+            }
+            if (readmits) {
+                DiskFiles.replace(used, token.id());
+            }
             DiskFiles.replace(data.resolve("masters"), String.join("\n", token.masters()) + "\n");
         } catch (IOException broken) {
             throw unusable(broken);
@@ -103,12 +119,14 @@ public final class AgentCertificate {
         try {
             var authority = Authority.of(ClusterSecret.read(secret));
             Instant now = surroundings.clock().instant();
-            var known = read().filter(held -> held.authority()
+            var previous = read();
+            var known = previous.filter(held -> held.authority()
                     .getPublicKey()
                     .equals(authority.certificate().getPublicKey()));
             if (known.filter(held -> held.expires().isAfter(now)).isEmpty()) {
                 var key = Identity.newKey();
-                var peer = known.map(Identity::peer)
+                // The agent's ID is bound to the name, also after the cluster's secret was replaced.
+                var peer = previous.map(Identity::peer)
                         .orElseGet(
                                 () -> new Peer(PeerRole.AGENT, UUID.randomUUID().toString()));
                 var certificate = authority.issue(key.getPublic(), peer, List.of(), now);

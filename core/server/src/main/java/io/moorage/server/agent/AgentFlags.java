@@ -6,8 +6,6 @@ import io.moorage.agent.runtime.fetch.FetchSettings;
 import io.moorage.api.FaultDomain;
 import io.moorage.api.PluginId;
 import io.moorage.cli.client.MasterAddress;
-import java.io.IOException;
-import java.net.InetAddress;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
@@ -49,16 +47,9 @@ public record AgentFlags(
         boolean reclaim,
         boolean serviceNames,
         Map<PluginId, Map<String, String>> pluginSettings) {
-    /** Returns the hostname of one of the agents on this host. Several agents get their number as a suffix. */
-    public String hostnameOf(int number, int agents) {
-        return hostname.orElseGet(AgentFlags::localHostname) + (agents == 1 ? "" : "-" + number);
-    }
-
-    private static String localHostname() {
-        try {
-            return InetAddress.getLocalHost().getHostName();
-        } catch (IOException unnamed) {
-            return "localhost";
-        }
+    /** Returns the hostname of one of the agents of {@code moor up}. Several agents get their number as a suffix. */
+    public String hostnameOf(int number, int agents, Path data) {
+        return hostname.orElseGet(() -> DefaultHostname.ofThisHost().choose(data, ip.isEmpty()))
+                + (agents == 1 ? "" : "-" + number);
     }
 }

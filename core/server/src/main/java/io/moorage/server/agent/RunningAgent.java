@@ -19,10 +19,11 @@ public record RunningAgent(Agent agent, LeftTasks tasks) implements AutoCloseabl
             ProcessLog log)
             throws InterruptedException {
         DiskRelief.beforeStart(data, data.resolve("work"));
+        var hostname =
+                flags.hostname().orElseGet(() -> DefaultHostname.ofThisHost().choose(data, false));
         var resources = AgentPart.resources(data, flags.resources());
         return new RunningAgent(
-                new AgentPart(flags, data, false)
-                        .start(surroundings, flags.hostnameOf(1, 1), resources, masters, masterSilence, log),
+                new AgentPart(flags, data, false).start(surroundings, hostname, resources, masters, masterSilence, log),
                 new LeftTasks(data));
     }
 

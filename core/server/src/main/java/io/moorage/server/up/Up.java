@@ -174,7 +174,7 @@ public final class Up implements AutoCloseable {
     private Agent startAgent(int number, AgentPart part) throws InterruptedException {
         return part.start(
                 surroundings,
-                flags.agent().hostnameOf(number, flags.agents()),
+                flags.agent().hostnameOf(number, flags.agents(), files.agentData(number, flags.agents())),
                 shares.get(number - 1),
                 new AgentMasters(masters.addresses()),
                 AgentSettings.MASTER_SILENCE_DEFAULT,

@@ -89,8 +89,9 @@ public final class RegisterAgentHandler implements Handler<RegisterAgent> {
         var listed = listed(register);
         var id = register.agentId().get();
         var admitted = view.decided().agent(id).orElseThrow();
-        if (admitted.standing() != Standing.ADMITTED) {
-            draft.change(new AgentReadmitted(id, now));
+        var newName = Optional.of(register.info().hostname()).filter(name -> !name.equals(admitted.hostname()));
+        if (admitted.standing() != Standing.ADMITTED || newName.isPresent()) {
+            draft.change(new AgentReadmitted(id, now, newName));
         }
         if (admitted.standing() != Standing.ADMITTED || view.decided().held() || predatesRestore(view, register)) {
             tellOfReturned(view, draft, register, id, now);
@@ -247,8 +248,11 @@ public final class RegisterAgentHandler implements Handler<RegisterAgent> {
                         && known.identity().isPresent()
                         && !known.identity().equals(shown))
                 .map(known ->
-                        "Agent '%s' does not match certificate '%s': the ID belongs to another agent. Start it with an empty data directory to join as a new agent."
-                                .formatted(known.id().value(), shown.get()));
+                        "Agent '%s' does not match certificate '%s': the ID belongs to another certificate. To keep the ID and its volumes, run 'moor cluster token --master HOST:PORT --agent %s' on a master's host, then 'moor agent join TOKEN' with the same data directory. With an empty data directory, it would join as a new agent without those volumes."
+                                .formatted(
+                                        known.id().value(),
+                                        shown.get(),
+                                        known.id().value()));
     }
 
     /** Agents that were here before anybody asked for certificates belong to the first one they show. */

@@ -265,6 +265,9 @@ class RegisterAgentTest {
 
         // then
         assertRefused(thief, "does not match certificate 'two'");
+        assertRefused(
+                thief,
+                "moor cluster token --master HOST:PORT --agent " + agent.id().value());
         assertThat(scene.linked(agent.session())).isTrue();
         assertThat(scene.linked(agent.register().session())).isTrue();
     }
@@ -295,6 +298,18 @@ class RegisterAgentTest {
 
         // then
         assertRefused(agent, "is not in the registry of cluster 'c'");
+    }
+
+    @Test
+    void shouldStoreTheNewHostnameOfAnAgent() {
+        var id = scene.agent("localhost").id();
+
+        new FakeAgent(scene, "host1").claims(id, Scene.CLUSTER).register();
+
+        assertThat(scene.live(id).info().hostname()).isEqualTo("host1");
+        assertThat(scene.takeOver().state().decided().agents().values())
+                .extracting(AdmittedAgent::hostname)
+                .containsExactly("host1");
     }
 
     private void assertRefused(FakeAgent agent, String why) {
