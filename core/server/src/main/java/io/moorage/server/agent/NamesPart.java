@@ -68,7 +68,7 @@ final class NamesPart {
     }
 
     void connect(Agent agent) {
-        service.ifPresent(names -> names.follow(() -> agent.defaults().releaseDefaults()));
+        service.ifPresent(names -> names.follow(agent::defaults));
         service.ifPresent(names -> names.connect(id -> agent.image().roleOf(id)));
     }
 

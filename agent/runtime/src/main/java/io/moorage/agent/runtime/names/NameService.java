@@ -15,7 +15,7 @@ import io.moorage.api.containerizer.ContainerListener;
 import io.moorage.api.containerizer.Containerizer;
 import io.moorage.api.discovery.ServiceAddresses;
 import io.moorage.api.discovery.ServiceHostName;
-import io.moorage.api.scheduler.ReleaseDefaults;
+import io.moorage.api.scheduler.ClusterDefaults;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -64,7 +64,7 @@ public final class NameService implements TaskNames.Source {
     private final Set<ContainerId> recovered = new HashSet<>();
 
     private volatile Consumer<String> warnings = warning -> {};
-    private volatile Supplier<ReleaseDefaults> defaults = () -> ReleaseDefaults.V0_3;
+    private volatile Supplier<ClusterDefaults> defaults = () -> ClusterDefaults.LATEST;
     private volatile boolean started;
     private Future<?> checks = new CompletableFuture<>();
     private boolean idle;
@@ -80,7 +80,7 @@ public final class NameService implements TaskNames.Source {
     }
 
     /** Sets the source of the cluster's defaults. Call it before {@link #connect}. */
-    public void follow(Supplier<ReleaseDefaults> source) {
+    public void follow(Supplier<ClusterDefaults> source) {
         defaults = source;
     }
 
