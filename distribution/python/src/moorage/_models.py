@@ -22,6 +22,7 @@ class JobFields(TypedDict, total=False):
     tasks: list[str]
     matrix: Mapping[str, list[str | float]]
     gang: bool
+    torchVariables: bool
     reuse: bool
     revocable: bool
     priority: int
@@ -44,6 +45,7 @@ class JobFields(TypedDict, total=False):
     workdir: str | os.PathLike[str]
     outputs: list[str]
     outputsFrom: int
+    partialOutputs: bool
     env: Mapping[str, str | dict[str, str]]
     secrets: Mapping[str, dict[str, str]]
     constraints: list[list[str]]

@@ -24,6 +24,14 @@ public final class DockerOptions {
     /** The values of {@code network} that do not name a network. */
     public static final Set<String> NETWORK_MODES = Set.of("host", "bridge", "none", "default");
 
+    /**
+     * With this label set to {@code true}, a container's {@code /dev/shm} is as large as its memory, unless it has the option
+     * {@code shm-size} or {@code ipc}. Unlike an option, it needs no grant. Agents before 0.5 ignore it.
+     *
+     * @since 0.5
+     */
+    public static final String LARGE_SHM_LABEL = "moorage.shm.large";
+
     private static final String NAME = "[A-Za-z0-9][A-Za-z0-9_.-]{0,127}";
     private static final String SIZE = "(?i)\\d{1,18}(\\.\\d{1,9})?([kmgt]i?)?b?";
     private static final String SIZE_UNITS = "bkmgt";

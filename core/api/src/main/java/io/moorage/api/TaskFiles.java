@@ -20,6 +20,16 @@ public record TaskFiles(List<Input> inputs, List<String> outputs) {
 
     public static final long ARCHIVE_BYTES_MAX = 4L << 30;
 
+    /**
+     * A task with this label set to {@code true} does not fail because an output is missing. Agents before 0.5 ignore it; see
+     * {@link #lacksOnlyOutputs}.
+     *
+     * @since 0.5
+     */
+    public static final String OPTIONAL_LABEL = "moorage.outputs.optional";
+
+    private static final Pattern MISSING =
+            Pattern.compile("The command succeeded, but its outputs cannot be saved: '.*' does not exist");
     private static final Pattern LOST = Pattern.compile("the outputs of task '([^']+)' are lost");
 
     /**
@@ -58,6 +68,17 @@ public record TaskFiles(List<Input> inputs, List<String> outputs) {
                 .filter(StatusReason.CONTAINER_LAUNCH_FAILED::equals)
                 .flatMap(reason -> LOST.matcher(status.message()).results().findFirst())
                 .map(match -> match.group(1));
+    }
+
+    /**
+     * Returns whether a task failed only because an output was missing. Its other outputs are archived.
+     *
+     * @since 0.5
+     */
+    public static boolean lacksOnlyOutputs(TaskStatus status) {
+        return status.state() == TaskState.TASK_FAILED
+                && status.reason().equals(Optional.of(StatusReason.CONTAINER_LIMITATION))
+                && MISSING.matcher(status.message()).find();
     }
 
     private static void requireValid(String path) {

@@ -3,6 +3,7 @@ package io.moorage.batch;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.moorage.api.FrameworkInfo;
 import io.moorage.api.scheduler.Batch;
+import io.moorage.api.scheduler.ClusterDefaults;
 import io.moorage.api.scheduler.Request;
 import io.moorage.api.scheduler.Response;
 import io.moorage.api.scheduler.SchedulerEvent;
@@ -42,6 +43,7 @@ final class BatchScheduler extends BundledScheduler {
                 start.archives());
         api = new BatchKind(engine, new Api(engine));
         engine.state().use(Packing.of(start));
+        engine.state().use(ClusterDefaults.of(start));
         addParticipant(engine.state()
                 .notifier()
                 .start(start, (turn, id) -> api.listEntry(turn, id).map(ListEntry::placementObservation)));

@@ -3,21 +3,26 @@ package io.moorage.batch;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.moorage.api.AgentId;
+import io.moorage.api.Blob;
 import io.moorage.api.FaultDomain;
 import io.moorage.api.OfferConstraints;
 import io.moorage.api.StatusReason;
+import io.moorage.api.TaskMailbox;
 import io.moorage.api.TaskState;
 import io.moorage.api.Value;
 import io.moorage.api.demand.Demand;
 import io.moorage.api.machine.KeptAgent;
 import io.moorage.api.machine.MachineAttributes;
 import io.moorage.api.scheduler.SchedulerCall;
+import io.moorage.api.scheduler.SchedulerEvent;
 import io.moorage.testkit.SchedulerHost;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Remote, interruptible and rented agents. The masters are in the region {@code eu}. */
 class MachinesTest {
@@ -215,6 +220,40 @@ class MachinesTest {
 
         world.advance(Duration.ofSeconds(601));
         assertThat(keptSinceLastCall()).containsExactly(List.of());
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void shouldKeepTheAgentOfASlotOnlyIfItHasResultFiles(boolean results) {
+        var kept = new KeptAgent(rented("a", 1), "outputs of job 'job'");
+        submit("job", "'array':1,'reuse':true,'forgetAfterSeconds':600");
+        host.start();
+        var slot = host.live().getFirst();
+        var calls = world.takeCalls();
+        assertThat(calls).contains(new SchedulerCall.KeepAgents(List.of(kept)));
+        var request = calls.stream()
+                .filter(SchedulerCall.MessageExecutor.class::isInstance)
+                .map(SchedulerCall.MessageExecutor.class::cast)
+                .toList()
+                .getLast();
+        var outbox = Blob.utf8("start 0\n" + (results ? "late result\n" : "") + "exit 0 0\n");
+        var reply = new TaskMailbox.Reply(
+                TaskMailbox.Request.decode(request.data()).orElseThrow().id(),
+                true,
+                true,
+                outbox.length(),
+                "boot",
+                outbox);
+
+        world.sendMessage(new SchedulerEvent.ExecutorMessage(kept.agentId(), request.executorId(), reply.encode()));
+        host.exit(slot, 0);
+        world.restart();
+
+        assertThat(host.get("/job").path("state").asText()).isEqualTo("succeeded");
+        assertThat(keptSinceLastCall().getLast()).isEqualTo(results ? List.of(kept) : List.of());
+        world.advance(Duration.ofSeconds(601));
+        world.restart();
+        assertThat(keptSinceLastCall().getLast()).isEmpty();
     }
 
     private List<List<KeptAgent>> keptSinceLastCall() {

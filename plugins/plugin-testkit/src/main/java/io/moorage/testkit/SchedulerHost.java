@@ -465,6 +465,15 @@ public final class SchedulerHost {
         drain();
     }
 
+    /**
+     * Delivers a message from an executor, or from a task's mailbox.
+     *
+     * @since 0.5
+     */
+    public void sendMessage(SchedulerEvent.ExecutorMessage message) {
+        deliver(message);
+    }
+
     public TaskStatus masterStatus(TaskId taskId, Optional<AgentId> agentId, TaskState state, StatusReason reason) {
         return new TaskStatus(
                 taskId,

@@ -3,6 +3,7 @@ package io.moorage.agent.daemon;
 import io.moorage.agent.daemon.disk.DiskSpace;
 import io.moorage.agent.daemon.disk.TaskLog;
 import io.moorage.agent.daemon.journal.Recovery;
+import io.moorage.api.TaskMailbox;
 import io.moorage.api.containerizer.ContainerConfig;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -81,9 +82,14 @@ public final class DiskRelief {
         return (!lacksBytes() || trimLogs()) && DiskSpace.read(workDirectory).missingInodes() <= 0;
     }
 
-    /** Makes {@link #free} keep the sandbox of a task whose outputs a later step of its workflow may need. */
+    /** Makes {@link #free} keep the sandbox of a task whose outputs, or a slot whose results, may still be needed. */
     void spareOutputs(ContainerConfig container) {
-        if (container.task().files().filter(files -> !files.outputs().isEmpty()).isPresent()) {
+        if (TaskMailbox.isRequestedBy(container.task())
+                || container
+                        .task()
+                        .files()
+                        .filter(files -> !files.outputs().isEmpty())
+                        .isPresent()) {
             synchronized (withOutputs) {
                 withOutputs.add(Path.of(container.sandbox()));
                 if (withOutputs.size() > OUTPUTS_SPARED_MAX) {

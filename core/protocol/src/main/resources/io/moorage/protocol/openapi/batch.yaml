@@ -337,6 +337,7 @@ components:
             ports: {type: integer, description: The number of ports for each task. Needs one task or a gang.}
             reuse: {type: boolean, description: Each task runs many indexes one after another.}
             outputsFrom: {type: integer, description: The only index that saves the outputs.}
+            partialOutputs: {type: boolean, description: The indexes other than `outputsFrom` also save the outputs that they have.}
             steps:
               type: array
               items: {allOf: [{$ref: '#/components/schemas/BatchWork'}, {$ref: '#/components/schemas/StepLinks'}]}
@@ -377,6 +378,7 @@ components:
         tasks: {type: array, items: {type: string}}
         matrix: {type: object, additionalProperties: {type: array, items: {type: [string, number]}}}
         gang: {type: boolean}
+        torchVariables: {type: boolean, description: A gang gets the variables of PyTorch. By default the cluster's defaults decide.}
         revocable: {type: boolean}
         priority: {type: integer}
         concurrency: {type: integer}

@@ -5,6 +5,7 @@ import io.moorage.api.ClusterLineage;
 import io.moorage.api.FrameworkId;
 import io.moorage.api.TaskId;
 import io.moorage.api.TaskStatus;
+import io.moorage.api.scheduler.ClusterDefaults;
 import io.moorage.api.tenancy.Requester;
 import io.moorage.batch.model.JobDefinition;
 import io.moorage.framework.state.Quarantine;
@@ -46,7 +47,8 @@ public final class BatchState {
     private final StateWriter writer = new StateWriter();
     private final Notifier notifier = new Notifier();
     private final Quarantine quarantine = new Quarantine(writer, StateCodec.VERSION);
-    private final StoredDefinitions stored = new StoredDefinitions(writer, quarantine);
+    private final JobDefaults defaults = new JobDefaults();
+    private final StoredDefinitions stored = new StoredDefinitions(writer, quarantine, defaults);
     private final Set<ChunkName> changedChunks = new LinkedHashSet<>();
     private final Set<String> changedCourses = new LinkedHashSet<>();
     private final Set<String> touched = new TreeSet<>();
@@ -303,6 +305,10 @@ public final class BatchState {
     void slotChanged(LiveTask task) {
         var job = jobOf(task);
         var queue = task.slot().orElseThrow().queue();
+        if (task.slot().orElseThrow().hasResultFiles() && !job.hasResultFiles()) {
+            job.hasResultFiles(true);
+            changedCourses.add(job.id());
+        }
         var moved = task.at(queue.isEmpty() ? -task.launch() : queue.getFirst());
         job.removeLive(task);
         job.replace(moved);
@@ -511,6 +517,18 @@ public final class BatchState {
 
     public void use(Packing chosen) {
         packing = chosen;
+    }
+
+    public void use(ClusterDefaults current) {
+        boolean earlierGangs = stored.hasEarlierGangs()
+                || jobs.values().stream()
+                        .anyMatch(job -> job.definition().gang()
+                                && job.recordedDefaults().isEmpty());
+        defaults.use(current, earlierGangs, writer);
+    }
+
+    JobDefaults defaults() {
+        return defaults;
     }
 
     /** Sets whether the cluster has an archive. */

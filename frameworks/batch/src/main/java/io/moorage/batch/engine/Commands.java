@@ -27,8 +27,13 @@ public final class Commands {
         capacity = new JobCapacity(state);
     }
 
-    /** Creates a job, or the jobs of a workflow. Unless {@code keep} is set, they are only validated. */
-    public Result<List<Job>> create(Turn turn, JsonNode body, boolean keep) {
+    /**
+     * Creates a job, or the jobs of a workflow. Unless {@code keep} is set, they are only validated.
+     *
+     * @param runOf the ID of the stored definition, if this is one of its runs
+     */
+    public Result<List<Job>> create(Turn turn, JsonNode body, Optional<String> runOf, boolean keep) {
+        var defaults = runOf.map(state.stored()::recordedDefaults).orElseGet(state.defaults()::current);
         return DefinitionReader.read(body)
                 .flatMap(given -> JobAdmission.admit(turn.caller(), given, List.of()))
                 .flatMap(given -> JobAdmission.checkPrefixes(
@@ -39,7 +44,7 @@ public final class Commands {
                 .flatMap(given -> checkIds(given.stream().map(JobDefinition::id).toList(), given))
                 .flatMap(given -> capacity.check(turn, given, List.of()))
                 .map(given -> given.stream()
-                        .map(job -> new Job(job, turn.entropy().hex(), turn.now()))
+                        .map(job -> new Job(job, turn.entropy().hex(), turn.now(), defaults))
                         .toList())
                 .flatMap(jobs -> checkDependencies(turn, jobs))
                 .map(jobs -> {

@@ -121,7 +121,8 @@ public final class Correction {
         var createdAt = before.getFirst().createdAt();
         after.values().stream()
                 .filter(step -> state.job(step.id()).isEmpty())
-                .forEach(step -> state.add(new Job(step, turn.entropy().hex(), createdAt)));
+                .forEach(step -> state.add(new Job(
+                        step, turn.entropy().hex(), createdAt, before.getFirst().recordedDefaults())));
         var first = state.job(definitions().getFirst().id()).orElseThrow();
         state.workflowOf(first).ifPresent(state::evaluate);
     }

@@ -2,7 +2,6 @@ package io.moorage.batch.engine;
 
 import io.moorage.api.Offer;
 import io.moorage.api.TaskInfo;
-import io.moorage.api.demand.SharingLabels;
 import io.moorage.batch.model.JobDefinition;
 import io.moorage.batch.model.JobLimits;
 import io.moorage.batch.model.JobWriter;
@@ -20,7 +19,6 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
@@ -87,17 +85,14 @@ final class GangLaunches implements GangLauncher {
         var job = state.job(gang.id()).orElseThrow();
         ready.remove(job);
         var launches = new Launches(state, turn);
+        var gangVariables = new GangVariables(job.definition(), state.defaults().of(job));
         var tasks = new ArrayList<TaskInfo>();
         boolean revocable = gang.members().getFirst().spec().claim().revocable();
         for (var member : members) {
-            var task =
-                    launches.launch(job, member.rank(), revocable, member.agentId(), member.location(), variables -> {
-                        variables.putAll(GangVariables.of(member, members));
-                        return member.task(variables);
-                    });
-            tasks.add(task.toBuilder()
-                    .labels(new TreeMap<>(Map.of(SharingLabels.GANG, job.id())))
-                    .build());
+            tasks.add(launches.launch(job, member.rank(), revocable, member.agentId(), member.location(), variables -> {
+                variables.putAll(gangVariables.of(member, members));
+                return member.task(variables);
+            }));
         }
         launchedChars += tasks.stream().mapToLong(TaskSize::of).sum();
         return tasks;

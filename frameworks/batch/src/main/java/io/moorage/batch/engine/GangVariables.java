@@ -1,16 +1,16 @@
 package io.moorage.batch.engine;
 
+import io.moorage.api.scheduler.ClusterDefaults;
+import io.moorage.batch.model.JobDefinition;
 import io.moorage.workload.gang.Assignment;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
 /** The variables with which the members of a gang find each other. A definition's own variables override them. */
-final class GangVariables {
-    private GangVariables() {}
-
+record GangVariables(JobDefinition job, ClusterDefaults defaults) {
     /** A member's last port is the one for its peers, and the others are the job's {@code ports}. */
-    static Map<String, String> of(Assignment member, List<Assignment> gang) {
+    Map<String, String> of(Assignment member, List<Assignment> gang) {
         var peers = member.ports().size() == 1
                 ? gang
                 : gang.stream().map(GangVariables::withPeerPort).toList();
@@ -18,28 +18,34 @@ final class GangVariables {
         if (member.ports().size() > 1) {
             variables.put("PORT", member.ports().getFirst().toString());
         }
+        // A gang that was written for 0.3 may use these names for something else.
+        if (job.options()
+                .torchVariables()
+                .orElse(defaults.hasBehaviorOf04() || job.options().needsRelease04())) {
+            addTorch(variables, member, peers);
+        }
+        return variables;
+    }
+
+    private void addTorch(Map<String, String> variables, Assignment member, List<Assignment> peers) {
         var first = peers.getFirst();
         var port = first.ports().getFirst().toString();
         var rank = Integer.toString(member.rank());
-        var size = Integer.toString(gang.size());
+        var size = Integer.toString(peers.size());
         // For torch.distributed, where each member is one process with its own devices.
         variables.putAll(Map.of(
-                "MASTER_ADDR",
-                first.ip(),
-                "MASTER_PORT",
-                port,
-                "RANK",
-                rank,
-                "WORLD_SIZE",
-                size,
-                "LOCAL_RANK",
-                "0",
-                "NODE_RANK",
-                rank));
+                "MASTER_ADDR", first.ip(), "MASTER_PORT", port, "RANK", rank, "WORLD_SIZE", size, "NODE_RANK", rank));
         // The defaults of torchrun's flags.
         variables.putAll(Map.of(
                 "PET_MASTER_ADDR", first.ip(), "PET_MASTER_PORT", port, "PET_NODE_RANK", rank, "PET_NNODES", size));
-        return variables;
+        int gpus = job.spec().sizes().gpus();
+        if (gpus > 1 && defaults.atLeast(5)) {
+            // Launchers start one process for each GPU. Lightning would take LOCAL_RANK as a sign that this has been
+            // done.
+            variables.put("PET_NPROC_PER_NODE", Integer.toString(gpus));
+        } else {
+            variables.put("LOCAL_RANK", "0");
+        }
     }
 
     private static Assignment withPeerPort(Assignment member) {

@@ -3,6 +3,7 @@ package io.moorage.batch.engine;
 import io.moorage.api.AgentId;
 import io.moorage.api.ClusterId;
 import io.moorage.api.TaskId;
+import io.moorage.api.scheduler.ClusterDefaults;
 import io.moorage.batch.model.JobDefinition;
 import io.moorage.batch.model.Step;
 import io.moorage.workload.launch.Backoff;
@@ -42,6 +43,7 @@ public final class Job {
 
     private final String tag;
     private final Instant createdAt;
+    private final Optional<ClusterDefaults> recordedDefaults;
     private final NavigableMap<Integer, String> laterTags = new TreeMap<>();
     private final @Nullable OutcomeChunk[] chunks;
     private final BitSet waiting = new BitSet();
@@ -70,6 +72,7 @@ public final class Job {
     private Workflow.Readiness readiness = Workflow.Readiness.READY;
     private boolean removing;
     private boolean preempted;
+    private boolean hasResultFiles;
     private Optional<Instant> startedAt = Optional.empty();
     private Optional<Instant> endedAt = Optional.empty();
     private Optional<Backoff> pause = Optional.empty();
@@ -78,10 +81,11 @@ public final class Job {
     public record Failure(int index, TaskId taskId, AgentId agentId, String sentence, Instant at) {}
 
     /** @param tag of eight characters, so that the tasks of two jobs of one id differ */
-    Job(JobDefinition definition, String tag, Instant createdAt) {
+    Job(JobDefinition definition, String tag, Instant createdAt, Optional<ClusterDefaults> recordedDefaults) {
         this.definition = definition;
         this.tag = tag;
         this.createdAt = createdAt;
+        this.recordedDefaults = recordedDefaults;
         chunks = new OutcomeChunk[(tasks() + OutcomeChunk.SIZE - 1) / OutcomeChunk.SIZE];
         waiting.set(0, tasks());
         waitingCount = tasks();
@@ -114,6 +118,20 @@ public final class Job {
 
     public Instant createdAt() {
         return createdAt;
+    }
+
+    /** See {@link JobDefaults}. */
+    Optional<ClusterDefaults> recordedDefaults() {
+        return recordedDefaults;
+    }
+
+    /** Returns whether an index of a job with {@code reuse} has written {@code $MOORAGE_RESULT}. */
+    boolean hasResultFiles() {
+        return hasResultFiles;
+    }
+
+    void hasResultFiles(boolean any) {
+        hasResultFiles = any;
     }
 
     /** Returns the time of the first launch since the job was submitted, or retried after it had finished. */

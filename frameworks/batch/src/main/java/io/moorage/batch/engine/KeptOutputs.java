@@ -13,6 +13,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** Reports the agents with outputs that an unfinished step needs or that only they have, so that a node pool does not return their machines. */
 final class KeptOutputs {
@@ -34,8 +35,7 @@ final class KeptOutputs {
 
     /** Takes note of a change of a job. */
     void update(Job job) {
-        if (job.definition().step().isPresent()
-                || (!archived && !job.definition().outputs().isEmpty())) {
+        if (job.definition().step().isPresent() || (!archived && mayHaveOutputs(job))) {
             changed.add(job.definition().step().map(Step::workflow).orElse(job.id()));
         }
     }
@@ -46,8 +46,7 @@ final class KeptOutputs {
             var agents = agents(state.workflow(id)
                     .map(this::producers)
                     .orElseGet(() -> state.job(id)
-                            .filter(job -> !job.removing()
-                                    && !job.definition().outputs().isEmpty())
+                            .filter(job -> !job.removing() && mayHaveOutputs(job))
                             .map(Set::of)
                             .orElse(Set.of())));
             if (!agents.equals(byWorkflow.getOrDefault(id, Set.of()))) {
@@ -70,6 +69,10 @@ final class KeptOutputs {
         }
     }
 
+    private static boolean mayHaveOutputs(Job job) {
+        return job.definition().reuse() || !job.definition().outputs().isEmpty();
+    }
+
     private Set<Job> producers(Workflow workflow) {
         var steps = workflow.steps().stream().filter(step -> !step.removing()).toList();
         var unread = steps.stream()
@@ -82,12 +85,19 @@ final class KeptOutputs {
 
     /** Includes running producers, because the master sees an agent become idle before this framework does. */
     private static Set<AgentId> agents(Set<Job> producers) {
-        return producers.stream()
-                .flatMap(producer -> IntStream.range(0, producer.tasks())
-                        .filter(ordinal -> producer.kind(ordinal) != Outcome.Kind.NONE
-                                || producer.live(ordinal).isPresent())
-                        .boxed()
-                        .flatMap(ordinal -> producer.lastAgentId(ordinal).stream()))
-                .collect(Collectors.toSet());
+        return producers.stream().flatMap(KeptOutputs::agentsOf).collect(Collectors.toSet());
+    }
+
+    private static Stream<AgentId> agentsOf(Job producer) {
+        if (producer.definition().reuse()) {
+            return Stream.concat(
+                    producer.live().stream().map(LiveTask::agentId),
+                    producer.hasResultFiles() ? producer.agents().stream() : Stream.empty());
+        }
+        return IntStream.range(0, producer.tasks())
+                .filter(ordinal -> producer.kind(ordinal) != Outcome.Kind.NONE
+                        || producer.live(ordinal).isPresent())
+                .boxed()
+                .flatMap(ordinal -> producer.lastAgentId(ordinal).stream());
     }
 }

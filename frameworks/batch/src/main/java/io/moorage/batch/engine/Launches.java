@@ -1,10 +1,13 @@
 package io.moorage.batch.engine;
 
 import io.moorage.api.AgentId;
+import io.moorage.api.DockerOptions;
 import io.moorage.api.TaskFiles;
 import io.moorage.api.TaskId;
 import io.moorage.api.TaskInfo;
 import io.moorage.api.TaskMailbox;
+import io.moorage.api.demand.SharingLabels;
+import io.moorage.api.scheduler.ClusterDefaults;
 import io.moorage.batch.model.JobDefinition;
 import io.moorage.batch.model.JobLimits;
 import io.moorage.batch.model.JobVariable;
@@ -19,6 +22,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Function;
 
@@ -74,8 +78,9 @@ final class Launches {
                         Optional.empty(),
                         revocable && (slot.isPresent() || !job.prefersRevocable(ordinal)),
                         slot));
-        var task = builder.apply(variables(job, ordinal, taskId))
-                .command(TaskCommand.ofShell(command(job.definition(), ordinal)))
+        var defaults = state.defaults().of(job);
+        var task = builder.apply(variables(job, ordinal, taskId, defaults))
+                .command(TaskCommand.ofShell(command(job.definition(), ordinal, defaults)))
                 .submitted(
                         job.createdAt(),
                         job.definition()
@@ -89,42 +94,43 @@ final class Launches {
                                 .filter(limit ->
                                         limit < job.definition().work().range().count()))
                 .build(taskId, job.id(), agentId);
+        var built = task.toBuilder().labels(labels(job.definition(), ordinal, defaults));
         if (slot.isPresent()) {
-            return asSlot(task);
-        }
-        var limit = job.definition().timeoutSeconds();
-        if (limit.isEmpty() && !usesFiles(job.definition())) {
-            return task;
+            // An archive keeps the logs and results of the indexes as the slot's outputs.
+            var outputs = new TaskFiles(List.of(), List.of(SlotScript.DIRECTORY));
+            return built.files(Optional.of(outputs).filter(any -> state.archived()))
+                    .build();
         }
         // The agent enforces the limit too, because no kill reaches it during a partition.
-        return task.toBuilder()
-                .maxCompletionTime(limit.map(Duration::ofSeconds))
-                .files(savesOutputs(job.definition(), ordinal) ? filesOf(job) : Optional.empty())
+        return built.maxCompletionTime(job.definition().timeoutSeconds().map(Duration::ofSeconds))
+                .files(
+                        usesFiles(job.definition()) && job.definition().savesOutputs(ordinal)
+                                ? filesOf(job)
+                                : Optional.empty())
                 .build();
     }
 
-    /** An archive keeps the logs and results of the indexes as the slot's outputs. */
-    private TaskInfo asSlot(TaskInfo task) {
-        var labels = new TreeMap<>(task.labels());
-        labels.put(TaskMailbox.LABEL, "true");
-        var outputs = new TaskFiles(List.of(), List.of(SlotScript.DIRECTORY));
-        return task.toBuilder()
-                .labels(labels)
-                .files(Optional.of(outputs).filter(any -> state.archived()))
-                .build();
+    private static SortedMap<String, String> labels(JobDefinition job, int ordinal, ClusterDefaults defaults) {
+        var labels = new TreeMap<String, String>();
+        if (job.gang()) {
+            labels.put(SharingLabels.GANG, job.id());
+        }
+        if (job.reuse()) {
+            labels.put(TaskMailbox.LABEL, "true");
+        }
+        if (job.savesOutputs(ordinal) && !job.needsAllOutputs(ordinal)) {
+            labels.put(TaskFiles.OPTIONAL_LABEL, "true");
+        }
+        if (job.spec().image().isPresent() && defaults.atLeast(5)) {
+            labels.put(DockerOptions.LARGE_SHM_LABEL, "true");
+        }
+        return labels;
     }
 
     private static List<String> earlierSteps(Step step) {
         return step.dependencies().stream()
                 .map(name -> step.workflow() + "--" + name)
                 .toList();
-    }
-
-    private static boolean savesOutputs(JobDefinition job, int ordinal) {
-        return job.options()
-                .outputsFrom()
-                .map(index -> index == job.work().range().index(ordinal))
-                .orElse(true);
     }
 
     private static boolean usesFiles(JobDefinition job) {
@@ -140,8 +146,10 @@ final class Launches {
     }
 
     /** A step or a job with outputs starts in its sandbox in Docker too, so that the relative paths of its files mean the same. */
-    private static String command(JobDefinition job, int ordinal) {
-        var line = job.reuse() ? SlotScript.program(job) : job.work().command(ordinal);
+    private static String command(JobDefinition job, int ordinal, ClusterDefaults defaults) {
+        var line = job.reuse()
+                ? SlotScript.program(job, defaults.atLeast(5))
+                : job.work().command(ordinal);
         boolean enterSandbox = usesFiles(job)
                 && job.spec().image().isPresent()
                 && job.spec().container().orElseThrow().parameters().stream()
@@ -149,7 +157,7 @@ final class Launches {
         return enterSandbox ? "cd \"$MESOS_SANDBOX\" || exit; " + line : line;
     }
 
-    private static Map<String, String> variables(Job job, int ordinal, TaskId taskId) {
+    private static Map<String, String> variables(Job job, int ordinal, TaskId taskId, ClusterDefaults defaults) {
         var work = job.definition().work();
         var variables = new HashMap<>(work.parameters(ordinal));
         var step = job.definition().step();
@@ -170,6 +178,10 @@ final class Launches {
             variables.keySet().removeAll(work.parameters(ordinal).keySet());
             variables.remove(JobVariable.MOORAGE_INDEX.name());
             variables.remove(JobVariable.MOORAGE_TRY.name());
+        }
+        if (defaults.atLeast(5)) {
+            // Python buffers output to a file, so it would appear late, and never if the task is killed.
+            variables.putIfAbsent("PYTHONUNBUFFERED", "1");
         }
         return variables;
     }

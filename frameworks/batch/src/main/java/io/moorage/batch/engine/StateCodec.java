@@ -40,7 +40,7 @@ final class StateCodec {
                         "step", step.toJson().put("workflow", step.workflow()).put("position", step.position())));
         json.put("tag", job.tag());
         time(json, "createdAt", job.createdAt());
-        return json;
+        return JobDefaults.write(json, job.recordedDefaults());
     }
 
     static Job readJob(JsonNode json) {
@@ -49,7 +49,11 @@ final class StateCodec {
                         text(stored, "workflow"),
                         number(stored, "position"),
                         new Cursor(stored, new Problems(Dialect.NATIVE))));
-        return new Job(readDefinition(json.path("definition"), step), text(json, "tag"), time(json, "createdAt"));
+        return new Job(
+                readDefinition(json.path("definition"), step),
+                text(json, "tag"),
+                time(json, "createdAt"),
+                JobDefaults.read(json));
     }
 
     private static JobDefinition readDefinition(JsonNode json, Optional<Step> step) {
@@ -71,6 +75,9 @@ final class StateCodec {
         if (job.slotsLaunched() > 0) {
             json.put("slots", job.slotsLaunched());
         }
+        if (job.hasResultFiles()) {
+            json.put("resultFiles", true);
+        }
         job.preemptions().write(json, "preemptions");
         job.laterEvictions().write(json, "laterEvictions");
         var agents = json.putArray("agents");
@@ -86,6 +93,7 @@ final class StateCodec {
         StoredJson.texts(json, "laterTags")
                 .forEach((launch, tag) -> into.laterTags().put(Integer.valueOf(launch), tag));
         into.slotsLaunched(json.path("slots").asInt());
+        into.hasResultFiles(json.path("resultFiles").asBoolean());
         into.preemptions().read(json.path("preemptions"));
         into.laterEvictions().read(json.path("laterEvictions"));
         into.start(optionalTime(json, "startedAt"));

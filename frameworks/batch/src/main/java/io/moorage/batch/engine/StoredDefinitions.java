@@ -2,6 +2,7 @@ package io.moorage.batch.engine;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.moorage.api.Role;
+import io.moorage.api.scheduler.ClusterDefaults;
 import io.moorage.api.tenancy.Requester;
 import io.moorage.batch.model.JobDefinition;
 import io.moorage.batch.model.JobLimits;
@@ -13,7 +14,9 @@ import io.moorage.framework.state.Quarantine;
 import io.moorage.workload.spec.Admission;
 import io.moorage.workload.state.StateWriter;
 import io.moorage.workload.state.StoredJson;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -27,10 +30,13 @@ public final class StoredDefinitions {
     private static final SharedLimit LIMIT = new SharedLimit(JobLimits.STORED_MAX, "stored definitions");
 
     private final SortedMap<String, StoredDefinition> byId = new TreeMap<>();
+    private final Map<String, Optional<ClusterDefaults>> recordedDefaults = new HashMap<>();
+    private final JobDefaults defaults;
     private final StateWriter writer;
     private final Quarantine quarantine;
 
-    StoredDefinitions(StateWriter writer, Quarantine quarantine) {
+    StoredDefinitions(StateWriter writer, Quarantine quarantine, JobDefaults defaults) {
+        this.defaults = defaults;
         this.writer = writer;
         this.quarantine = quarantine;
     }
@@ -78,8 +84,10 @@ public final class StoredDefinitions {
                     if (keep) {
                         quarantine.discard(key);
                         byId.put(id, stored);
-                        writer.put(
-                                key, StoredJson.begin(StateCodec.VERSION).<JsonNode>set("definition", stored.toJson()));
+                        var record = JobDefaults.write(
+                                StoredJson.begin(StateCodec.VERSION),
+                                recordedDefaults.computeIfAbsent(id, first -> defaults.current()));
+                        writer.put(key, record.<JsonNode>set("definition", stored.toJson()));
                     }
                     return stored;
                 });
@@ -93,6 +101,7 @@ public final class StoredDefinitions {
                 : get(caller, id).map(StoredDefinition::id);
         return found.map(same -> {
             byId.remove(id);
+            recordedDefaults.remove(id);
             quarantine.delete(key);
             return id;
         });
@@ -100,6 +109,19 @@ public final class StoredDefinitions {
 
     void restore(String id, JsonNode record) {
         byId.put(id, StoredDefinition.read(record.path("definition")).orElseThrow());
+        recordedDefaults.put(id, JobDefaults.read(record));
+    }
+
+    /** See {@link JobDefaults}. */
+    Optional<ClusterDefaults> recordedDefaults(String id) {
+        return recordedDefaults.getOrDefault(id, Optional.empty());
+    }
+
+    /** Returns whether a definition from before 0.5 has a gang. */
+    boolean hasEarlierGangs() {
+        return byId.values().stream()
+                .filter(stored -> recordedDefaults(stored.id()).isEmpty())
+                .anyMatch(stored -> stored.jobs().stream().anyMatch(JobDefinition::gang));
     }
 
     private boolean hasRoom(Requester caller, Role role) {

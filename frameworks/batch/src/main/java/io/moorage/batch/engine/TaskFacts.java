@@ -145,6 +145,10 @@ final class TaskFacts implements InstanceListener<LiveTask> {
         if (status.reason().equals(Optional.of(StatusReason.MAX_COMPLETION_TIME_REACHED))) {
             return Outcome.of(Outcome.Kind.TIMED_OUT);
         }
+        // Agents before 0.5 do not know that an output can be optional.
+        if (!state.jobOf(task).definition().needsAllOutputs(task.ordinal()) && TaskFiles.lacksOnlyOutputs(status)) {
+            return Outcome.of(Outcome.Kind.SUCCEEDED);
+        }
         return switch (status.state()) {
             case TASK_FINISHED -> Outcome.of(Outcome.Kind.SUCCEEDED);
             case TASK_KILLED -> Outcome.of(late(task, now) ? Outcome.Kind.TIMED_OUT : Outcome.Kind.KILLED);

@@ -32,7 +32,7 @@ record JobRoutes(BatchEngine engine) {
     Response handleAll(Turn turn, Call call) {
         return switch (call.method()) {
             case "GET" -> list(turn, call.flag("jobs", true));
-            case "POST" -> create(turn, call, body(call), call.flag("idempotent", false));
+            case "POST" -> create(turn, call, body(call), Optional.empty(), call.flag("idempotent", false));
             default -> throw wrongMethod("GET or POST");
         };
     }
@@ -60,7 +60,7 @@ record JobRoutes(BatchEngine engine) {
     }
 
     /** With {@code idempotent}, a repeated request gets the job that the first one created. */
-    Response create(Turn turn, Call call, JsonNode definition, boolean idempotent) {
+    Response create(Turn turn, Call call, JsonNode definition, Optional<String> runOf, boolean idempotent) {
         var earlier = idempotent ? engine.commands().createdBy(turn, definition) : Optional.<List<Job>>empty();
         if (earlier.isPresent()) {
             return Answer.json(
@@ -69,7 +69,7 @@ record JobRoutes(BatchEngine engine) {
                             .put("created", false));
         }
         boolean dryRun = call.flag("dryRun", false);
-        var jobs = require(engine.commands().create(turn, definition, !dryRun));
+        var jobs = require(engine.commands().create(turn, definition, runOf, !dryRun));
         var id = jobs.getFirst().submissionId();
         var json = withDefinition(turn, id, jobs);
         return dryRun ? Answer.json(200, json) : Answer.json(201, json, Map.of("Location", Api.PATH + "/" + id));

@@ -14,6 +14,7 @@ import io.moorage.workload.http.Answer;
 import io.moorage.workload.http.Call;
 import io.moorage.workload.json.JsonText;
 import java.util.List;
+import java.util.Optional;
 
 /** The routes that store definitions and run them by name. */
 record StoredRoutes(BatchEngine engine) {
@@ -58,7 +59,12 @@ record StoredRoutes(BatchEngine engine) {
         var stored = require(engine.state().stored().get(turn.caller(), id));
         var request = call.request().body().length() == 0 ? JsonText.object() : JobRoutes.body(call);
         return new JobRoutes(engine)
-                .create(turn, call, require(stored.run(turn.entropy().hex(), request)), request.hasNonNull("id"));
+                .create(
+                        turn,
+                        call,
+                        require(stored.run(turn.entropy().hex(), request)),
+                        Optional.of(id),
+                        request.hasNonNull("id"));
     }
 
     private static ObjectNode whole(StoredDefinition stored) {

@@ -132,6 +132,18 @@ public record JobDefinition(
         return step.map(Step::outputs).orElse(spec.options().outputs());
     }
 
+    /** Returns whether a task archives its outputs. */
+    public boolean savesOutputs(int ordinal) {
+        return options.partialOutputs() || needsAllOutputs(ordinal);
+    }
+
+    /** Returns whether a task fails if an output is missing. */
+    public boolean needsAllOutputs(int ordinal) {
+        return options.outputsFrom()
+                .map(index -> index == work.range().index(ordinal))
+                .orElse(true);
+    }
+
     public boolean reuse() {
         return options.reuse();
     }

@@ -6,23 +6,34 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The fields of a job that the steps of a workflow cannot have.
+ * The further fields of a job. The steps of a workflow can have only {@code torchVariables}.
  *
  * @param ports the number of ports for each task's own use
  * @param leaseSeconds how long after the last renewal the job is cancelled
- * @param outputsFrom the only index that saves the outputs
+ * @param outputsFrom the index that saves the outputs
+ * @param partialOutputs whether the other indexes also save those outputs that they have
  * @param reuse whether each task is a slot, which runs many indexes
+ * @param torchVariables whether a gang gets the variables of PyTorch; if absent, the cluster's defaults decide
  */
-public record JobOptions(int ports, Optional<Integer> leaseSeconds, Optional<Integer> outputsFrom, boolean reuse) {
+public record JobOptions(
+        int ports,
+        Optional<Integer> leaseSeconds,
+        Optional<Integer> outputsFrom,
+        boolean partialOutputs,
+        boolean reuse,
+        Optional<Boolean> torchVariables) {
     private static final int PORTS_MAX = 32;
-    private static final List<String> FIELDS = List.of("ports", "leaseSeconds", "outputsFrom", "reuse");
+    private static final List<String> FIELDS =
+            List.of("ports", "leaseSeconds", "outputsFrom", "partialOutputs", "reuse");
 
     static JobOptions read(Cursor job, Optional<IndexRange> range, boolean step) {
         var options = new JobOptions(
                 job.integer("ports", 0, 0, PORTS_MAX),
                 job.integer("leaseSeconds", 1, JobLimits.SECONDS_MAX),
                 job.integer("outputsFrom", 0, Integer.MAX_VALUE),
-                job.bool("reuse", false));
+                job.bool("partialOutputs", false),
+                job.bool("reuse", false),
+                Optional.of(job.bool("torchVariables", false)).filter(any -> job.has("torchVariables")));
         FIELDS.stream()
                 .filter(field -> step && job.has(field))
                 .forEach(field -> job.invalidAt(field, "Cannot be set in a workflow."));
@@ -35,7 +46,15 @@ public record JobOptions(int ports, Optional<Integer> leaseSeconds, Optional<Int
                 .ifPresent(index -> range.filter(all -> !contains(all, index))
                         .ifPresent(all ->
                                 job.invalidAt("outputsFrom", "Must be one of the job's indices, which are %s.", all)));
+        if (options.partialOutputs() && options.outputsFrom().isEmpty()) {
+            job.invalidAt("partialOutputs", "Needs 'outputsFrom', the index that must have all outputs.");
+        }
         return options;
+    }
+
+    /** Returns whether the job has a field that release 0.3 rejected. */
+    public boolean needsRelease04() {
+        return ports > 0 || leaseSeconds.isPresent() || outputsFrom.isPresent();
     }
 
     private static boolean contains(IndexRange range, int index) {
@@ -50,6 +69,10 @@ public record JobOptions(int ports, Optional<Integer> leaseSeconds, Optional<Int
         if (reuse) {
             json.put("reuse", true);
         }
+        if (partialOutputs) {
+            json.put("partialOutputs", true);
+        }
+        torchVariables.ifPresent(wanted -> json.put("torchVariables", wanted));
         leaseSeconds.ifPresent(seconds -> json.put("leaseSeconds", seconds));
         outputsFrom.ifPresent(index -> json.put("outputsFrom", index));
     }

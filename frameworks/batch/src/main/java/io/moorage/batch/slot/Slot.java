@@ -17,6 +17,9 @@ public final class Slot {
     private static final Pattern EXIT_CODE = Pattern.compile("[0-9]{1,3}");
     private static final int LINE_CHARS_MAX = 32;
 
+    /** The line that reports a slot's first result file. Release 0.4 ignores it, whereas any other first word is damage. */
+    static final String RESULT_LINE = "late result";
+
     private final Deque<Integer> queue = new ArrayDeque<>();
     private int done;
     private long offset;
@@ -24,6 +27,7 @@ public final class Slot {
     private boolean late;
     private boolean closed;
     private boolean damaged;
+    private boolean resultFiles;
     private String bootId = "";
 
     /** The end of one attempt. */
@@ -62,6 +66,11 @@ public final class Slot {
         return damaged;
     }
 
+    /** Returns whether an index has written a result file. The job stores this, and the slot does not. */
+    public boolean hasResultFiles() {
+        return resultFiles;
+    }
+
     public void markLate() {
         late = true;
     }
@@ -80,7 +89,9 @@ public final class Slot {
         var text = new String(reply.data().toBytes(), StandardCharsets.ISO_8859_1);
         int from = 0;
         for (int end = text.indexOf('\n'); end >= 0 && !damaged; end = text.indexOf('\n', from)) {
-            damaged = !readLine(text.substring(from, end).split(" ", -1), range, exits);
+            var line = text.substring(from, end);
+            resultFiles |= line.equals(RESULT_LINE);
+            damaged = !readLine(line.split(" ", -1), range, exits);
             from = end + 1;
         }
         offset += from;

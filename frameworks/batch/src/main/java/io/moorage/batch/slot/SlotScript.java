@@ -9,8 +9,8 @@ import java.util.function.IntUnaryOperator;
  * The shell program of a slot, and the inboxes that it reads. It needs only sh, mkdir and sleep, so it runs in most images.
  *
  * <p>An inbox has one numbered line for each index without a committed result, and the slot skips the numbers that it has
- * run. It appends {@code start INDEX}, {@code exit INDEX CODE} and {@code late INDEX} to its outbox. It checks for a closed
- * inbox after each result and before the next start.
+ * run. It appends {@code start INDEX}, {@code exit INDEX CODE} and {@code late INDEX} to its outbox, and once
+ * {@link Slot#RESULT_LINE}. It checks for a closed inbox after each result and before the next start.
  */
 public final class SlotScript {
     /** The directory in the sandbox with the logs and result files of the indexes. */
@@ -24,6 +24,18 @@ public final class SlotScript {
             _moor_tool() { PATH=$PATH:/usr/bin:/bin "$@"; }
             _moor_tool mkdir -p "$_moor_dir" && exec 9>>"$_moor_out" || exit
             """.formatted(TaskMailbox.INBOX, TaskMailbox.OUTBOX, DIRECTORY);
+
+    /** Finds a program that gives each index its own process group. A shell's job control would need a terminal. */
+    private static final String OWN_GROUPS = """
+            for _moor_group in /usr/bin/setsid setsid '/bin/busybox setsid' ''; do
+              $_moor_group /bin/sh -c : 2>/dev/null && break
+            done
+            """;
+
+    /** Lets each index record its process group, which the time limit must reach. */
+    private static final String RECORD_GROUP = """
+            _moor_first='echo $$ >"$MESOS_SANDBOX/%s.pid"; '
+            """.formatted(TaskMailbox.INBOX);
 
     /**
      * Follows the outbox, and stops further starts before it reports an index as late. The scheduler then kills the slot.
@@ -40,6 +52,7 @@ public final class SlotScript {
               [ $_moor_age = 0 ] && continue
               echo "late ${_moor_last#* }" >&9
               _moor_tool sleep 5
+              [ -z "$_moor_group" ] || { read -r _moor_pid <"$_moor_in.pid" && kill -9 "-$_moor_pid"; }
               kill -9 0
             done <"$_moor_out") &
             """;
@@ -62,8 +75,9 @@ public final class SlotScript {
               echo "start $2" >&9 || exit
               [ ! -e "$_moor_dir/$2.result" ] || true >"$_moor_dir/$2.result"
               MOORAGE_INDEX=$2 MOORAGE_TRY=$3 MOORAGE_RESULT=$_moor_dir/$2.result \\
-                /bin/sh -c "$4$_moor_command" >>"$_moor_dir/$2.stdout" 2>>"$_moor_dir/$2.stderr" 9>&-
+                $_moor_group /bin/sh -c "$_moor_first$4$_moor_command" >>"$_moor_dir/$2.stdout" 2>>"$_moor_dir/$2.stderr" 9>&-
               _moor_code=$?
+              [ -n "$_moor_results" ] || [ ! -e "$_moor_dir/$2.result" ] || { _moor_results=yes; echo '%s' >&9; }
               case $_moor_code in 0) ;; 137 | 143) false ;; *) _moor_no_oom ;; esac && [ -e "$_moor_out" ] || exit $_moor_code
               echo "exit $2 $_moor_code" >&9 || exit
             }
@@ -72,12 +86,15 @@ public final class SlotScript {
               [ ! -e "$_moor_in" ] || . "$_moor_in"
               [ -z "$_moor_idle" ] || _moor_tool sleep 0.05 2>/dev/null || _moor_tool sleep 1 || exit
             done
-            """;
+            """.formatted(Slot.RESULT_LINE);
 
     private SlotScript() {}
 
-    public static String program(JobDefinition job) {
-        return SETUP + job.timeoutSeconds().map(TIME_LIMIT::formatted).orElse("") + LOOP;
+    /** Returns the program. Without {@code ownGroups} or without setsid, the indexes share the slot's process group. */
+    public static String program(JobDefinition job, boolean ownGroups) {
+        var limit =
+                job.timeoutSeconds().map(seconds -> (ownGroups ? RECORD_GROUP : "") + TIME_LIMIT.formatted(seconds));
+        return SETUP + (ownGroups ? OWN_GROUPS : "") + limit.orElse("") + LOOP;
     }
 
     /** Returns the path of an index's files, without {@code stdout}, {@code stderr} or {@code result} at its end. */

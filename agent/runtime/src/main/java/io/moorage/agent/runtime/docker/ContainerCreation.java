@@ -36,6 +36,8 @@ final class ContainerCreation {
     /** An engine takes no less. */
     private static final long MEM_BYTES_MIN = 6L << 20;
 
+    private static final long SHM_BYTES_DEFAULT = 64L << 20;
+
     static final long CPU_PERIOD_MICROS = 100_000;
 
     private final DockerConfig config;
@@ -85,6 +87,13 @@ final class ContainerCreation {
             });
         }
         limit(host, lowered(isolation.limits(), container));
+        if ("true".equals(container.task().labels().get(DockerOptions.LARGE_SHM_LABEL))
+                && parameters.last("ipc", "").isEmpty()) {
+            // Shared memory counts toward the memory limit anyway. The parameter 'shm-size' replaces this below.
+            Limits.of(container.task())
+                    .memBytes()
+                    .ifPresent(bytes -> host.withShmSize(Math.max(SHM_BYTES_DEFAULT, bytes)));
+        }
         parameters.apply(create, host);
         host.withLogConfig(logs.choose(parameters, config));
         var mode = String.valueOf(host.getNetworkMode());

@@ -28,7 +28,7 @@ record TaskOutputs(HostUsers users, long bytesMax) {
         return container.task().files().map(TaskFiles::outputs).orElse(List.of());
     }
 
-    /** Returns the exit to report. A successful task fails unless all outputs are archived; a failed one keeps those that exist. */
+    /** Returns the exit to report. A successful task fails unless all required outputs are archived; a failed one keeps those that exist. */
     ContainerEvent.Exited archive(ContainerConfig container, ContainerEvent.Exited exited) throws InterruptedException {
         try {
             var sandbox = Path.of(container.sandbox()).toRealPath();
@@ -41,8 +41,9 @@ record TaskOutputs(HostUsers users, long bytesMax) {
             if (!present.isEmpty()) {
                 write(sandbox, OutputPaths.tarCommand(present), users.fetching(container.task()));
             }
+            boolean optional = "true".equals(container.task().labels().get(TaskFiles.OPTIONAL_LABEL));
             return of(container).stream()
-                    .filter(path -> !present.containsKey(path))
+                    .filter(path -> !optional && !present.containsKey(path))
                     .findFirst()
                     .map(path -> failed(
                             exited,

@@ -19,6 +19,7 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
@@ -148,6 +149,20 @@ class TaskFilesTest {
                         Blob.of(Arrays.copyOfRange(bytes, (int) offset, Math.min(bytes.length, (int) offset + 4096)))));
         var input = new TaskFiles.Input(new AgentId("a"), new TaskId("build"), "in", required);
         inputs.extractAll(container(consumer, new TaskFiles(List.of(input), List.of())), Optional.empty());
+    }
+
+    @Test
+    void shouldArchiveTheOptionalOutputsThatExist() throws Exception {
+        Files.writeString(producer.resolve("shard"), "1");
+        var task = producing("shard", "missing").task().toBuilder()
+                .labels(new TreeMap<>(Map.of(TaskFiles.OPTIONAL_LABEL, "true")))
+                .build();
+        var container = new ContainerConfig(ID, new FrameworkId("f"), task, producer.toString(), new TreeMap<>(), "");
+
+        assertThat(outputs.archive(container, SUCCESS)).isEqualTo(SUCCESS);
+
+        extract(true, Long.MAX_VALUE);
+        assertThat(consumer.resolve("in/shard")).hasContent("1");
     }
 
     private ContainerConfig producing(String... paths) {
