@@ -8,6 +8,7 @@ import io.moorage.testing.LocalCluster;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -72,6 +73,13 @@ class ReuseEndToEndTest {
         try {
             cluster.start("--runtime", "auto");
             checkIndexes("image: " + image);
+            var size = "busybox df -m /dev/shm";
+            var run = List.of("batch", "run", "--image", image, "--mem", "200", "--cpus", "0.1");
+            for (var flags : List.of(List.of("--"), List.of("--shm-size", "100", "--"))) {
+                var words = Stream.of(run, flags, List.of("sh", "-c", size)).flatMap(List::stream);
+                assertThat(terminal.run(words.toArray(String[]::new)).output())
+                        .containsPattern("shm +%d ".formatted(flags.size() == 1 ? 200 : 100));
+            }
         } finally {
             shell("docker rmi -f " + image);
         }
@@ -113,10 +121,11 @@ class ReuseEndToEndTest {
                 timeoutSeconds: 8
                 retry: {attempts: 2, exitCodes: [75]}
                 matrix:
-                  WORD: [plain, "it's $(a) `b`\\n;", retry, hang, kill, last]
+                  WORD: [plain, "it's $(a) `b`\\n;", retry, hang, kill, cleanup]
                 command: |
                   echo "$WORD"; echo "try $MOORAGE_TRY" >&2; echo "result $MOORAGE_INDEX" >>"$MOORAGE_RESULT"
                   case $WORD$MOORAGE_TRY in retry1) exit 75 ;; hang1) sleep 600 ;; kill1) kill -9 $$ ;; esac
+                  case $WORD in cleanup) trap 'trap "" TERM; kill 0' EXIT; sleep 600 & ;; esac
                 """ + fields);
 
         var results = results();

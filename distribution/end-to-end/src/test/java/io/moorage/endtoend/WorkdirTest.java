@@ -143,6 +143,26 @@ class WorkdirTest {
     }
 
     @Test
+    void shouldMergeTheOutputsOfAGang() throws IOException {
+        write("main.sh", """
+                [ $RANK = 2 ] && exit
+                mkdir ckpt; echo $RANK > ckpt/$RANK.shard; echo same > ckpt/config; echo $RANK > ckpt/log
+                [ $RANK = 1 ] || echo $PYTHONUNBUFFERED > model
+                """);
+
+        var output = moor.outputAndWarnings(
+                "batch run --nodes 3 --workdir %s --output ckpt --output model -- sh main.sh".formatted(project));
+
+        assertThat(output).contains("Saved ckpt, model.", "Task 1 has its own version of 'ckpt/log'. See");
+        assertThat(project.resolve("ckpt").toFile().list())
+                .containsExactlyInAnyOrder("0.shard", "1.shard", "config", "log");
+        assertThat(project.resolve("ckpt/log")).hasContent("0");
+        assertThat(project.resolve("model")).hasContent("1");
+        assertThat(project.resolve(find("moor-outputs-\\w+/1", output).orElseThrow() + "/ckpt/log"))
+                .hasContent("1");
+    }
+
+    @Test
     void shouldSaveTheOutputsOfANotebookThatASignalStops() throws IOException {
         write("main.sh", "echo notes > saved; echo ready; exec sleep 600");
         var client =

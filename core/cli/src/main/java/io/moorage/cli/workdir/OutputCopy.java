@@ -13,23 +13,27 @@ import java.nio.file.InvalidPathException;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.SequencedSet;
+import java.util.SortedMap;
 import java.util.UUID;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
 import org.apache.commons.compress.archivers.tar.TarArchiveInputStream;
 
 /**
- * Copies the outputs of a task into a local directory. The task chooses the archive's names, so it is extracted into a new
+ * Copies the outputs of a task, or of a gang's tasks, into a local directory. A task chooses the archive's names, so it is extracted into a new
  * directory first, and no link is followed on either side.
  *
  * @param outputs the declared paths; the archive may contain nothing else
  * @param overwrite whether local files may be replaced
  */
 public record OutputCopy(Path directory, List<String> outputs, boolean overwrite, Consumer<String> warnings) {
-    /** The start of the name of that new directory, which stays if a result would replace a local file. */
+    /** The start of the name of that new directory, which stays if a result would replace a local file or another task's. */
     static final String DIRECTORY_PREFIX = "moor-outputs-";
 
     private static final int ENTRIES_MAX = 1_000_000;
@@ -54,35 +58,85 @@ public record OutputCopy(Path directory, List<String> outputs, boolean overwrite
         }
     }
 
-    /** Extracts the archive and moves its files into place. Returns the outputs that it contained. */
-    public List<String> copy(InputStream archive) throws IOException {
-        var staging = Files.createDirectory(directory.resolve(
-                DIRECTORY_PREFIX + UUID.randomUUID().toString().substring(0, 8)));
-        List<String> paths;
+    /**
+     * Merges the tasks' archives and moves their files into place. Where they differ, the lowest task number gets the place,
+     * and the other versions stay in a new directory. Returns the outputs that the archives contained.
+     */
+    public List<String> copy(SortedMap<Integer, Supplier<InputStream>> archives) throws IOException {
+        var staging = newDirectory();
+        var versions = newDirectory();
+        var paths = new LinkedHashSet<String>();
+        var conflicts = new ArrayList<String>();
         try {
-            paths = extract(archive, staging);
+            for (var archive : archives.entrySet()) {
+                var own =
+                        Files.createDirectory(versions.resolve(archive.getKey().toString()));
+                List<String> extracted;
+                try (var content = archive.getValue().get()) {
+                    extracted = extract(content, own);
+                }
+                var different = merge(own, extracted, staging);
+                extracted.stream().filter(path -> !different.contains(path)).forEach(paths::add);
+                if (different.isEmpty()) {
+                    delete(own);
+                } else {
+                    conflicts.add("Task %d has its own version of '%s'%s. See '%s'."
+                            .formatted(
+                                    archive.getKey(),
+                                    different.getFirst(),
+                                    different.size() == 1 ? "" : " and %d more".formatted(different.size() - 1),
+                                    own.normalize()));
+                }
+            }
         } catch (IOException | RuntimeException e) {
             delete(staging);
+            delete(versions);
             throw e;
         }
+        if (conflicts.isEmpty()) {
+            delete(versions);
+        }
+        conflicts.forEach(warnings);
         for (var path : paths) {
-            if (!fits(staging, path)) {
+            if (!fits(staging, directory, path, overwrite)) {
                 throw new IOException("'%s' is in the way, so the outputs were saved in '%s'"
                         .formatted(directory.resolve(path).normalize(), staging.normalize()));
             }
         }
         for (var path : paths) {
-            var local = directory.resolve(path);
-            boolean isDirectory = Files.isDirectory(staging.resolve(path), LinkOption.NOFOLLOW_LINKS);
-            Files.createDirectories(isDirectory ? local : local.resolveSibling(""));
-            if (!isDirectory) {
-                Files.move(staging.resolve(path), local, StandardCopyOption.REPLACE_EXISTING);
-            }
+            move(staging, directory, path);
         }
         delete(staging);
         return outputs.stream()
                 .filter(output -> paths.stream().anyMatch(path -> isWithin(path, output)))
                 .toList();
+    }
+
+    private Path newDirectory() throws IOException {
+        return Files.createDirectory(directory.resolve(
+                DIRECTORY_PREFIX + UUID.randomUUID().toString().substring(0, 8)));
+    }
+
+    /** Moves the entries that replace nothing different, and returns the others. */
+    private static SequencedSet<String> merge(Path from, List<String> paths, Path to) throws IOException {
+        var different = new LinkedHashSet<String>();
+        for (var path : paths) {
+            if (fits(from, to, path, false)) {
+                move(from, to, path);
+            } else {
+                different.add(path);
+            }
+        }
+        return different;
+    }
+
+    private static void move(Path from, Path to, String path) throws IOException {
+        var target = to.resolve(path);
+        boolean isDirectory = Files.isDirectory(from.resolve(path), LinkOption.NOFOLLOW_LINKS);
+        Files.createDirectories(isDirectory ? target : target.resolveSibling(""));
+        if (!isDirectory) {
+            Files.move(from.resolve(path), target, StandardCopyOption.REPLACE_EXISTING);
+        }
     }
 
     private List<String> extract(InputStream archive, Path staging) throws IOException {
@@ -177,7 +231,7 @@ public record OutputCopy(Path directory, List<String> outputs, boolean overwrite
     }
 
     /** Returns whether an extracted entry can take its place without the loss of anything that the user wants to keep. */
-    private boolean fits(Path staging, String path) throws IOException {
+    private static boolean fits(Path staging, Path directory, String path, boolean overwrite) throws IOException {
         var local = directory.resolve(path);
         var result = staging.resolve(path);
         if (!hasPlainParents(directory, path) || !Files.exists(local, LinkOption.NOFOLLOW_LINKS)) {

@@ -7,12 +7,16 @@ import io.moorage.cli.client.FailedException;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Supplier;
 import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
 import org.apache.commons.compress.archivers.tar.TarArchiveOutputStream;
 import org.apache.commons.compress.archivers.tar.TarConstants;
@@ -20,6 +24,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class OutputCopyTest {
@@ -102,23 +107,70 @@ class OutputCopyTest {
         assertThat(outside.resolve("a")).doesNotExist();
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            out/index, out/d/0        | out/d/1            | out/d/0=new out/d/1=new out/index=new |
+            model, out/a              | model, out/b       | model=new out/a=new out/b=new         |
+            model, out/log            | out/log=x, out/b   | model=new out/b=new out/log=new       | out/log=x
+            out/x                     | out/x/y            | out/x=new                             | out/x/y=new
+            out/x/y                   | out/x=file         | out/x/y=new                           | out/x=file
+            out/d/a, out/l -> d       | out/l/a=x          | out/d/a=new                           | out/l/a=x
+            """)
+    void shouldMergeTheTasksAndKeepEveryVersion(String first, String second, String merged, String kept)
+            throws IOException {
+        copy(true, tar(first), tar(second));
+
+        var versions = directory.toFile().listFiles(file -> file.getName().startsWith("moor-outputs-"));
+        assertThat(versions).hasSize(kept == null ? 0 : 1);
+        assertThat(warnings).hasSameSizeAs(versions);
+        assertThat(files(directory)).isEqualTo(merged);
+        for (var version : versions) {
+            assertThat(files(version.toPath().resolve("1"))).isEqualTo(kept);
+            assertThat(warnings.getFirst()).contains("Task 1", version.getName());
+        }
+    }
+
+    @Test
+    void shouldSaveNothingIfTheArchiveOfOneTaskIsTruncated() {
+        assertThatThrownBy(() -> copy(false, tar("out/0"), Arrays.copyOf(tar("out/1"), 600)))
+                .isInstanceOf(IOException.class);
+
+        assertThat(directory).isEmptyDirectory();
+    }
+
+    private static String files(Path root) throws IOException {
+        var found = new TreeSet<String>();
+        try (var all = Files.walk(root)) {
+            for (var file : all.filter(Files::isRegularFile).toList()) {
+                found.add(root.relativize(file) + "=" + Files.readString(file));
+            }
+        }
+        found.removeIf(file -> file.startsWith("moor-outputs-"));
+        return String.join(" ", found);
+    }
+
     private OutputCopy outputs(boolean overwrite) {
         return new OutputCopy(directory, List.of("out", "model"), overwrite, warnings::add);
     }
 
-    private List<String> copy(boolean overwrite, byte[] archive) throws IOException {
-        return outputs(overwrite).copy(new ByteArrayInputStream(archive));
+    private List<String> copy(boolean overwrite, byte[]... archives) throws IOException {
+        var byTask = new TreeMap<Integer, Supplier<InputStream>>();
+        for (var archive : archives) {
+            byTask.put(byTask.size(), () -> new ByteArrayInputStream(archive));
+        }
+        return outputs(overwrite).copy(byTask);
     }
 
-    /** Takes files, symbolic links with a thin arrow and hard links with a thick one. */
+    /** Takes files with an optional =TEXT, symbolic links with a thin arrow and hard links with a thick one. */
     private static byte[] tar(String entries) throws IOException {
         var bytes = new ByteArrayOutputStream();
         try (var tar = new TarArchiveOutputStream(bytes)) {
             for (var text : entries.split(", ", -1)) {
                 var words = text.split(" ", -1);
-                var content = (words.length == 1 ? "new" : "").getBytes(StandardCharsets.UTF_8);
+                var file = (words[0] + "=new").split("=", -1);
+                var content = (words.length == 1 ? file[1] : "").getBytes(StandardCharsets.UTF_8);
                 var entry = new TarArchiveEntry(
-                        words[0],
+                        file[0],
                         words.length == 1
                                 ? TarConstants.LF_NORMAL
                                 : words[1].equals("->") ? TarConstants.LF_SYMLINK : TarConstants.LF_LINK);

@@ -11,12 +11,9 @@ import io.moorage.cli.client.Surroundings;
 import io.moorage.cli.command.AskingVerb;
 import io.moorage.cli.tasks.client.ExecSession;
 import io.moorage.cli.tasks.client.PortForward;
-import io.moorage.cli.tasks.client.Sandbox;
 import io.moorage.cli.workdir.LocalBundle;
 import io.moorage.cli.workdir.OutputCopy;
 import java.io.File;
-import java.io.IOException;
-import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -138,8 +135,8 @@ public final class BatchRunVerb extends AskingVerb {
             keep = id.isPresent();
             var results = follow(follower, job.jobs().master(), forward);
             keep = true;
-            save(copy, follower.sandbox(results.getFirst()), job.id());
-            keep = id.isPresent();
+            var tasks = results.stream().map(follower::sandbox).toList();
+            keep = !new RunOutputs(copy, job.id(), this::note).save(tasks, commandExitCode == 0) || id.isPresent();
         } finally {
             lease.close();
             attended.countDown();
@@ -224,7 +221,7 @@ public final class BatchRunVerb extends AskingVerb {
                 .flatMap(uri -> FetchUri.of(uri).bundle());
         workdir.map(directory -> sent.orElseGet(() -> upload(jobs.master(), directory)))
                 .ifPresent(bundle -> json.put("workdir", bundle));
-        var answer = id.isPresent() ? jobs.createOnce(json) : jobs.create(json, false);
+        var answer = options.submit(json, body -> id.isPresent() ? jobs.createOnce(body) : jobs.create(body, false));
         var job = answer.orFail(
                         "Cannot submit the command.",
                         answer.conflict() && id.isPresent()
@@ -266,27 +263,6 @@ public final class BatchRunVerb extends AskingVerb {
         var results = follower.follow();
         commandExitCode = exitCode(results);
         return results;
-    }
-
-    /** A failed task saves the outputs that exist, which may be none. */
-    private void save(OutputCopy copy, Optional<Sandbox> sandbox, String jobId) {
-        if (outputs.isEmpty() || sandbox.isEmpty()) {
-            return;
-        }
-        var remedy = "Get them with 'moor batch outputs %s 0 > outputs.tar'.".formatted(jobId);
-        try {
-            if (commandExitCode != 0 && !sandbox.get().exists(TaskFiles.ARCHIVE)) {
-                return;
-            }
-            try (var archive = sandbox.get().open(TaskFiles.ARCHIVE, 0, false)) {
-                note("Saved %s.".formatted(String.join(", ", copy.copy(archive))));
-            }
-        } catch (IOException | InvalidPathException e) {
-            throw FailedException.refused(
-                    "Cannot save the outputs.", "The copy failed: %s.".formatted(e.getMessage()), remedy);
-        } catch (FailedException e) {
-            throw FailedException.refused("Cannot save the outputs.", e.why(), remedy);
-        }
     }
 
     /** Standard output belongs to the command. */

@@ -1,6 +1,7 @@
 package io.moorage.cli.workload.batch;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.moorage.cli.client.Answer;
 import io.moorage.cli.client.FailedException;
 import io.moorage.cli.client.Json;
 import java.util.ArrayList;
@@ -9,11 +10,14 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import picocli.CommandLine.Option;
 
 /** The flags of {@code moor batch run} that become fields of its job. */
 final class RunOptions {
+    private static final String TORCH_VARIABLES = "torchVariables";
+
     @Option(names = "--cpus", paramLabel = "N", description = "CPUs (default: ${DEFAULT-VALUE})")
     private double cpus = 1;
 
@@ -25,6 +29,12 @@ final class RunOptions {
 
     @Option(names = "--image", paramLabel = "IMAGE", description = "run in this Docker image")
     private Optional<String> image = Optional.empty();
+
+    @Option(
+            names = "--shm-size",
+            paramLabel = "MB",
+            description = "size of the image's /dev/shm (default: --mem, or 64 with defaults before 0.5)")
+    private Optional<Integer> shmSize = Optional.empty();
 
     @Option(names = "--role", paramLabel = "ROLE", description = "run in this role")
     private Optional<String> role = Optional.empty();
@@ -104,6 +114,7 @@ final class RunOptions {
                 .put("gpus", gpus)
                 .put("unreachableTimeoutSeconds", unreachableTimeoutSeconds);
         image.ifPresent(name -> json.putObject("container").putObject("docker").put("image", name));
+        shmSize.ifPresent(size -> addShmSize(json, size));
         role.ifPresent(name -> json.put("role", name));
         priority.ifPresent(value -> json.put("priority", value));
         if (remoteRegions) {
@@ -128,6 +139,34 @@ final class RunOptions {
         }
         volumes.forEach(volume -> addVolume(json, volume));
         return json;
+    }
+
+    /**
+     * Submits a job, a gang with the fields that 0.5 added. These are left out for an older master, and for a job with the
+     * same ID that an older client created.
+     */
+    Answer submit(ObjectNode job, Function<ObjectNode, Answer> post) {
+        if (nodes.isPresent()) {
+            var gang = job.deepCopy().put(TORCH_VARIABLES, true);
+            var answer = post.apply(job.has("outputsFrom") ? gang.put("partialOutputs", true) : gang);
+            if (answer.ok() || !(answer.conflict() || answer.text().contains(TORCH_VARIABLES))) {
+                return answer;
+            }
+        }
+        return post.apply(job);
+    }
+
+    private void addShmSize(ObjectNode job, int size) {
+        if (image.isEmpty() || size < 1) {
+            throw FailedException.usage(
+                    "Invalid value for --shm-size: '%d'.".formatted(size),
+                    "It must be at least 1, and needs --image.",
+                    "Example: --image pytorch/pytorch --mem 4096 --shm-size 1024");
+        }
+        job.withArray("/container/docker/parameters")
+                .addObject()
+                .put("key", "shm-size")
+                .put("value", size + "m");
     }
 
     private static void addVolume(ObjectNode job, String volume) {
