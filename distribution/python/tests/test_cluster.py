@@ -61,6 +61,27 @@ class ClusterTest(unittest.TestCase):
         self.assertEqual((job.wait().succeeded, job.read_result(2)), (3, b"14\n"))
         self.assertRaisesRegex(moorage.MoorageError, "read_result", job.fetch_outputs, self.root, 2)
 
+    def test_outputs_of_a_gang_are_merged(self):
+        command = "[ $RANK = 2 ] && exit; mkdir out; touch out/$RANK out/same; echo $RANK > out/log"
+        job = self.submit(command, array=3, gang=True, outputs=["out"], outputsFrom=0, partialOutputs=True)
+        job.wait()
+        with self.assertWarnsRegex(UserWarning, "Task 1 has its own version of 'out/log'"):
+            files = job.fetch_outputs(self.root)
+        self.assertEqual({file.name: file.read_text() for file in files}, {"0": "", "1": "", "same": "", "log": "0\n"})
+        self.assertEqual([file.read_text() for file in self.root.glob("moor-outputs-*/1/out/*")], ["1\n"])
+        self.assertEqual({file.name for file in job.fetch_outputs(self.root / "one", 1)}, {"1", "same", "log"})
+
+    def test_max_workers_limits_all_calls_together(self):
+        alone = f"mkdir {self.root}/lock && sleep 0.3 && rmdir {self.root}/lock"
+        with self.executor(max_workers=1) as pool:
+            futures = [pool.submit(os.system, alone) for _ in range(3)]
+            self.assertTrue(futures.pop().cancel())
+            self.assertEqual([*pool.map(os.system, [alone] * 2), *(future.result() for future in futures)], [0] * 4)
+        with moorage.Executor(2, cpus=-1) as pool:
+            self.assertRaisesRegex(moorage.ApiError, "cpus", pool.submit(abs, 1).result)
+        self.assertRaisesRegex(ValueError, "at least 1", self.executor, max_workers=0)
+        self.assertRaisesRegex(TypeError, "initializer", self.executor, initializer=print)
+
     def test_bad_input_is_refused(self):
         (self.root / "huge").write_bytes(bytes(17 << 20))
         with mock.patch.object(_transport, "_exchange", wraps=_transport._exchange) as sent:

@@ -87,7 +87,7 @@ class LocalTest(unittest.TestCase):
                 info = tarfile.TarInfo(name)
                 info.type, info.linkname, info.size = kind, text, len(text) * (kind == tarfile.REGTYPE)
                 tar.addfile(info, io.BytesIO(text.encode()))
-        return _outputs.save(io.BytesIO(archive.getvalue()), ["out"], self.root / "to", overwrite)
+        return _outputs.save([(0, io.BytesIO(archive.getvalue()))], ["out"], self.root / "to", overwrite)
 
     def test_outputs_stay_inside_the_directory(self):
         file, link = tarfile.REGTYPE, tarfile.SYMTYPE

@@ -144,16 +144,40 @@ class Job:
     def fetch_outputs(
         self, directory: str | os.PathLike[str] = ".", index: int | None = None, *, overwrite: bool = False
     ) -> list[Path]:
-        """Saves the outputs of a finished task and returns the files. Only `overwrite` replaces different files."""
+        """Saves the outputs of a finished task and returns the files. Only `overwrite` replaces different files.
+
+        Without `index`, the outputs of a gang's tasks are merged.
+        """
         definition = self._transport.json("GET", url("batch", self.id))["definition"]
         result = self._result(definition.get("outputsFrom") if index is None else index)
         if definition.get("reuse"):
             raise MoorageError(f"Job '{self.id}' uses 'reuse', so it has no 'outputs'. Call read_result(INDEX).")
         if "steps" in definition or not definition.get("outputs"):
             raise MoorageError(f"Job '{self.id}' has no 'outputs'. For a step, use client.job('WORKFLOW--STEP').")
-        with tempfile.TemporaryFile() as archive:
-            self._fetch(result, archive)
-            return _outputs.save(archive, definition["outputs"], Path(directory), overwrite)
+        all_save = "outputsFrom" not in definition or definition.get("partialOutputs")
+        members = self.results() if index is None and definition.get("gang") and all_save else ()
+        archives = self._archives(result, [one for one in members if one.index != result.index], definition)
+        return _outputs.save(archives, definition["outputs"], Path(directory), overwrite)
+
+    def _archives(
+        self, first: Result, others: list[Result], definition: dict[str, Any]
+    ) -> Iterator[tuple[int, IO[bytes]]]:
+        for result in (first, *others):
+            optional = result is not first and (definition.get("partialOutputs") or result.state == "failed")
+            if not (optional and self._lacks_archive(result)):
+                with tempfile.TemporaryFile() as archive:
+                    self._fetch(result, archive)
+                    yield result.index, archive
+
+    def _lacks_archive(self, result: Result) -> bool:
+        """Returns whether a finished task is known to have saved nothing, as opposed to being unreadable."""
+        if not result.done or not result.task_id:
+            return result.done
+        target = url("tasks", self._framework_id, result.task_id, "files", path="", agent=result.agent_id)
+        try:
+            return all(file["path"] != ARCHIVE for file in self._transport.json("GET", target)["files"])
+        except (ApiError, UnavailableError):
+            return False
 
     def read_result(self, index: int) -> bytes:
         """Returns what a finished index of a job with `reuse` wrote to `$MOORAGE_RESULT`."""

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import collections
 import concurrent.futures
 import contextlib
 import functools
@@ -28,6 +29,7 @@ if TYPE_CHECKING:
 T = TypeVar("T")
 LEASE_SECONDS = 600
 _OWN_FIELDS = {"id", "array", "tasks", "matrix", "steps", "outputs", "outputsFrom", "forgetAfterSeconds"}
+_LOCAL_ARGUMENTS = {"initializer", "initargs", "mp_context", "max_tasks_per_child", "thread_name_prefix"}
 
 
 class _Call:
@@ -56,9 +58,27 @@ class Executor(concurrent.futures.Executor):
 
     Jobs are deleted when their results have arrived or their futures are cancelled, which also kills running tasks. If
     this process dies, they are deleted when their lease expires.
+
+    `max_workers` limits the running tasks of all calls together. As in the standard library, it can be the first
+    argument. It is also the default of `concurrency`, which limits each `map`.
     """
 
-    def __init__(self, client: Client | None = None, *, python: str = "python3", **fields: Unpack[JobFields]) -> None:
+    def __init__(
+        self,
+        client: Client | int | None = None,
+        *,
+        max_workers: int | None = None,
+        python: str = "python3",
+        **fields: Unpack[JobFields],
+    ) -> None:
+        if isinstance(client, int):
+            client, max_workers = None, client
+        if max_workers is not None:
+            if max_workers < 1:
+                raise ValueError("max_workers must be at least 1.")
+            fields["concurrency"] = min(max_workers, fields.get("concurrency", max_workers))
+        if local := sorted(_LOCAL_ARGUMENTS & fields.keys()):
+            raise TypeError(f"An executor cannot have '{local[0]}', because its calls do not run in a local pool.")
         if reserved := sorted(_OWN_FIELDS & fields.keys()):
             raise ValueError(f"An executor cannot have the field '{reserved[0]}'. Use Client.submit for such a job.")
         self._client = client or Client()
@@ -68,7 +88,9 @@ class Executor(concurrent.futures.Executor):
         if workdir := fields.get("workdir"):
             self._workdir = Path(workdir).resolve()
             self._fields["workdir"] = self._client.upload(workdir, role=fields.get("role"))
+        self._max_workers = max_workers
         self._calls: list[_Call] = []
+        self._queued: collections.deque[tuple[Callable[[], _Call], list[Future[Any]]]] = collections.deque()
         self._lock = threading.Lock()
         self._watcher: threading.Thread | None = None
         self._closed = False
@@ -105,9 +127,10 @@ class Executor(concurrent.futures.Executor):
         with self._lock:
             self._closed = True
             watcher = self._watcher
-        for call in self._calls if cancel_futures else ():
-            for future in list(call.pending.values()):
-                future.cancel()
+            unfinished = [future for _, futures in self._queued for future in futures]
+            unfinished += [future for call in self._calls for future in list(call.pending.values())]
+        for future in unfinished if cancel_futures else ():
+            future.cancel()
         if wait and watcher and watcher is not threading.current_thread():
             watcher.join()
 
@@ -125,27 +148,56 @@ class Executor(concurrent.futures.Executor):
         if not chunks:
             return []
         entries = _payload.pack([fn, *chunks], self._workdir)
-        role = self._fields.get("role")
-        bundle = _bundle.upload(self._client._transport, entries, role, "the arguments", "Let tasks read large data")
-        fields = self._fields.copy()
-        fields["array"] = len(chunks)
-        if not fields.setdefault("reuse", len(chunks) > 1 and not fields.keys() & {"gang", "ports", "executor"}):
-            fields["outputs"] = [_worker.RESULT]
-        fields["fetch"] = [*fields.get("fetch", ()), {"uri": f"bundle:{bundle}", "destPath": _worker.DIRECTORY}]
-        job = self._client.submit(self._command, **fields)
         futures: list[Future[Any]] = [Future() for _ in chunks]
+        create = functools.partial(self._create, entries, futures, chunked)
+        call = create() if self._max_workers is None else None
         with self._lock:
             if not self._closed:
-                self._calls = [*self._calls, _Call(job, futures, chunked)]
+                if call:
+                    self._calls = [*self._calls, call]
+                else:
+                    self._queued.append((create, futures))
                 if self._watcher is None:
                     self._watcher = threading.Thread(target=self._watch, name="moorage-executor")
                     self._watcher.start()
                 return futures
-        job.cancel()
+        if call:
+            call.job.cancel()
         raise RuntimeError("Cannot submit after shutdown.")
+
+    def _create(self, entries: list[_bundle.Entry], futures: list[Future[Any]], chunked: bool) -> _Call:
+        role = self._fields.get("role")
+        bundle = _bundle.upload(self._client._transport, entries, role, "the arguments", "Let tasks read large data")
+        fields = self._fields.copy()
+        fields["array"] = len(futures)
+        if not fields.setdefault("reuse", len(futures) > 1 and not fields.keys() & {"gang", "ports", "executor"}):
+            fields["outputs"] = [_worker.RESULT]
+        fields["fetch"] = [*fields.get("fetch", ()), {"uri": f"bundle:{bundle}", "destPath": _worker.DIRECTORY}]
+        return _Call(self._client.submit(self._command, **fields), futures, chunked)
+
+    def _admit(self) -> None:
+        """Creates the jobs of queued calls, in order, while their tasks stay within `max_workers`."""
+        while self._queued and self._max_workers:
+            create, futures = self._queued[0]
+            wanted = not all(future.cancelled() for future in futures)
+            counts = [len(futures), *(len(call.pending) for call in self._calls)]
+            if wanted and sum(min(count, self._fields["concurrency"]) for count in counts) > self._max_workers:
+                return
+            created, failure = [], None
+            try:
+                created = [create()] if wanted else []
+            except Exception as error:
+                failure = error
+            with self._lock:
+                self._queued.popleft()
+                self._calls = [*self._calls, *created]
+            for future in () if created else futures:
+                if future.set_running_or_notify_cancel():
+                    future.set_exception(failure)
 
     def _watch(self) -> None:
         while True:
+            self._admit()
             for call in self._calls:
                 try:
                     self._poll(call)
@@ -155,7 +207,7 @@ class Executor(concurrent.futures.Executor):
                 if not call.pending:
                     self._delete(call)
             with self._lock:
-                if not self._calls:
+                if not self._calls and not self._queued:
                     self._watcher = None
                     return
             time.sleep(POLL_SECONDS)

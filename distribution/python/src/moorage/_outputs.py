@@ -9,37 +9,66 @@ import shutil
 import tarfile
 import tempfile
 import warnings
+from collections.abc import Iterable
 from pathlib import Path
 from typing import IO
 
 from ._errors import MoorageError
 
 ENTRIES_MAX = 1_000_000
+_PREFIX = "moor-outputs-"
 _CREATE = os.O_WRONLY | os.O_CREAT | os.O_EXCL | getattr(os, "O_BINARY", 0)
 
 
-def save(archive: IO[bytes], declared: list[str], directory: Path, overwrite: bool) -> list[Path]:
-    """Changes no local file unless all outputs fit. Returns the files that it saved."""
+def save(
+    archives: Iterable[tuple[int, IO[bytes]]], declared: list[str], directory: Path, overwrite: bool
+) -> list[Path]:
+    """Merges the archives of these indexes. Changes no local file unless all outputs fit. Returns the saved files.
+
+    Where the archives differ, the first gets the place, and the other versions stay in a new directory.
+    """
     directory.mkdir(parents=True, exist_ok=True)
-    with tempfile.TemporaryDirectory(prefix="moor-outputs-", dir=directory) as name:
-        staging = Path(name)
-        try:
-            paths = _extract(archive, declared, staging)
-        except tarfile.TarError as error:
-            raise MoorageError(f"Cannot save the outputs: their archive is damaged ({error}). Rerun the job.") from None
+    with tempfile.TemporaryDirectory(prefix=_PREFIX, dir=directory) as name:
+        staging = Path(name, "merged")
+        paths: dict[str, None] = {}
+        conflicts: dict[Path, str] = {}
+        for index, archive in archives:
+            own = Path(name, str(index))
+            for path in _extract_whole(archive, declared, own):
+                if _has_plain_parents(staging, path) and _fits(own / path, staging / path, overwrite=False):
+                    _move(own / path, staging / path)
+                    paths[path] = None
+                else:
+                    conflicts.setdefault(own, path)
         for path in paths:
             if not _has_plain_parents(directory, path) or not _fits(staging / path, directory / path, overwrite):
                 raise MoorageError(
                     f"Cannot save the output {path!r}: a file or link in '{directory}' is in the way. "
                     "Move it or choose another directory; overwrite=True replaces files."
                 )
-        files = []
-        for path in paths:
-            is_directory = _is_directory(staging / path)
-            (directory / path if is_directory else (directory / path).parent).mkdir(parents=True, exist_ok=True)
-            if not is_directory:
-                files.append((staging / path).replace(directory / path))
+        files = [directory / path for path in paths if _move(staging / path, directory / path)]
+        if conflicts:
+            versions = Path(tempfile.mkdtemp(prefix=_PREFIX, dir=directory))
+            kept = {own.replace(versions / own.name): path for own, path in conflicts.items()}
+            for own, path in kept.items():
+                warnings.warn(f"Task {own.name} has its own version of {path!r}. See '{own}'.", stacklevel=1)
         return files
+
+
+def _move(source: Path, target: Path) -> bool:
+    """Moves a file or link, or creates a directory. Returns False for a directory."""
+    is_directory = _is_directory(source)
+    (target if is_directory else target.parent).mkdir(parents=True, exist_ok=True)
+    if not is_directory:
+        source.replace(target)
+    return not is_directory
+
+
+def _extract_whole(archive: IO[bytes], declared: list[str], staging: Path) -> list[str]:
+    try:
+        return _extract(archive, declared, staging)
+    except tarfile.TarError as error:
+        raise MoorageError(f"Cannot save the outputs: their archive is damaged ({error}). Rerun the job.") from None
 
 
 def _extract(archive: IO[bytes], declared: list[str], staging: Path) -> list[str]:
