@@ -62,6 +62,29 @@ class LocalTest(unittest.TestCase):
         (self.root / "p/.moorignore").write_text(".*ignore\nmodule\napp/kept.log\n!app/.env\n!build\n!data")
         self.assertEqual(self.files("p"), ["app/.env", "app/new", "build/main", "data/kept.log", "data/rows"])
 
+    def test_damaged_rule_stops_the_upload(self):
+        self.shell("git init -q; touch secret.txt résumé.txt")
+        wide = "*.log\r\n".encode("utf-16")
+        for content in (
+            b"*.log\n" + "secret.txt\r\n".encode("utf-16-le"),
+            wide + b"secret.txt\n",
+            wide + b"secret.txt\r\n",
+            wide + b"secret.txt",
+            b"*.log\nsecret.txt\t\n",
+            "*.log\nrésumé.txt\n".encode("latin-1"),
+        ):
+            for name in (".gitignore", ".moorignore"):
+                (self.root / name).write_bytes(content)
+                with self.assertRaisesRegex(moorage.MoorageError, name + ".*line 2"):
+                    self.files(".")
+                (self.root / name).unlink()
+
+    def test_flaw_without_effect_is_accepted(self):
+        self.shell("touch main secret.txt")
+        (self.root / ".gitignore").write_bytes(b"# caf\xe9\n*.log\t\n")
+        (self.root / ".moorignore").write_bytes("数据\n.*\nsecret.txt\n".encode("utf-16"))
+        self.assertEqual(self.files("."), ["main"])
+
     def test_other_rules_apply_inside_an_ignored_directory(self):
         self.shell("git init -q; mkdir scratch; touch scratch/.env scratch/main")
         (self.root / ".gitignore").write_text(".env\nscratch/\nscratch/**")

@@ -3,14 +3,11 @@
 from __future__ import annotations
 
 import copy
-import os
 import re
 from collections.abc import Callable, Sequence
 from pathlib import Path
 
-from . import _git, _ignore
-
-_UTF_16 = (b"\xff\xfe", b"\xfe\xff")  # PowerShell writes it, and git cannot read it.
+from . import _git, _ignore, _ignore_file
 
 
 class Exclusions:
@@ -22,7 +19,9 @@ class Exclusions:
         self._ignored_by_git: Callable[[str], bool] | None = None
         self._overruled = False  # whether .moorignore has overruled git for an outer directory
         self._moor_rules: list[_ignore.Rule] = []
-        self._git_rules = self._parse(_read(_git.global_excludes(top)))
+        self._git_rules: list[_ignore.Rule] = []
+        self._flaws: list[_ignore_file.Flaw] = []
+        self._read_git_excludes(_git.global_excludes(top))
         self._read_repository(top, root)
         for name in root.relative_to(top).parts:
             self._read_ignore_files(top / self._base)
@@ -36,6 +35,14 @@ class Exclusions:
 
     def excludes(self, name: str, directory: bool) -> bool:
         path = self._base + name
+        if self._matches(path, directory):
+            return True
+        for flaw in self._flaws:
+            if _ignore.excludes([flaw.intended], path, directory):
+                raise flaw.uploading(path)
+        return False
+
+    def _matches(self, path: str, directory: bool) -> bool:
         if rule := _ignore.last_match(self._moor_rules, path, directory):
             return not rule.negated
         if self._ignored_by_git:
@@ -62,19 +69,23 @@ class Exclusions:
 
     def _read_repository(self, top: Path, wanted: Path) -> None:
         if (top / ".git").exists():
-            self._git_rules = [*self._git_rules, *self._parse(_read(top / ".git/info/exclude"))]
+            self._read_git_excludes(top / ".git/info/exclude")
             self._ignored_by_git = _git.ignored(top, wanted, self._base)
             self._overruled = False
 
-    def _read_ignore_files(self, directory: Path) -> None:
-        gitignore = _read(directory / ".gitignore")
-        if gitignore.startswith(_UTF_16):
-            self._ignored_by_git = None
-        self._git_rules = [*self._git_rules, *self._parse(gitignore)]
-        self._moor_rules = [*self._moor_rules, *self._parse(_read(directory / ".moorignore"))]
+    def _read_git_excludes(self, file: Path | None) -> None:
+        excludes = _ignore_file.read(file, self._base)
+        self._git_rules = [*self._git_rules, *excludes.rules]
+        self._flaws = [*self._flaws, *excludes.flaws_for_git()]
 
-    def _parse(self, text: bytes) -> list[_ignore.Rule]:
-        return _ignore.parse(self._base, text.decode("utf-16" if text.startswith(_UTF_16) else "utf-8", "replace"))
+    def _read_ignore_files(self, directory: Path) -> None:
+        gitignore = _ignore_file.read(directory / ".gitignore", self._base)
+        moorignore = _ignore_file.read(directory / ".moorignore", self._base)
+        if not gitignore.readable_by_git:
+            self._ignored_by_git = None
+        self._git_rules = [*self._git_rules, *gitignore.rules]
+        self._moor_rules = [*self._moor_rules, *moorignore.rules]
+        self._flaws = [*self._flaws, *gitignore.flaws, *moorignore.flaws]
 
 
 def _without_rules_against(path: str, rules: list[_ignore.Rule]) -> list[_ignore.Rule]:
@@ -83,7 +94,3 @@ def _without_rules_against(path: str, rules: list[_ignore.Rule]) -> list[_ignore
         return rules
     any_entry = path + "/\0"  # Only a wildcard matches it.
     return [rule for rule in rules if not any(_ignore.excludes([rule], one, True) for one in (path, any_entry))]
-
-
-def _read(file: Path | None) -> bytes:
-    return file.read_bytes() if file and os.path.isfile(file) else b""

@@ -44,7 +44,7 @@ class Rule(NamedTuple):
 
 def parse(base: str, text: str) -> list[Rule]:
     rules = []
-    for line in re.split(r"\r\n?|\n", text.removeprefix("\ufeff")):
+    for line in re.split(r"\r\n?|\n", text):
         trimmed = re.sub(r"(\\.)| +$", lambda match: match[1] or "", line)
         pattern = trimmed.removeprefix("!").removesuffix("/")
         if pattern and not line.startswith("#"):

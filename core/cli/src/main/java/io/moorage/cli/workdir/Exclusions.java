@@ -1,7 +1,6 @@
 package io.moorage.cli.workdir;
 
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -23,6 +22,7 @@ final class Exclusions {
     private final Git git;
     private final List<IgnoreRule> moorRules = new ArrayList<>();
     private final List<IgnoreRule> gitRules = new ArrayList<>();
+    private final List<IgnoreFile.Flaw> flaws = new ArrayList<>();
     private Optional<Predicate<String>> ignoredByGit = Optional.empty();
 
     /** Whether git's answer may stem from a rule for an outer directory that {@code .moorignore} has overruled. */
@@ -43,8 +43,9 @@ final class Exclusions {
                 .orElse(root);
         var exclusions = new Exclusions(git);
         var globalFile = git.globalExcludes(top);
-        var global = globalFile.isPresent() ? exclusions.parse(read(globalFile.get())) : List.<IgnoreRule>of();
-        exclusions.gitRules.addAll(global);
+        if (globalFile.isPresent()) {
+            exclusions.readGitExcludes(globalFile.get());
+        }
         exclusions.readRepository(top, root);
         var directory = top;
         for (var name : top.equals(root) ? List.<Path>of() : top.relativize(root)) {
@@ -62,6 +63,18 @@ final class Exclusions {
 
     boolean excludes(String name, boolean directory) {
         var path = base + name;
+        if (matches(path, directory)) {
+            return true;
+        }
+        for (var flaw : flaws) {
+            if (IgnoreRule.excludes(List.of(flaw.intended()), path, directory)) {
+                throw flaw.uploading(path);
+            }
+        }
+        return false;
+    }
+
+    private boolean matches(String path, boolean directory) {
         return IgnoreRule.lastMatch(moorRules, path, directory)
                 .map(rule -> !rule.negated())
                 .or(() -> ignoredByGit.map(test -> test.test(path)).filter(ignored -> !(ignored && overruled)))
@@ -74,6 +87,7 @@ final class Exclusions {
         var inner = new Exclusions(git);
         inner.moorRules.addAll(moorRules);
         inner.gitRules.addAll(gitRules);
+        inner.flaws.addAll(flaws);
         inner.ignoredByGit = ignoredByGit;
         inner.overruled = overruled
                 || (IgnoreRule.lastMatch(moorRules, path, true).isPresent()
@@ -101,33 +115,28 @@ final class Exclusions {
 
     private void readRepository(Path top, Path wanted) throws IOException {
         if (isRepository(top)) {
-            gitRules.addAll(parse(read(top.resolve(Git.DIRECTORY + "/info/exclude"))));
+            readGitExcludes(top.resolve(Git.DIRECTORY + "/info/exclude"));
             ignoredByGit = git.ignored(top, wanted, base);
             overruled = false;
         }
     }
 
+    private void readGitExcludes(Path file) throws IOException {
+        var excludes = IgnoreFile.read(file, base);
+        gitRules.addAll(excludes.rules());
+        flaws.addAll(excludes.flawsForGit());
+    }
+
     private void readIgnoreFiles(Path directory) throws IOException {
-        var gitignore = read(directory.resolve(".gitignore"));
-        if (isUtf16(gitignore)) {
+        var gitignore = IgnoreFile.read(directory.resolve(".gitignore"), base);
+        var moorignore = IgnoreFile.read(directory.resolve(".moorignore"), base);
+        if (!gitignore.readableByGit()) {
             ignoredByGit = Optional.empty();
         }
-        gitRules.addAll(parse(gitignore));
-        moorRules.addAll(parse(read(directory.resolve(".moorignore"))));
-    }
-
-    private List<IgnoreRule> parse(byte[] text) {
-        var charset = isUtf16(text) ? StandardCharsets.UTF_16 : StandardCharsets.UTF_8;
-        return IgnoreRule.parse(base, new String(text, charset));
-    }
-
-    /** PowerShell writes UTF-16. Git cannot read such a file, and would upload what it is meant to exclude. */
-    private static boolean isUtf16(byte[] text) {
-        return text.length > 1 && Byte.toUnsignedInt(text[0]) + Byte.toUnsignedInt(text[1]) == 0xFF + 0xFE;
-    }
-
-    private static byte[] read(Path file) throws IOException {
-        return Files.isRegularFile(file) ? Files.readAllBytes(file) : new byte[0];
+        gitRules.addAll(gitignore.rules());
+        moorRules.addAll(moorignore.rules());
+        flaws.addAll(gitignore.flaws());
+        flaws.addAll(moorignore.flaws());
     }
 
     private static boolean isRepository(Path directory) {

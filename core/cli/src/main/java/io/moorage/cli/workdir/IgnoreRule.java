@@ -25,10 +25,7 @@ record IgnoreRule(String base, List<String> segments, boolean negated, boolean d
 
     /** Returns the rules of a file, in order. */
     static List<IgnoreRule> parse(String base, String text) {
-        return text.replaceFirst("^\uFEFF", "")
-                .lines()
-                .flatMap(line -> parseLine(base, line).stream())
-                .toList();
+        return text.lines().flatMap(line -> parseLine(base, line).stream()).toList();
     }
 
     private static Optional<IgnoreRule> parseLine(String base, String line) {

@@ -1,12 +1,16 @@
 package io.moorage.cli.workdir;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.moorage.api.bundle.BundleEntry;
+import io.moorage.cli.client.FailedException;
 import java.io.IOException;
+import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -20,6 +24,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 class DirectoryScanTest {
@@ -136,6 +141,69 @@ class DirectoryScanTest {
 
         assertThat(files(root.resolve("app"))).containsExactly("main");
         assertThat(files(root.resolve("build"))).containsExactly("main");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            UTF-8          | UTF-16LE       | secret.txt;
+            UTF-8          | x-UTF-16LE-BOM | secret.txt;
+            x-UTF-16LE-BOM | UTF-8          | secret.txt;
+            x-UTF-16LE-BOM | UTF-8          | secrets.txt;
+            x-UTF-16LE-BOM | UTF-8          | secret.txt
+            UTF-16         | UTF-8          | résumé.txt;
+            UTF-8          | ISO-8859-1     | résumé.txt;
+            UTF-8          | UTF-8          | secret.txt\\t;
+            UTF-8          | UTF-8          | secret.txt\u00A0 ;
+            UTF-8          | UTF-8          | \uFEFFsecret.txt;
+            """)
+    void shouldNameTheLineOfADamagedRuleInsteadOfUploadingItsFile(Charset first, Charset second, String appended)
+            throws IOException {
+        write("secret.txt", "");
+        write("résumé.txt", "");
+        for (var name : List.of(".gitignore", ".moorignore")) {
+            var file = Files.writeString(root.resolve(name), "*.log\r\n", first);
+            Files.writeString(
+                    file, appended.replace(";", "\r\n").replace("\\t", "\t"), second, StandardOpenOption.APPEND);
+
+            assertThatThrownBy(() -> files(root)).isInstanceOfSatisfying(FailedException.class, e -> {
+                assertThat(e.what()).contains(name);
+                assertThat(e.why()).startsWith("Line 2: ");
+            });
+            Files.delete(file);
+        }
+    }
+
+    @Test
+    void shouldAcceptWideNamesAndFlawsWithoutEffect() throws IOException {
+        write("main", "");
+        write("secret.txt", "");
+        Files.writeString(root.resolve(".gitignore"), "# café\n*.log\t\n", StandardCharsets.ISO_8859_1);
+        Files.writeString(root.resolve(".moorignore"), "数据\nданные\n.*\nsecret.txt\n", StandardCharsets.UTF_16);
+
+        assertThat(files(root)).containsExactly("main");
+    }
+
+    @Test
+    void shouldNotTrustGitWithAFileThatItCannotRead() throws Exception {
+        git("init", "-q", "--template=");
+        write("secret.txt", "");
+        write(".gitignore", ".*\rsecret.txt\r");
+        assertThat(files(root)).isEmpty();
+
+        write(".gitignore", ".*");
+        write(".git/info/exclude", "");
+        Files.writeString(root.resolve(".git/info/exclude"), "secret.txt\n", StandardCharsets.UTF_16);
+        assertThatThrownBy(() -> files(root)).hasMessageContaining("info/exclude");
+    }
+
+    @Test
+    void shouldLimitAnIgnoreFile() throws IOException {
+        for (var text : List.of("\n".repeat(IgnoreFile.LINES_MAX + 1), "#".repeat(IgnoreFile.BYTES_MAX + 1))) {
+            write(".moorignore", text);
+            assertThatThrownBy(() -> files(root))
+                    .isInstanceOfSatisfying(
+                            FailedException.class, e -> assertThat(e.why()).contains("8 MiB or 200000 lines"));
+        }
     }
 
     @Test

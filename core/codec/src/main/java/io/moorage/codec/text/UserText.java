@@ -48,18 +48,31 @@ public final class UserText {
         if (bytes.length > BYTES_MAX) {
             throw new IOException("The file is larger than %d MB.".formatted(BYTES_MAX >> 20));
         }
-        var charset = MARKED.stream()
-                .filter(marked -> startsWith(bytes, MARK.getBytes(marked)))
+        var charset = charset(bytes);
+        var decoded = new String(bytes, charset);
+        // Strict decoding needs twice the memory, so it runs only if a byte may have been replaced.
+        if (decoded.contains("\uFFFD")) {
+            var valid = CharBuffer.allocate(decoded.length());
+            if (charset.newDecoder().decode(ByteBuffer.wrap(bytes), valid, true).isError()) {
+                var start = withoutNul(normalize(valid.flip().toString()));
+                throw errorAt(
+                        start, start.length(), "the text is not valid %s; save the file as UTF-8".formatted(charset));
+            }
+        }
+        return withoutNul(normalize(decoded));
+    }
+
+    /** Returns the encoding that the byte order mark names, or else UTF-8. */
+    public static Charset charset(byte[] start) {
+        return MARKED.stream()
+                .filter(marked -> startsWith(start, MARK.getBytes(marked)))
                 .findFirst()
                 .orElse(StandardCharsets.UTF_8);
-        var decoded = CharBuffer.allocate(bytes.length);
-        var result = charset.newDecoder().decode(ByteBuffer.wrap(bytes), decoded, true);
-        var text = normalize(decoded.flip().toString());
+    }
+
+    private static String withoutNul(String text) {
         if (text.indexOf('\0') >= 0) {
             throw errorAt(text, text.indexOf('\0'), "found a NUL character; save the file as UTF-8 text");
-        }
-        if (result.isError()) {
-            throw errorAt(text, text.length(), "the text is not valid %s; save the file as UTF-8".formatted(charset));
         }
         return text;
     }
@@ -87,14 +100,19 @@ public final class UserText {
     /** Removes surrounding whitespace, including the no-break and zero-width spaces of pasted text. */
     public static String strip(String text) {
         int start = 0;
-        int end = text.length();
-        while (start < end && isSpace(text.charAt(start))) {
+        while (start < text.length() && isSpace(text.charAt(start))) {
             start++;
         }
-        while (start < end && isSpace(text.charAt(end - 1))) {
+        return stripTrailing(text.substring(start));
+    }
+
+    /** The same, only at the end. */
+    public static String stripTrailing(String text) {
+        int end = text.length();
+        while (end > 0 && isSpace(text.charAt(end - 1))) {
             end--;
         }
-        return text.substring(start, end);
+        return text.substring(0, end);
     }
 
     private static boolean isSpace(char c) {
