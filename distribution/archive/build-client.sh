@@ -16,9 +16,10 @@ name=moorage-client-$version
 content=$target/content/$name
 
 rm -rf "$target/content"
-mkdir -p "$content/lib"
+mkdir -p "$content/lib" "$content/libexec"
 # Java skips the absent jars in the class path of moor.jar.
 cp "$here/client/moor" "$root/LICENSE" "$built/moor.jar" "$content"
+cp "$root/distribution/launcher/scripts/libexec/locale.sh" "$content/libexec"
 sed 's/$/\r/' "$here/client/moor.cmd" >"$content/moor.cmd"
 # "moor version" also needs moorage-wire.
 for jar in $CLIENT_JARS moorage-wire; do cp "$built/lib/$jar"[-.][0-9]*.jar "$content/lib"; done

@@ -3,6 +3,7 @@
 
 . "$libexec/java.sh"
 . "$libexec/jvm-flags.sh"
+. "$libexec/locale.sh"
 . "$libexec/cache.sh"
 . "$libexec/client.sh"
 
@@ -33,9 +34,10 @@ run_cli() {
   exec "$java_home/bin/java" "${flags[@]}" -jar "$app/moor.jar" "$@"
 }
 
-# Completes the caller's array flags. MOOR_JAVA_OPTS comes last, so that it overrides the launcher's flags.
+# Completes the caller's array flags, and sets the JVM's locale. MOOR_JAVA_OPTS comes last, so that it overrides the launcher's flags.
 add_final_flags() {
   local flag
+  use_utf8_locale
   flags+=("-Dmoorage.home=$app")
   for flag in ${MOOR_JAVA_OPTS:-}; do flags+=("$flag"); done
 }

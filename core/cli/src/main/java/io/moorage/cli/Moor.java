@@ -5,6 +5,7 @@ import io.moorage.cli.agents.AgentsVerb;
 import io.moorage.cli.agents.DrainVerb;
 import io.moorage.cli.client.ClientArchive;
 import io.moorage.cli.client.FailedException;
+import io.moorage.cli.client.ProcessLocale;
 import io.moorage.cli.client.Surroundings;
 import io.moorage.cli.client.WarmUp;
 import io.moorage.cli.command.Failures;
@@ -115,6 +116,7 @@ public final class Moor {
     /** Runs one command line in this process and gives its exit code. */
     public static int run(Surroundings surroundings, String... args) {
         try {
+            ProcessLocale.checkArguments(args);
             return execute(surroundings, args);
         } catch (FailedException failed) {
             return Failures.print(failed, false, surroundings).code();

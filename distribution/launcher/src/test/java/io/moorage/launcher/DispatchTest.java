@@ -5,11 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** How {@code moor} finds and selects its scripts. */
@@ -34,6 +36,29 @@ class DispatchTest {
         // then
         assertThat(run.errors()).isEmpty();
         assertThat(run.output()).endsWith(moor.root().toRealPath() + "/moor.jar\nmaster\n");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "ps,     LC_ALL,  C,           C.UTF-8 C",
+        "agent,  LANG,    '',          C.UTF-8",
+        "master, LC_TIME, xx_XX.UTF-8, C.UTF-8",
+        "ps,     LANG,    C.UTF-8,     ''"
+    })
+    void shouldGiveJavaAUtf8LocaleOnlyIfItWouldHaveAscii(String command, String name, String value, String expected)
+            throws Exception {
+        // given
+        var moor = MoorFolder.archive(folder);
+        moor.bundledRuntime("25.0.3");
+        moor.write("runtime/bin/java", "#!/bin/sh\necho $LC_ALL $MOOR_CALLER_LC_ALL\n");
+        var environment = new HashMap<>(Map.of("LC_ALL", "", "LC_CTYPE", "", "LANG", "C.UTF-8"));
+        environment.put(name, value);
+
+        // when
+        var run = moor.run(environment, command);
+
+        // then
+        assertThat(run.output().strip()).isEqualTo(expected);
     }
 
     @Test

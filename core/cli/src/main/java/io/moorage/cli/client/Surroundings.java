@@ -25,7 +25,7 @@ public record Surroundings(
         return new Surroundings(
                 new PrintStream(System.out, true, StandardCharsets.UTF_8),
                 new PrintStream(System.err, true, StandardCharsets.UTF_8),
-                System.getenv(),
+                ProcessLocale.callerEnvironment(System.getenv()),
                 home(System.getenv()),
                 InstantSource.system(),
                 List.of());

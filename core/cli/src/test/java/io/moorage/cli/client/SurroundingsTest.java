@@ -17,4 +17,13 @@ class SurroundingsTest {
         assertThat(Surroundings.home(Map.of("HOME", " "))).isEqualTo(Path.of(System.getProperty("user.home")));
         assertThat(Surroundings.home(Map.of())).isEqualTo(Path.of(System.getProperty("user.home")));
     }
+
+    @Test
+    void shouldHideTheLocaleThatTheLauncherChose() {
+        assertThat(ProcessLocale.callerEnvironment(Map.of("LC_ALL", "C.UTF-8", "MOOR_CALLER_LC_ALL", "C")))
+                .isEqualTo(Map.of("LC_ALL", "C"));
+        assertThat(ProcessLocale.callerEnvironment(Map.of("LC_ALL", "C.UTF-8", "MOOR_CALLER_LC_ALL", "")))
+                .isEmpty();
+        assertThat(ProcessLocale.callerEnvironment(Map.of("LC_ALL", "C.UTF-8"))).isEqualTo(Map.of("LC_ALL", "C.UTF-8"));
+    }
 }

@@ -1,6 +1,7 @@
 package io.moorage.server.process;
 
 import io.moorage.cli.client.FailedException;
+import io.moorage.cli.client.ProcessLocale;
 import io.moorage.cli.client.Surroundings;
 import io.moorage.endpoints.logging.LogFiles;
 import java.io.File;
@@ -49,6 +50,8 @@ public final class Background {
             LogFiles.createPrivate(log);
             var builder = new ProcessBuilder(command);
             builder.environment().putAll(surroundings.environment());
+            // The new JVM needs the locale that the launcher chose for this one.
+            builder.environment().compute(ProcessLocale.VARIABLE, (name, callers) -> System.getenv(name));
             builder.environment().put("HOME", surroundings.home().toString());
             return builder.redirectInput(ProcessBuilder.Redirect.from(new File("/dev/null")))
                     .redirectErrorStream(true)
