@@ -30,8 +30,12 @@ record PoolRoutes(Fleet fleet) {
     private Response machines(Call call) {
         var json = JsonText.object();
         var list = json.putArray("machines");
-        fleet.pools().stream()
+        var pools = fleet.pools().stream()
                 .filter(pool -> call.parameter("pool").map(pool.id()::equals).orElse(true))
+                .toList();
+        var bootSeconds = json.putObject("bootSeconds");
+        pools.forEach(pool -> pool.boot().ifPresent(boot -> bootSeconds.put(pool.id(), boot.toMillis() / 1000.0)));
+        pools.stream()
                 .flatMap(pool -> fleet.machines(pool).stream().sorted(Comparator.comparing(Rental::requestedAt)))
                 .forEach(rental -> {
                     var agent = fleet.agent(rental);

@@ -38,6 +38,23 @@ final class ScalingTest {
     }
 
     @Test
+    void shouldReportHowLongMachinesTookToJoin() {
+        pools.waiting = 1;
+        pools.start("'max': 1");
+        pools.run(20);
+        assertThat(pools.host.get("/moorage/v1/pools/machines").path("bootSeconds"))
+                .isEmpty();
+
+        pools.agent(pools.creates.getFirst().machineId(), RentedAgent.State.ACTIVE, false);
+        pools.run(6);
+        assertThat(pools.host
+                        .get("/moorage/v1/pools/machines")
+                        .at("/bootSeconds/p")
+                        .asDouble())
+                .isBetween(20.0, 25.0);
+    }
+
+    @Test
     void shouldNotRentAgainWhileANewAgentIsAdmittedButNotConnected() {
         pools.waiting = 1;
         pools.start("'max': 5");

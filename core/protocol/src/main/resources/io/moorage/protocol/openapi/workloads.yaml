@@ -113,6 +113,10 @@ paths:
                 required: [machines]
                 properties:
                   machines: {type: array, items: {$ref: '#/components/schemas/PoolMachine'}}
+                  bootSeconds:
+                    type: object
+                    additionalProperties: {type: number}
+                    description: By pool, how long its recent machines took to join.
   /pools/costs:
     get:
       operationId: getPoolCosts

@@ -1,5 +1,6 @@
 package io.moorage.replay.cli;
 
+import io.moorage.api.scheduler.ClusterDefaults;
 import io.moorage.cli.client.ApiRequest;
 import io.moorage.cli.client.FailedException;
 import io.moorage.cli.client.MasterClient;
@@ -15,11 +16,13 @@ import io.moorage.protocol.json.RecordReader;
 import io.moorage.replay.history.History;
 import io.moorage.replay.history.HistoryFile;
 import io.moorage.replay.history.Recording;
+import io.moorage.replay.history.Traits;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
@@ -59,11 +62,26 @@ record ClusterHistory(MasterClient master) {
             }
         }
         notes.addAll(recording.gaps());
-        return new History(header(from, now, notes), recording.changes(), recording.tasks());
+        var allocator = get(ApiRequest.of(StatusApi.GET_ALLOCATOR));
+        var header = header(from, now, allocator, notes);
+        var traits = new Traits(
+                ClusterDefaults.of(allocator.clusterDefaults(), allocator.defaults()),
+                header.pools().isEmpty() ? Map.of() : bootTimes());
+        return new History(header, recording.changes(), recording.tasks(), traits);
     }
 
-    private History.Header header(Instant from, Instant to, List<String> notes) {
-        var allocator = get(ApiRequest.of(StatusApi.GET_ALLOCATOR));
+    /** A master of 0.4 reports none. */
+    private Map<String, Duration> bootTimes() {
+        var times = new TreeMap<String, Duration>();
+        master.get("/moorage/v1/pools/machines")
+                .json()
+                .path("bootSeconds")
+                .forEachEntry(
+                        (pool, seconds) -> times.put(pool, Duration.ofMillis(Math.round(1000 * seconds.asDouble()))));
+        return times;
+    }
+
+    private History.Header header(Instant from, Instant to, StatusApi.Allocator allocator, List<String> notes) {
         var shares = get(ApiRequest.of(SharingApi.GET_SHARES).query("limit", 0));
         if (shares.preemption().isEmpty()) {
             notes.add("The token may not see the masters' flags, so the replay preempts nothing.");

@@ -4,6 +4,7 @@ import io.moorage.cli.client.ExitCode;
 import io.moorage.cli.client.FailedException;
 import io.moorage.cli.client.Json;
 import io.moorage.cli.client.Surroundings;
+import io.moorage.cli.client.UserFile;
 import io.moorage.cli.command.AskingVerb;
 import io.moorage.cli.command.Since;
 import io.moorage.cli.text.Words;
@@ -133,13 +134,21 @@ public final class RehearseVerb extends AskingVerb {
     }
 
     private History read() {
-        var history = from.map(file -> HistoryFile.matches(file) ? HistoryFile.read(file) : TraceHistory.read(file))
+        var history = from.map(RehearseVerb::readFile)
                 .orElseGet(() -> new ClusterHistory(master()).read(Since.parse(since.orElse("7d"), now()), now()));
         if (history.tasks().isEmpty()) {
             throw FailedException.refused(
                     FAILURE, "The history has no tasks.", "Use an earlier --since, and check 'moor ps --history'.");
         }
         return history;
+    }
+
+    private static History readFile(Path file) {
+        try {
+            return HistoryFile.matches(file) ? HistoryFile.read(file) : TraceHistory.read(file);
+        } catch (OutOfMemoryError full) {
+            throw UserFile.tooLargeForHeap(file.toString());
+        }
     }
 
     private Comparison compare(History history, PluginZips zips) {

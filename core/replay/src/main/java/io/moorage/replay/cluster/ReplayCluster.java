@@ -5,8 +5,8 @@ import io.moorage.api.Epoch;
 import io.moorage.api.Resources;
 import io.moorage.api.TaskInfo;
 import io.moorage.api.allocation.SnapshotAllocator;
+import io.moorage.api.scheduler.ClusterDefaults;
 import io.moorage.api.scheduler.Incarnation;
-import io.moorage.api.scheduler.ReleaseDefaults;
 import io.moorage.api.scheduler.RequestId;
 import io.moorage.api.scheduler.Response;
 import io.moorage.api.scheduler.SchedulerFactory;
@@ -40,7 +40,7 @@ public final class ReplayCluster {
     private final ReplayClock clock = new ReplayClock();
     private final Leadership leadership;
     private final Duration sampleInterval;
-    private final ReleaseDefaults defaults;
+    private final ClusterDefaults defaults;
     private final Map<Incarnation, ReplayScheduler> schedulers = new HashMap<>();
     private final Map<RequestId, Consumer<Response>> requests = new HashMap<>();
     private final List<ReplayAgent> agents = new ArrayList<>();
@@ -57,14 +57,14 @@ public final class ReplayCluster {
 
     /** @param sampleInterval how often agents read the CPU use of their tasks */
     public ReplayCluster(Optional<SnapshotAllocator> allocator, Duration sampleInterval) {
-        this(allocator, sampleInterval, EngineConfig.DEFAULT, ReleaseDefaults.LATEST);
+        this(allocator, sampleInterval, EngineConfig.DEFAULT, ClusterDefaults.LATEST);
     }
 
     public ReplayCluster(
             Optional<SnapshotAllocator> allocator,
             Duration sampleInterval,
             EngineConfig config,
-            ReleaseDefaults defaults) {
+            ClusterDefaults defaults) {
         this.sampleInterval = sampleInterval;
         this.defaults = defaults;
         var outside = allocator.map(plugin -> new Allocators.Outside(
@@ -104,7 +104,7 @@ public final class ReplayCluster {
         return passTime;
     }
 
-    ReleaseDefaults defaults() {
+    ClusterDefaults defaults() {
         return defaults;
     }
 

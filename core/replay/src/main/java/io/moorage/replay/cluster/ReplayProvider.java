@@ -2,6 +2,7 @@ package io.moorage.replay.cluster;
 
 import io.moorage.api.Resources;
 import io.moorage.api.machine.Machine;
+import io.moorage.api.machine.MachineAttributes;
 import io.moorage.api.machine.ProviderCall;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -10,11 +11,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiFunction;
+import java.util.function.Function;
 
 /** Node providers that never fail. They bill each machine from the call that creates it to the call that deletes it. */
 public final class ReplayProvider {
     private final ReplayClock clock;
-    private final Duration boot;
+    private final Function<String, Duration> boot;
     private final BiFunction<Resources, Map<String, String>, ReplayAgent> agents;
     private final Map<String, Rented> machines = new LinkedHashMap<>();
     private final List<Rental> returned = new ArrayList<>();
@@ -26,9 +28,16 @@ public final class ReplayProvider {
     private record Rented(
             String provider, ProviderCall.CreateMachine order, long fromMillis, Optional<ReplayAgent> agent) {}
 
-    /** @param agents starts the agent of a machine with these resources and attributes */
+    /**
+     * Creates providers without machines.
+     *
+     * @param boot how long the machines of a pool take to join
+     * @param agents starts the agent of a machine with these resources and attributes
+     */
     public ReplayProvider(
-            ReplayClock clock, Duration boot, BiFunction<Resources, Map<String, String>, ReplayAgent> agents) {
+            ReplayClock clock,
+            Function<String, Duration> boot,
+            BiFunction<Resources, Map<String, String>, ReplayAgent> agents) {
         this.clock = clock;
         this.boot = boot;
         this.agents = agents;
@@ -64,7 +73,9 @@ public final class ReplayProvider {
     private Rented create(String provider, ProviderCall.CreateMachine order) {
         long now = clock.millis();
         clock.at(
-                now + boot.toMillis(),
+                now
+                        + boot.apply(order.attributes().getOrDefault(MachineAttributes.POOL, ""))
+                                .toMillis(),
                 () -> machines.computeIfPresent(
                         order.machineId(),
                         (id, booting) -> new Rented(

@@ -10,7 +10,6 @@ import io.moorage.api.scheduler.Incarnation;
 import io.moorage.api.scheduler.IoCall;
 import io.moorage.api.scheduler.IoDelivery;
 import io.moorage.api.scheduler.IoEvent;
-import io.moorage.api.scheduler.ReleaseDefaults;
 import io.moorage.api.scheduler.Request;
 import io.moorage.api.scheduler.Response;
 import io.moorage.api.scheduler.Scheduler;
@@ -49,7 +48,7 @@ public final class ReplayScheduler {
         entropy = new Random(incarnation.startNumber());
         var framework = factory.describe().framework();
         id = new PluginId(framework.name() + "-" + incarnation.startNumber());
-        var config = Map.of(ReleaseDefaults.CONFIG_KEY, cluster.defaults().release());
+        var config = cluster.defaults().addTo(Map.of());
         scheduler = factory.create(new Start(incarnation, new TreeMap<>(), clock.now(), entropy.nextLong(), config));
         cluster.send(new Command.SubscribePlugin(id, incarnation, framework));
     }

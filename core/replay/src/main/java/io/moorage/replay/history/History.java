@@ -2,6 +2,7 @@ package io.moorage.replay.history;
 
 import io.moorage.api.Role;
 import io.moorage.api.machine.MachineAttributes;
+import io.moorage.api.scheduler.ClusterDefaults;
 import io.moorage.api.scheduler.ReleaseDefaults;
 import io.moorage.protocol.api.RoleApi;
 import java.time.Instant;
@@ -16,7 +17,7 @@ import java.util.Optional;
  * @param changes sorted by time; those at 0 are the state at the start
  * @param tasks sorted by start
  */
-public record History(Header header, List<Change> changes, List<PastTask> tasks) {
+public record History(Header header, List<Change> changes, List<PastTask> tasks, Traits traits) {
     private static final double SECONDS_MAX = 10 * 365 * 24 * 3600.0;
     private static final double AMOUNT_MAX = 1e9;
 
@@ -54,7 +55,7 @@ public record History(Header header, List<Change> changes, List<PastTask> tasks)
                     Instant.EPOCH,
                     seconds,
                     "drf",
-                    ReleaseDefaults.LATEST.release(),
+                    ClusterDefaults.LATEST.releaseDefaults().release(),
                     Optional.empty(),
                     Optional.empty(),
                     List.of(),
@@ -110,6 +111,11 @@ public record History(Header header, List<Change> changes, List<PastTask> tasks)
         tasks = tasks.stream()
                 .sorted(Comparator.comparingDouble(PastTask::start))
                 .toList();
+    }
+
+    /** Creates the history of a new cluster. */
+    public History(Header header, List<Change> changes, List<PastTask> tasks) {
+        this(header, changes, tasks, new Traits(ClusterDefaults.LATEST, Map.of()));
     }
 
     /** Returns whether the history has what really happened, which a trace has not. */

@@ -8,12 +8,8 @@ import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.moorage.protocol.json.RecordReader;
 import io.moorage.protocol.json.RecordWriter;
 import io.moorage.replay.cluster.ReplayException;
-import java.io.BufferedInputStream;
-import java.io.BufferedReader;
 import java.io.BufferedWriter;
 import java.io.IOException;
-import java.io.InputStream;
-import java.io.InputStreamReader;
 import java.io.OutputStreamWriter;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -22,13 +18,14 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
-import java.util.zip.GZIPInputStream;
+import java.util.Optional;
 import java.util.zip.GZIPOutputStream;
 
 /** An exported history: a line of JSON for the header, and one for each change and each task. It may be gzipped. */
 public final class HistoryFile {
     public static final int TASKS_MAX = 2_000_000;
 
+    private static final long CHARS_MAX = 2L << 30;
     private static final int VERSION = 1;
     private static final JsonMapper JSON = JsonMapper.builder()
             .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
@@ -46,8 +43,9 @@ public final class HistoryFile {
                 var out = new BufferedWriter(new OutputStreamWriter(
                         file.toString().endsWith(".gz") ? new GZIPOutputStream(raw) : raw, StandardCharsets.UTF_8))) {
             var first = new FirstLine(
-                    VERSION, history.changes().size(), history.tasks().size(), history.header());
-            for (var records : List.of(List.of(first), history.changes(), history.tasks())) {
+                    VERSION, history.changes().size() + 1, history.tasks().size(), history.header());
+            var traits = List.of(history.traits().asChange());
+            for (var records : List.of(List.of(first), history.changes(), history.tasks(), traits)) {
                 for (Record line : records) {
                     out.append(RecordWriter.write(line).toString()).append('\n');
                 }
@@ -57,12 +55,12 @@ public final class HistoryFile {
 
     /** Returns whether a file begins as an exported history does. */
     public static boolean matches(Path file) {
-        try (var in = open(file)) {
-            var start = new char[100];
-            return new String(start, 0, Math.max(0, in.read(start)))
-                    .replace("\ufeff", "")
-                    .strip()
-                    .startsWith("{");
+        try (var in = TextLines.open(file, CHARS_MAX)) {
+            var line = in.next();
+            while (line.filter(String::isBlank).isPresent()) {
+                line = in.next();
+            }
+            return line.orElse("").strip().startsWith("{");
         } catch (IOException unreadable) {
             return false;
         }
@@ -76,13 +74,17 @@ public final class HistoryFile {
     public static History read(Path file) {
         var lines = new ArrayList<Record>();
         int number = 0;
-        try (var in = open(file)) {
-            for (var line = in.readLine(); line != null; line = in.readLine()) {
-                number++;
-                var text = line.replace("\ufeff", "");
-                if (!text.isBlank()) {
-                    var json = JSON.readTree(text);
+        var traits = Optional.<Traits>empty();
+        try (var in = TextLines.open(file, CHARS_MAX)) {
+            for (var line = in.next(); line.isPresent(); line = in.next()) {
+                number = in.number();
+                if (!line.get().isBlank()) {
+                    var json = JSON.readTree(line.get());
                     lines.add(lines.isEmpty() ? firstLine(json) : entry(json));
+                    if (lines.getLast() instanceof History.Change change
+                            && change.subject().equals(Traits.SUBJECT)) {
+                        traits = Optional.of(Traits.of(((FirstLine) lines.getFirst()).header(), change));
+                    }
                 }
                 if (lines.size() > 2 * TASKS_MAX) {
                     throw new IllegalArgumentException(
@@ -99,7 +101,7 @@ public final class HistoryFile {
                     : Objects.requireNonNullElse(e.getMessage(), "it is truncated");
             throw new ReplayException("Cannot read '%s': %s.".formatted(file, cause), e);
         }
-        return complete(file, lines);
+        return complete(file, lines, traits);
     }
 
     private static FirstLine firstLine(JsonNode json) {
@@ -118,41 +120,27 @@ public final class HistoryFile {
                 : RecordReader.REQUEST.read(json, PastTask.class);
     }
 
-    private static History complete(Path file, List<Record> lines) {
+    private static History complete(Path file, List<Record> lines, Optional<Traits> traits) {
         if (lines.isEmpty() || !(lines.getFirst() instanceof FirstLine first)) {
             throw new ReplayException("'%s' is empty.".formatted(file));
         }
-        var history = new History(first.header(), only(History.Change.class, lines), only(PastTask.class, lines));
-        if (history.changes().size() != first.changes() || history.tasks().size() != first.tasks()) {
+        var changes = only(History.Change.class, lines);
+        var tasks = only(PastTask.class, lines);
+        if (changes.size() != first.changes() || tasks.size() != first.tasks()) {
             throw new ReplayException(
                     "'%s' has %d changes and %d tasks, but its first line counts %d and %d. Export it again, or correct the counts."
-                            .formatted(
-                                    file,
-                                    history.changes().size(),
-                                    history.tasks().size(),
-                                    first.changes(),
-                                    first.tasks()));
+                            .formatted(file, changes.size(), tasks.size(), first.changes(), first.tasks()));
         }
-        return history;
+        return new History(
+                first.header(),
+                changes.stream()
+                        .filter(change -> !change.subject().equals(Traits.SUBJECT))
+                        .toList(),
+                tasks,
+                traits.orElse(Traits.of(first.header())));
     }
 
     private static <T> List<T> only(Class<T> type, List<Record> lines) {
         return lines.stream().filter(type::isInstance).map(type::cast).toList();
-    }
-
-    /** Detects gzip and UTF-16, which Windows' shells write. */
-    private static BufferedReader open(Path file) throws IOException {
-        var raw = new BufferedInputStream(Files.newInputStream(file));
-        try {
-            raw.mark(2);
-            int magic = raw.read() | raw.read() << 8;
-            raw.reset();
-            InputStream in = magic == GZIPInputStream.GZIP_MAGIC ? new GZIPInputStream(raw) : raw;
-            var charset = magic == 0xfeff || magic == 0xfffe ? StandardCharsets.UTF_16 : StandardCharsets.UTF_8;
-            return new BufferedReader(new InputStreamReader(in, charset));
-        } catch (IOException e) {
-            raw.close();
-            throw e;
-        }
     }
 }

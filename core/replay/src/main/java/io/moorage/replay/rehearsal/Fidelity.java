@@ -64,9 +64,15 @@ public record Fidelity(Optional<Boolean> matches, String verdict, List<String> a
                             .formatted(departed));
         }
         if (!history.header().pools().isEmpty()) {
+            var bootTimes = history.header().pools().stream()
+                    .map(pool -> "%d s in '%s' (%s)"
+                            .formatted(
+                                    scenario.bootTime(pool.id()).toSeconds(),
+                                    pool.id(),
+                                    history.traits().bootTimes().containsKey(pool.id()) ? "measured" : "assumed"));
             notes.add(
-                    "Pools have their last definitions and start empty. Their machines boot in %d minutes and are never interrupted."
-                            .formatted(HistoryReplay.BOOT.toMinutes()));
+                    "Pools have their last definitions and start empty. Their machines are never interrupted, and boot in %s."
+                            .formatted(bootTimes.collect(Collectors.joining(", "))));
         }
         if (scenario.passTime.toSeconds() > 0) {
             notes.add(

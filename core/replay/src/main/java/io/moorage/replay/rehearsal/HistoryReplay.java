@@ -3,7 +3,6 @@ package io.moorage.replay.rehearsal;
 import io.moorage.api.Resources;
 import io.moorage.api.Value;
 import io.moorage.api.machine.MachineAttributes;
-import io.moorage.api.scheduler.ReleaseDefaults;
 import io.moorage.api.scheduler.SchedulerDescription;
 import io.moorage.engine.EngineConfig;
 import io.moorage.pools.PoolsSchedulerFactory;
@@ -28,8 +27,6 @@ import java.util.stream.Collectors;
  * of them.
  */
 final class HistoryReplay {
-    static final Duration BOOT = Duration.ofMinutes(2);
-
     /** Work that has not started this long after the end of the history and the last launch never will. */
     private static final double STALLED_SECONDS = 3600;
 
@@ -69,7 +66,7 @@ final class HistoryReplay {
                 extensions.allocator(),
                 reclaims ? tick : sample,
                 config,
-                ReleaseDefaults.parse(header.defaults()).orElseThrow());
+                scenario.history.traits().defaults());
         cluster.clock().every(sample, () -> {});
         cluster.slowPlanning(scenario.passTime);
         time = new Timeline(cluster.clock());
@@ -159,12 +156,14 @@ final class HistoryReplay {
     }
 
     private ReplayProvider startPools() {
-        var provider = new ReplayProvider(cluster.clock(), BOOT, this::addAgent);
+        var provider = new ReplayProvider(cluster.clock(), scenario::bootTime, this::addAgent);
         if (!scenario.pools.isEmpty()) {
             var scheduler = cluster.install(new PoolsSchedulerFactory());
             scheduler.rentFrom(provider);
             for (int i = 0; i < scenario.pools.size(); i++) {
-                var json = RecordWriter.write(scenario.pools.get(i)).put("provider", "replay" + i);
+                var json = RecordWriter.write(scenario.pools.get(i))
+                        .put("provider", "replay" + i)
+                        .put("joinTimeoutSeconds", Duration.ofDays(1).toSeconds());
                 time.at(Timeline.SETUP, () -> scheduler.post(SchedulerDescription.WORKLOADS_PATH + "/pool", json));
             }
         }

@@ -20,6 +20,7 @@ import java.util.stream.Stream;
 public final class Scenario {
     public static final int AGENTS_MAX = 20_000;
 
+    private static final Duration ASSUMED_BOOT = Duration.ofMinutes(2);
     private static final double EXACT_SECONDS_MAX = 3600;
     private static final double PASS_PER_TASK_TIME = 0.02;
     private static final double PASS_SECONDS_MAX = 30;
@@ -171,6 +172,10 @@ public final class Scenario {
         try (var extensions = new Extensions(this)) {
             return new HistoryReplay(this, extensions).run(waitSecondsMax);
         }
+    }
+
+    Duration bootTime(String pool) {
+        return history.traits().bootTimes().getOrDefault(pool, ASSUMED_BOOT);
     }
 
     boolean isRevocable(PastTask task) {

@@ -1,7 +1,9 @@
 package io.moorage.replay.trace;
 
 import io.moorage.batch.model.JobLimits;
+import io.moorage.replay.history.TextLines;
 import io.moorage.replay.trace.JobList.Job;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -21,7 +23,7 @@ public final class SwfReader {
     private static final long SUBMIT_MAX = 10_000_000_000L;
     private static final int QUOTED_CHARS_MAX = 40;
     private static final Pattern SPACES = Pattern.compile("\\s+");
-    private static final Pattern SIZE = Pattern.compile("(?i);\\s*(MaxProcs|MaxNodes)\\s*:\\s*(\\S+).*");
+    private static final Pattern SIZE = Pattern.compile("(?i);\\s*(MaxProcs|MaxNodes)\\s*:\\s*(\\S++).*");
     private static final Pattern NUMBER = Pattern.compile("-?\\d{1,18}(\\.\\d{0,18})?");
 
     private final Path file;
@@ -36,9 +38,13 @@ public final class SwfReader {
 
     public static JobList read(Path file) {
         var reader = new SwfReader(file);
-        TraceTable.text(file)
-                .lines()
-                .forEach(text -> reader.add(text.replace('\u00a0', ' ').strip()));
+        try (var lines = TextLines.open(file, TraceTable.CHARS_MAX)) {
+            for (var text = lines.next(); text.isPresent(); text = lines.next()) {
+                reader.add(text.get().replace('\u00a0', ' ').strip());
+            }
+        } catch (IOException e) {
+            throw TraceTable.unreadable(file, e);
+        }
         return reader.list();
     }
 

@@ -1,6 +1,7 @@
 package io.moorage.replay.trace;
 
 import io.moorage.api.Resources;
+import io.moorage.replay.cluster.ReplayException;
 import io.moorage.replay.history.History;
 import io.moorage.replay.history.PastTask;
 import io.moorage.workload.gang.Gang;
@@ -21,6 +22,8 @@ public final class TraceHistory {
     private static final double SECONDS_MAX = 366 * 24 * 3600;
     private static final double AMOUNT_MAX = 1e8;
     private static final int GPUS_MAX = 64;
+    private static final int MACHINES_MAX = 50_000;
+    private static final int GANG_MEMBERS_MAX = 20_000_000;
 
     /** The machines of a trace that names none are this much more than its mean request. */
     private static final double SPARE = 1.25;
@@ -95,6 +98,11 @@ public final class TraceHistory {
     /** A job is a gang of tasks with one CPU. If some job is too large for that, each is one task on one large agent. */
     private static History jobs(JobList list) {
         boolean gangs = list.jobs().stream().allMatch(job -> job.processors() <= Gang.MEMBERS_MAX);
+        if (gangs && list.jobs().stream().mapToLong(JobList.Job::processors).sum() > GANG_MEMBERS_MAX) {
+            throw new ReplayException(
+                    "The trace expands to more than the limit of %d tasks, one for each processor of a job."
+                            .formatted(GANG_MEMBERS_MAX));
+        }
         var machines = new ArrayList<Map<String, Double>>();
         int agentCpus = gangs ? Workload.MACHINE_CPUS : list.processors();
         for (int left = list.processors(); left > 0; left -= agentCpus) {
@@ -168,6 +176,10 @@ public final class TraceHistory {
     }
 
     private static List<History.Change> agents(List<Map<String, Double>> sizes) {
+        if (sizes.size() > MACHINES_MAX) {
+            throw new ReplayException(
+                    "The trace needs %d machines, and the limit is %d.".formatted(sizes.size(), MACHINES_MAX));
+        }
         return IntStream.range(0, sizes.size())
                 .mapToObj(i -> new History.Change(0, "agent", "a" + i, sizes.get(i), Map.of()))
                 .toList();

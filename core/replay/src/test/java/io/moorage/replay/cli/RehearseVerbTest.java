@@ -102,4 +102,17 @@ class RehearseVerbTest {
         assertThat(rehearse(arguments)).contains(cause).doesNotContain("Internal error");
         assertThat(code).isPositive();
     }
+
+    @ParameterizedTest
+    @CsvSource({"10000000, 1, 1, the limit is 50000", "256, 256, 80000, limit of 20000000 tasks"})
+    void shouldLimitWhatATraceExpandsTo(int size, int processors, int jobs, String limit) throws IOException {
+        Files.writeString(
+                directory.resolve("jobs.swf"),
+                "; MaxProcs: %d\n".formatted(size)
+                        + "1 0 0 6 %d 1 1 1 1 1 1 1 1 1 1 1 1 1\n"
+                                .formatted(processors)
+                                .repeat(jobs));
+
+        assertThat(rehearse("./jobs.swf")).contains(limit);
+    }
 }

@@ -3,19 +3,24 @@ package io.moorage.replay.history;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.moorage.api.scheduler.ClusterDefaults;
+import io.moorage.cli.client.Json;
 import io.moorage.replay.cluster.ReplayException;
 import io.moorage.replay.rehearsal.Histories;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class HistoryFileTest {
     private final History history = new Histories(1)
@@ -52,7 +57,7 @@ class HistoryFileTest {
             "submitted":1.0      | "submitted":3        | Line 3 .* must not precede.*
             "role":"ml"          | "role":"m l"         | Line 3 .*
             "type":"agent"       | "type":"pool"        | Line 2 .* 'type' must be.*
-            "tasks":2            | "tasks":3            | .* 2 tasks, but its first line counts 1 and 3.*
+            "tasks":2            | "tasks":3            | .* 2 tasks, but its first line counts 2 and 3.*
             "moorageHistory":1   | "moorageHistory":2   | Line 1 .* later release.*
             "cpus":4.0           | "cpus":4,"cpus":5    | Line 2 .* JSON.*
             """)
@@ -61,6 +66,41 @@ class HistoryFileTest {
         Files.writeString(file, Files.readString(file).replace(right, wrong));
 
         assertThatThrownBy(() -> HistoryFile.read(file)).hasMessageMatching(message);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"0.2", "0.3", "0.3+0.4", "0.4", "0.5"})
+    void shouldKeepTheTraitsInAFormThatTheReleaseBeforeReads(String text) throws IOException {
+        var defaults = ClusterDefaults.parse(text).orElseThrow();
+        var release = defaults.releaseDefaults().release();
+        var traits = new Traits(defaults, Map.of("burst", Duration.ofMillis(8200)));
+        var file = directory.resolve("file");
+        HistoryFile.write(new History(history.header(), history.changes(), history.tasks(), traits), file);
+        Files.writeString(
+                file, Files.readString(file).replace("\"defaults\":\"0.4\"", "\"defaults\":\"" + release + "\""));
+        var lines = Files.readAllLines(file);
+
+        assertThat(HistoryFile.read(file).traits()).isEqualTo(traits);
+        assertThat(Json.read(lines.getFirst()).path("header").fieldNames())
+                .toIterable()
+                .containsExactly("from", "seconds", "allocator", "defaults", "priorities", "pools", "prices", "notes");
+        assertThat(lines.getLast())
+                .startsWith("{\"at\":0.0,\"type\":\"agent\",\"subject\":\"moorage.traits\",\"amounts\":{},");
+
+        Files.writeString(
+                file, String.join("\n", lines.subList(0, lines.size() - 1)).replace("\"changes\":2", "\"changes\":1"));
+        assertThat(HistoryFile.read(file).traits())
+                .isEqualTo(new Traits(ClusterDefaults.parse(release + "+0.4").orElseThrow(), Map.of()));
+    }
+
+    @Test
+    void shouldStopAtTheLimitsOfALineAndOfTheText() throws IOException {
+        var file = Files.writeString(directory.resolve("file"), "{" + " ".repeat(TextLines.LINE_CHARS_MAX));
+        assertThatThrownBy(() -> HistoryFile.read(file))
+                .hasMessageContaining("line 1 is longer than the limit of 8 MiB");
+        try (var lines = TextLines.open(file, 1 << 20)) {
+            assertThatThrownBy(lines::next).hasMessageContaining("limit of 1 MiB of text");
+        }
     }
 
     /** The rule: a file that is cut or has lost a byte gives a history with all its tasks, or a message. */

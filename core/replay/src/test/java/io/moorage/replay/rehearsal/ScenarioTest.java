@@ -9,7 +9,10 @@ import io.moorage.api.allocation.Grant;
 import io.moorage.api.allocation.SnapshotAllocator;
 import io.moorage.api.reclaim.HostSample;
 import io.moorage.api.reclaim.ResourceEstimator;
+import io.moorage.api.scheduler.ClusterDefaults;
 import io.moorage.replay.history.History;
+import io.moorage.replay.history.Traits;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -173,6 +176,23 @@ class ScenarioTest {
         assertThat(outcome.rented()).isEqualTo(1);
         assertThat(outcome.all().meanSeconds()).isBetween(60.0, 70.0);
         assertThat(outcome.cost()).isCloseTo(2 * 1920 / 3600.0, offset(0.02));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"8", "900"})
+    void shouldBootMachinesInThePoolsMeasuredTime(int bootSeconds) {
+        var type = new History.Pool.Type("small", Map.of("cpus", 4.0, "mem", 4096.0), 1, Optional.empty());
+        var pool = new History.Pool(
+                "p", List.of(type), Optional.empty(), Optional.empty(), 1, Optional.empty(), Optional.empty());
+        var history = new Histories(0).job("ml", 1, 4, 1, 60).build();
+        var traits = new Traits(ClusterDefaults.LATEST, Map.of("p", Duration.ofSeconds(bootSeconds)));
+
+        var outcome = new Scenario(new History(history.header(), history.changes(), history.tasks(), traits))
+                .withPool(pool)
+                .replay();
+
+        assertThat(outcome.rented()).isEqualTo(1);
+        assertThat(outcome.all().meanSeconds() - bootSeconds).isBetween(0.0, 10.0);
     }
 
     @Test

@@ -12,6 +12,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Random;
+import java.util.stream.Collectors;
 import java.util.zip.GZIPOutputStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -37,6 +38,10 @@ class TraceFilesTest {
     @ValueSource(
             strings = {
                 BATCH,
+                "\"Title\nid,\"my\nnote\",submit,seconds,cpus,used_cpus\n\"b\r\n\r\nc,1\",,60,30,16,3.5\nplot 5\" wide,\"x\" y,0,10,2,2",
+                "id,submit,seconds,cpus,used_cpus\nsum,60,30,16,3.5\nTotal,0,10,2,2",
+                "id;submit;seconds;cpus;used_cpus\nv1.2;60;30,0;16;3,500\na,b;0;10;2;2",
+                "submit,seconds,cpus,used_cpus\n60,30,16,\"3,5\"\n0,10,2,2",
                 "\ufeffTitle\r\n\r\n Submit ;Seconds;CPUs;used_cpus;;\r\n\"60\";3e1;16;3.5;;\r\n;;;\r\n0;10;2;2.0\r\n",
                 "used_cpus,cpus,id,seconds,submit\n3.5,16,\"a,\"\"b\"\"\",30,60\n2,2,,10,0"
             })
@@ -57,12 +62,44 @@ class TraceFilesTest {
                 "c,0,NaN,1,1 | got 'NaN'",
                 "c,0,10,1 | 'used_cpus' must be a number",
                 "Total,60,40,18,5.5 | Line 4 is a row of totals",
+                "Total,,40,, | Line 4 is a row of totals",
+                "sum,30,40,18,5.5 | Line 4 is a row of totals",
+                "c,0,\"1,500\",1,1 | with a decimal point and no grouping; got '1,500'",
+                "\"c,0,10,1,1 | a quote in line 4 is not closed",
+                "`\"c,0,10,1,1\n\"d\",0,10,1,1` | a quote in line 4 is not closed",
+                "`\"c\nd\",0,10,1,1\ne,x,10,1,1` | Line 6: 'submit'",
                 "c,0,10,1,0,5 | Line 4 has more values"
             })
     void shouldNameTheLineOfAnInvalidValue(String row, String message) {
         assertThatThrownBy(() -> read(BATCH + row))
                 .isInstanceOfSatisfying(
                         FailedException.class, e -> assertThat(e.why()).contains(message));
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "submit;seconds;cpus;used_cpus\n0;1.500;1;0,5",
+                "submit\tseconds\tcpus\tused_cpus\n0\t1,500\t1\t1"
+            })
+    void shouldRejectANumberThatMayBeGrouped(String batch) {
+        assertThatThrownBy(() -> read(batch))
+                .isInstanceOfSatisfying(
+                        FailedException.class, e -> assertThat(e.why()).contains("'seconds'", "no grouping"));
+    }
+
+    @Test
+    void shouldReadBackAnyQuotedName() throws IOException {
+        var random = new Random(1);
+        for (int round = 0; round < 50; round++) {
+            var name = random.ints(8, 0, 6)
+                    .mapToObj(List.of("a", ",", "\"\"", "\n", " ", ";")::get)
+                    .collect(Collectors.joining());
+            assertThat(read(BATCH + "\"" + name + "\",90,1,1,1\nd,99,1,1,1").tasks())
+                    .as(name)
+                    .map(BatchTask::submit)
+                    .containsExactly(0.0, 60.0, 90.0, 99.0);
+        }
     }
 
     @Test

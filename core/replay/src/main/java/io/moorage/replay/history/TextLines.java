@@ -1,0 +1,92 @@
+package io.moorage.replay.history;
+
+import io.moorage.codec.text.UserText;
+import java.io.BufferedInputStream;
+import java.io.BufferedReader;
+import java.io.Closeable;
+import java.io.FilterReader;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.InputStreamReader;
+import java.io.Reader;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Optional;
+import java.util.zip.GZIPInputStream;
+
+/**
+ * The lines of a history or trace, which may be gzipped and have a byte order mark. A small gzip file can expand to
+ * gigabytes, so reading fails with an {@link IOException} as soon as the text exceeds a limit.
+ */
+public final class TextLines implements Closeable {
+    /** A year of one service's use takes about a tenth of this. */
+    public static final int LINE_CHARS_MAX = 8 << 20;
+
+    private static final int LINES_MAX = 20_000_000;
+
+    private final BufferedReader reader;
+    private int number;
+
+    private TextLines(Reader text, long charsMax) {
+        reader = new BufferedReader(new FilterReader(text) {
+            private long chars;
+            private int lineChars;
+
+            @Override
+            public int read(char[] buffer, int offset, int length) throws IOException {
+                int count = super.read(buffer, offset, length);
+                for (int i = offset; i < offset + count; i++) {
+                    lineChars = buffer[i] == '\n' || buffer[i] == '\r' ? 0 : lineChars + 1;
+                    if (lineChars > LINE_CHARS_MAX) {
+                        throw new IOException("line %d is longer than the limit of %d MiB"
+                                .formatted(number + 1, LINE_CHARS_MAX >> 20));
+                    }
+                }
+                chars += count;
+                if (chars > charsMax) {
+                    throw new IOException("it has more than the limit of %d MiB of text".formatted(charsMax >> 20));
+                }
+                return count;
+            }
+        });
+    }
+
+    public static TextLines open(Path file, long charsMax) throws IOException {
+        var raw = new BufferedInputStream(Files.newInputStream(file));
+        try {
+            var start = peek(raw);
+            boolean gzipped = start.length > 1 && start[0] == 0x1f && start[1] == (byte) 0x8b;
+            var in = gzipped ? new BufferedInputStream(new GZIPInputStream(raw)) : raw;
+            return new TextLines(new InputStreamReader(in, UserText.charset(peek(in))), charsMax);
+        } catch (IOException e) {
+            raw.close();
+            throw e;
+        }
+    }
+
+    private static byte[] peek(InputStream in) throws IOException {
+        in.mark(4);
+        var start = in.readNBytes(4);
+        in.reset();
+        return start;
+    }
+
+    /** Returns the next line, without its ending and without byte order marks. */
+    public Optional<String> next() throws IOException {
+        var line = reader.readLine();
+        if (line != null && ++number > LINES_MAX) {
+            throw new IOException("it has more than the limit of %d lines".formatted(LINES_MAX));
+        }
+        return Optional.ofNullable(line).map(text -> text.replace("\uFEFF", ""));
+    }
+
+    /** Returns the number of the line that was read last, from 1. */
+    public int number() {
+        return number;
+    }
+
+    @Override
+    public void close() throws IOException {
+        reader.close();
+    }
+}
