@@ -9,7 +9,8 @@ import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.jar.JarInputStream;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.zip.ZipInputStream;
 
 /**
  * Finds what a plugin's classes call that ends the master's process or leaves it. Read from the constant pools (JVM
@@ -17,6 +18,9 @@ import java.util.jar.JarInputStream;
  */
 final class RiskyCalls {
     static final int CLASS_BYTES_MAX = 16 * 1024 * 1024;
+
+    /** Limits what the jars of one plugin unpack to, all of which the search reads. */
+    private static final long JAR_BYTES_MAX = 4 * ZipUnpacking.BYTES_MAX;
 
     private static final Map<String, Set<String>> RISKY = Map.of(
             "java/lang/System", Set.of("exit", "load", "loadLibrary"),
@@ -41,9 +45,14 @@ final class RiskyCalls {
 
     /** The first one in the classes and jars of an unpacked zip, as a sentence. */
     static Optional<String> in(Path folder) throws IOException, PluginRefusedException {
+        return in(folder, JAR_BYTES_MAX);
+    }
+
+    static Optional<String> in(Path folder, long jarBytesMax) throws IOException, PluginRefusedException {
+        var unpacked = new AtomicLong();
         try (var paths = Files.walk(folder)) {
             for (var path : paths.filter(Files::isRegularFile).sorted().toList()) {
-                var found = inFile(folder.relativize(path).toString(), path);
+                var found = inFile(folder.relativize(path).toString(), path, unpacked, jarBytesMax);
                 if (found.isPresent()) {
                     return found;
                 }
@@ -52,7 +61,8 @@ final class RiskyCalls {
         return Optional.empty();
     }
 
-    private static Optional<String> inFile(String name, Path path) throws IOException, PluginRefusedException {
+    private static Optional<String> inFile(String name, Path path, AtomicLong unpacked, long bytesMax)
+            throws IOException, PluginRefusedException {
         if (name.endsWith(".class")) {
             try (var in = Files.newInputStream(path)) {
                 return inClass(name, in);
@@ -61,7 +71,17 @@ final class RiskyCalls {
         if (!name.endsWith(".jar")) {
             return Optional.empty();
         }
-        try (var jar = new JarInputStream(Files.newInputStream(path), false)) {
+        // Skipping an entry also reads it through this method.
+        try (var jar = new ZipInputStream(Files.newInputStream(path)) {
+            @Override
+            public int read(byte[] buffer, int offset, int length) throws IOException {
+                int count = super.read(buffer, offset, length);
+                if (unpacked.addAndGet(Math.max(0, count)) > bytesMax) {
+                    throw new IOException("The jars unpack to more than the limit of %d bytes.".formatted(bytesMax));
+                }
+                return count;
+            }
+        }) {
             for (var entry = jar.getNextEntry(); entry != null; entry = jar.getNextEntry()) {
                 var found = entry.getName().endsWith(".class")
                         ? inClass(name + "!" + entry.getName(), jar)

@@ -15,7 +15,7 @@ import java.util.zip.ZipFile;
 public final class ZipUnpacking {
     static final int ENTRIES_MAX = 20_000;
     static final long BYTES_MAX = 512L * 1024 * 1024;
-    static final long ZIP_BYTES_MAX = 256L * 1024 * 1024;
+    public static final long ZIP_BYTES_MAX = 256L * 1024 * 1024;
 
     private final long bytesMax;
     private long bytes;

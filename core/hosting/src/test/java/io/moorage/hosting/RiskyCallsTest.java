@@ -123,4 +123,16 @@ class RiskyCallsTest {
                 .isInstanceOf(PluginRefusedException.class)
                 .hasMessageContaining("exceeds the limit of 16777216 bytes");
     }
+
+    @Test
+    void shouldLimitWhatAllJarsUnpackTo() throws Exception {
+        for (var name : new String[] {"a.jar", "b.jar"}) {
+            try (var jar = new JarOutputStream(Files.newOutputStream(dir.resolve(name)))) {
+                jar.putNextEntry(new ZipEntry("data"));
+                jar.write(new byte[1000]);
+            }
+        }
+        assertThat(RiskyCalls.in(dir, 2000)).isEmpty();
+        assertThatThrownBy(() -> RiskyCalls.in(dir, 1999)).hasMessageContaining("limit of 1999 bytes");
+    }
 }

@@ -6,6 +6,7 @@ import io.moorage.codec.text.SourceMap;
 import io.moorage.codec.text.UserJson;
 import io.moorage.codec.text.UserText;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.function.Function;
@@ -17,6 +18,9 @@ public final class UserFile {
     /** Reads and parses a file, or standard input for {@code -}. */
     public static <T> T read(String file, Function<String, T> parser) {
         var what = "Cannot read '%s'.".formatted(file);
+        if (!file.equals("-") && Files.isDirectory(Path.of(file))) {
+            throw FailedException.usage(what, "It is a directory, and one file is expected.", "Name a file in it.");
+        }
         try {
             return parser.apply(file.equals("-") ? UserText.read(System.in) : UserText.read(Path.of(file)));
         } catch (InvalidTextException invalid) {
@@ -28,7 +32,18 @@ public final class UserFile {
                     "Create the file or correct the path.");
         } catch (IOException unreadable) {
             throw FailedException.usage(what, unreadable.toString(), "Check the file's path and permissions.");
+        } catch (OutOfMemoryError full) {
+            throw tooLargeForHeap(file);
         }
+    }
+
+    /** Returns the error for a file that is within its reader's limits, but does not fit into a small heap. */
+    public static FailedException tooLargeForHeap(String file) {
+        return FailedException.usage(
+                "Cannot read '%s'.".formatted(file),
+                "Its content exceeds Java's memory limit of %d MiB."
+                        .formatted(Runtime.getRuntime().maxMemory() >> 20),
+                "Use a smaller file, or raise the limit, such as with MOOR_JAVA_OPTS=-Xmx8g.");
     }
 
     /** Reads a file that contains one JSON value. */

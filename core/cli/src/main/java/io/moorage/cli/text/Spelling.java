@@ -8,13 +8,16 @@ import java.util.stream.IntStream;
 
 /** Suggests the known name that is closest to a misspelled one. */
 public final class Spelling {
+    /** Longer text is no misspelled name, and comparing it would be slow. */
+    private static final int NAME_CHARS_MAX = 256;
+
     private Spelling() {}
 
     /** Returns the closest name, ignoring case, dashes and underscores, or empty if none is similar. */
     public static Optional<String> nearest(String given, Collection<String> known) {
         var word = fold(given);
         return known.stream()
-                .filter(name -> similar(word, fold(name)))
+                .filter(name -> word.length() <= NAME_CHARS_MAX && similar(word, fold(name)))
                 .min(Comparator.comparingInt(name -> distance(word, fold(name))));
     }
 

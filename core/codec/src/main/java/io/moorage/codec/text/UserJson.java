@@ -24,6 +24,12 @@ import java.util.stream.Stream;
 public final class UserJson {
     public static final int DEPTH_MAX = 64;
 
+    /** No longer value fits into a request. */
+    public static final int VALUE_CHARS_MAX = 8 << 20;
+
+    /** Each key, value and bracket counts. An export of 100,000 jobs has about half as many. */
+    private static final int TOKENS_MAX = 15_000_000;
+
     private static final JsonFactory FACTORY = JsonFactory.builder()
             .enable(
                     JsonReadFeature.ALLOW_JAVA_COMMENTS,
@@ -31,8 +37,11 @@ public final class UserJson {
                     JsonReadFeature.ALLOW_TRAILING_COMMA,
                     JsonReadFeature.ALLOW_SINGLE_QUOTES,
                     JsonReadFeature.ALLOW_UNQUOTED_FIELD_NAMES)
-            .streamReadConstraints(
-                    StreamReadConstraints.builder().maxNestingDepth(DEPTH_MAX).build())
+            .streamReadConstraints(StreamReadConstraints.builder()
+                    .maxNestingDepth(DEPTH_MAX)
+                    .maxStringLength(VALUE_CHARS_MAX)
+                    .maxTokenCount(TOKENS_MAX)
+                    .build())
             .build();
 
     /** Replacements for Jackson's messages, which quote the input and name parser features. The first match wins. */
@@ -48,7 +57,10 @@ public final class UserJson {
             Map.entry("unquoted character", "a string contains a line break or tab; close it, or write \\n or \\t"),
             Map.entry("escape", "invalid escape sequence; write a backslash as \\\\"),
             Map.entry("numeric value", "invalid number; write it like 5 or 0.5, or quote it if it is text"),
-            Map.entry("exceeds the maximum", "a value is too long or too deeply nested"));
+            Map.entry("nesting depth", "values are nested more than %d levels deep".formatted(DEPTH_MAX)),
+            Map.entry("String value length", "a value is longer than %d characters".formatted(VALUE_CHARS_MAX)),
+            Map.entry("Token count", "the file has more than %d keys, values and brackets".formatted(TOKENS_MAX)),
+            Map.entry("exceeds the maximum", "a key is longer than 50000 characters, or a number longer than 1000"));
 
     private UserJson() {}
 

@@ -6,6 +6,7 @@ import io.moorage.engine.registry.Registry;
 import io.moorage.engine.state.ClusterState;
 import io.moorage.engine.turn.BackupCommands;
 import io.moorage.hosting.PluginZip;
+import io.moorage.hosting.ZipUnpacking;
 import io.moorage.link.Capabilities;
 import io.moorage.master.loop.CborChangeCodec;
 import java.io.BufferedInputStream;
@@ -103,7 +104,7 @@ public final class BackupFile {
                     registry.append(read(zip));
                 } else if (name.matches("plugins/[^/]*[.]zip")) {
                     var target = pluginDirectory.resolve(name.substring(name.indexOf('/') + 1));
-                    Files.copy(zip, target);
+                    copyPlugin(zip, target);
                     DiskFiles.sync(target);
                 } else if (!name.equals(MANIFEST)) {
                     throw damaged("it has the unknown entry '%s'".formatted(name));
@@ -111,6 +112,19 @@ public final class BackupFile {
             }
         }
         DiskFiles.sync(pluginDirectory);
+    }
+
+    private static void copyPlugin(ZipInputStream zip, Path target) throws IOException {
+        try (var out = Files.newOutputStream(target, StandardOpenOption.CREATE_NEW)) {
+            long left = ZipUnpacking.ZIP_BYTES_MAX;
+            for (var part = zip.readNBytes(BUFFER_BYTES); part.length > 0; part = zip.readNBytes(BUFFER_BYTES)) {
+                left -= part.length;
+                if (left < 0) {
+                    throw damaged("a plugin is larger than %d MiB".formatted(ZipUnpacking.ZIP_BYTES_MAX >> 20));
+                }
+                out.write(part);
+            }
+        }
     }
 
     private static ZipInputStream open(Path file) throws IOException {

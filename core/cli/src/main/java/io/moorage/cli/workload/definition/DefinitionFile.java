@@ -8,6 +8,7 @@ import io.moorage.codec.text.SourceMap;
 import io.moorage.codec.text.UserJson;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -18,6 +19,9 @@ public final class DefinitionFile {
     static final List<String> GROUP_MEMBERS = List.of("apps", "pods", "groups", "jobs", "*");
     static final List<String> GROUP_KEYS =
             List.of("id", "apps", "groups", "jobs", "*", "pods", "dependencies", "enforceRole", "version");
+
+    /** Each member of a group gets a copy of its ID. */
+    private static final int GROUP_ID_CHARS_MAX = 4096;
 
     /** Converts a file of another format. */
     @FunctionalInterface
@@ -129,6 +133,11 @@ public final class DefinitionFile {
         catalog.checkKeys(group, GROUP_KEYS, "");
 
         var path = resolve(parent, group.path("id").asText(""));
+        if (path.length() > GROUP_ID_CHARS_MAX) {
+            throw new InvalidTextException(
+                    source.line(group, "id"),
+                    "a group's ID is longer than %d characters".formatted(GROUP_ID_CHARS_MAX));
+        }
         int depth = enclosingGroups.size();
         if (!group.path("dependencies").isEmpty() || group.path("enforceRole").asBoolean()) {
             var settings = Json.object().put("id", path);
@@ -151,6 +160,10 @@ public final class DefinitionFile {
     }
 
     private void add(ObjectNode json, String group) {
+        // The 'Service' and 'Pod' of a Kubernetes manifest are not ours.
+        if (json.path("kind").isTextual() && !json.has("apiVersion")) {
+            json.put("kind", json.get("kind").asText().toLowerCase(Locale.ROOT));
+        }
         var kind = Definition.Kind.of(json);
         var definition = new Definition(kind, json, file, source, List.copyOf(enclosingGroups));
         if (definition.hasPathId() && json.has("revocable")) {

@@ -81,9 +81,12 @@ final class DefinitionVariables {
                 field.setValue(substitute(field.getValue(), at.below(node, field.getKey())));
             }
         } else if (node.isTextual() && node.asText().contains("${var.")) {
-            var references = REFERENCE.matcher(node.asText());
-            boolean whole = references.matches();
-            var text = references.replaceAll(reference -> Matcher.quoteReplacement(value(reference, at)));
+            // Each unclosed reference would be searched to the end.
+            int end = node.asText().lastIndexOf('}') + 1;
+            var references = REFERENCE.matcher(node.asText().substring(0, end));
+            var rest = node.asText().substring(end);
+            boolean whole = rest.isEmpty() && references.matches();
+            var text = references.replaceAll(reference -> Matcher.quoteReplacement(value(reference, at))) + rest;
             return whole && !at.textOnly() ? new PlainScalar(text) : TextNode.valueOf(text);
         }
         return node;

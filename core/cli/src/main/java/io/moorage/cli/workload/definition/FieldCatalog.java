@@ -15,6 +15,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.BiConsumer;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -26,6 +27,12 @@ import java.util.stream.Stream;
 record FieldCatalog(SourceMap source, BiConsumer<Integer, String> warnings) {
     private static final JsonNode FIELDS = load();
     private static final KeyCase KEY_CASE = new KeyCase(FIELDS);
+
+    /** The paths of the booleans that {@code fields.json} does not type, such as those of pools and engines. */
+    private static final Pattern UNTYPED_BOOLEAN = Pattern.compile(
+            "(?!(.*\\.)?(env|labels|attributes|settings|secrets|hints|config)\\.)(.*\\.)?(files\\..+\\.template"
+                    + "|interruptible|revocable|remoteRegions|protected|scalable|handOver|workerSizes|separateDemands"
+                    + "|forcePullImage|privileged|executable|extract)\\.");
 
     /** Converts the definition's values in place and reports its unknown keys. */
     void apply(Definition.Kind kind, ObjectNode definition) {
@@ -93,7 +100,12 @@ record FieldCatalog(SourceMap source, BiConsumer<Integer, String> warnings) {
                 case "text" -> plain;
                 case "number" -> plain.toNumber();
                 case "boolean" -> plain.toBoolean();
-                default -> plain.asText().matches("true|false") ? plain.toBoolean() : plain.toNumber();
+                default ->
+                    plain.asText().matches("true|false")
+                                    || (plain.toBoolean().isBoolean()
+                                            && UNTYPED_BOOLEAN.matcher(prefix).matches())
+                            ? plain.toBoolean()
+                            : plain.toNumber();
             };
         } else if ((kind == Definition.Kind.CRON || prefix.contains("matrix."))
                 && value.isNumber()

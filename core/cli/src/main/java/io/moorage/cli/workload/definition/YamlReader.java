@@ -9,6 +9,9 @@ import io.moorage.codec.text.InvalidTextException;
 import io.moorage.codec.text.SourceMap;
 import io.moorage.codec.text.UserJson;
 import io.moorage.codec.text.UserText;
+import java.io.IOException;
+import java.io.Reader;
+import java.io.StringReader;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -18,6 +21,7 @@ import org.snakeyaml.engine.v2.api.LoadSettings;
 import org.snakeyaml.engine.v2.api.lowlevel.Parse;
 import org.snakeyaml.engine.v2.common.Anchor;
 import org.snakeyaml.engine.v2.events.AliasEvent;
+import org.snakeyaml.engine.v2.events.CollectionEndEvent;
 import org.snakeyaml.engine.v2.events.CollectionStartEvent;
 import org.snakeyaml.engine.v2.events.Event;
 import org.snakeyaml.engine.v2.events.MappingStartEvent;
@@ -36,6 +40,16 @@ final class YamlReader {
     /** Limits how many values aliases may add to a file. */
     private static final int EXPANSION_MAX = 1_000_000;
 
+    /** Limits how many characters they may add. */
+    private static final int EXPANDED_CHARS_MAX = 32 << 20;
+
+    /** Each key and value is an event, and so are the start and the end of a list or mapping. */
+    private static final int EVENTS_MAX = 4_000_000;
+
+    /** The parser copies an unfinished value whenever it refills its buffer, so a small buffer takes quadratic time. */
+    private static final int BUFFER_CHARS_MAX = 256 << 10;
+
+    private static final String TOO_DEEP = "values are nested more than %d levels deep".formatted(UserJson.DEPTH_MAX);
     private static final String STANDARD_TAG = "tag:yaml.org,2002:";
     private static final Set<String> TAGS = Set.of("str", "int", "float", "bool", "null", "map", "seq");
     private static final Set<String> NULLS = Set.of("", "~", "null", "Null", "NULL");
@@ -47,14 +61,17 @@ final class YamlReader {
     private final SourceMap source;
     private int position;
     private int values;
+    private long charsLeft;
+    private int charsSinceEvent;
 
-    private YamlReader(SourceMap source) {
+    private YamlReader(String text, SourceMap source) {
         this.source = source;
+        charsLeft = (long) text.length() + EXPANDED_CHARS_MAX;
     }
 
     /** Returns the documents that are not empty. */
     static List<JsonNode> parseAll(String text, SourceMap source) {
-        var reader = new YamlReader(source);
+        var reader = new YamlReader(text, source);
         try {
             reader.scan(text);
         } catch (MarkedYamlEngineException malformed) {
@@ -84,10 +101,21 @@ final class YamlReader {
     }
 
     private void scan(String text) {
-        var settings =
-                LoadSettings.builder().setCodePointLimit(UserText.BYTES_MAX).build();
+        var settings = LoadSettings.builder()
+                .setCodePointLimit(UserText.BYTES_MAX)
+                .setBufferSize(Math.clamp(text.length(), 1024, BUFFER_CHARS_MAX))
+                .build();
         var anchors = new HashMap<Anchor, Integer>();
-        for (var event : new Parse(settings).parseString(text)) {
+        int depth = 0;
+        for (var event : new Parse(settings).parseReader(limitingValues(text))) {
+            charsSinceEvent = 0;
+            depth += event instanceof CollectionStartEvent ? 1 : event instanceof CollectionEndEvent ? -1 : 0;
+            if (depth > UserJson.DEPTH_MAX + 1) {
+                throw error(event, TOO_DEEP);
+            }
+            if (events.size() == EVENTS_MAX) {
+                throw error(event, "the file has more than %d keys and values; split it".formatted(EVENTS_MAX));
+            }
             if (event instanceof AliasEvent alias) {
                 aliases.put(events.size(), anchors.getOrDefault(alias.getAlias(), -1));
             } else if (event instanceof NodeEvent node) {
@@ -95,6 +123,22 @@ final class YamlReader {
             }
             events.add(event);
         }
+    }
+
+    /** Returns a reader that fails before the parser has collected all of an oversized value. */
+    private Reader limitingValues(String text) {
+        return new StringReader(text) {
+            @Override
+            public int read(char[] buffer, int offset, int length) throws IOException {
+                if (charsSinceEvent > UserJson.VALUE_CHARS_MAX + BUFFER_CHARS_MAX) {
+                    throw error(
+                            events.getLast(),
+                            "a value is longer than %d characters".formatted(UserJson.VALUE_CHARS_MAX));
+                }
+                charsSinceEvent += length;
+                return super.read(buffer, offset, length);
+            }
+        };
     }
 
     private List<JsonNode> documents() {
@@ -113,10 +157,14 @@ final class YamlReader {
     private JsonNode value(int depth) {
         var event = events.get(position++);
         if (depth > UserJson.DEPTH_MAX) {
-            throw error(event, "values are nested too deeply, or an alias refers to itself");
+            throw error(event, TOO_DEEP + ", or an alias refers to itself");
         }
         if (++values > events.size() + EXPANSION_MAX) {
             throw error(event, "aliases expand to more than %d values".formatted(EXPANSION_MAX));
+        }
+        charsLeft -= event instanceof ScalarEvent text ? text.getValue().length() : 0;
+        if (charsLeft < 0) {
+            throw error(event, "aliases expand to more than %d characters".formatted(EXPANDED_CHARS_MAX));
         }
         if (event instanceof CollectionStartEvent start) {
             start.getTag().ifPresent(tag -> checkTag(start, tag));
@@ -156,10 +204,11 @@ final class YamlReader {
                 throw error(event, "a key must be text; quote values that start with '{' or '['");
             }
             if (key instanceof PlainScalar && key.asText().equals("<<")) {
-                inherited.addAll(value.isArray() ? Json.elements(value) : List.of(value));
-                if (!inherited.stream().allMatch(JsonNode::isObject)) {
+                var parents = value.isArray() ? Json.elements(value) : List.of(value);
+                if (!parents.stream().allMatch(JsonNode::isObject)) {
                     throw error(event, "'<<' needs a mapping or a list of mappings");
                 }
+                inherited.addAll(parents);
             } else {
                 source.put(
                         object, event instanceof ScalarEvent name ? name.getValue() : key.asText(), value, line(event));

@@ -5,13 +5,17 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.TextNode;
+import io.moorage.cli.client.FailedException;
+import io.moorage.cli.client.UserFile;
 import io.moorage.codec.text.InvalidTextException;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -120,6 +124,35 @@ class DefinitionFileTest {
                 .collect(Collectors.joining("", "- &a0 x\n", ""));
 
         assertThatThrownBy(() -> parse(text)).hasMessageContaining("aliases expand");
+    }
+
+    @Test
+    void shouldReadKindsAndBooleansInAnyCaseButKeepText() {
+        var definitions = parse("""
+                ---
+                {kind: Pool, id: a, types: [{interruptible: True}], attributes: {interruptible: True}}
+                ---
+                {kind: ENGINE, id: b, worker: {revocable: Yes, env: {revocable: TRUE}}}
+                ---
+                {kind: Batch, id: c, files: {a.txt: {template: False, text: False}}}
+                ---
+                {kind: Service, apiVersion: v1}
+                """);
+
+        assertThat(definitions)
+                .map(found -> found.json().toString().replace('"', '\''))
+                .containsExactly(
+                        "{'kind':'pool','id':'a','types':[{'interruptible':true}],'attributes':{'interruptible':'True'}}",
+                        "{'kind':'engine','id':'b','worker':{'revocable':true,'env':{'revocable':'TRUE'}}}",
+                        "{'kind':'batch','id':'c','files':{'a.txt':{'template':false,'text':'False'}}}",
+                        "{'kind':'Service','apiVersion':'v1'}");
+    }
+
+    @Test
+    void shouldExplainThatADirectoryIsNotAFile(@TempDir Path directory) {
+        assertThatThrownBy(() -> UserFile.read(directory.toString(), this::parse))
+                .isInstanceOfSatisfying(
+                        FailedException.class, e -> assertThat(e.why()).contains("one file is expected"));
     }
 
     @Test
