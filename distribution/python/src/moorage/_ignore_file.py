@@ -1,4 +1,4 @@
-"""Reads one ignore file. A damaged rule would upload what it is meant to exclude. `IgnoreFile` in `moor` decides alike."""
+"""Reads one ignore file, and finds damaged rules. `IgnoreFile` in `moor` decides alike."""
 
 from __future__ import annotations
 
