@@ -24,10 +24,16 @@ public final class TextLines implements Closeable {
 
     private static final int LINES_MAX = 20_000_000;
 
+    /** A replay needs more than this for each task. A full heap would spend minutes collecting garbage before it fails. */
+    private static final int HEAP_BYTES_PER_LINE = 500;
+
     private final BufferedReader reader;
+    private final long heapBytes;
+    private long neededBytes;
     private int number;
 
-    private TextLines(Reader text, long charsMax) {
+    TextLines(Reader text, long charsMax, long heapBytes) {
+        this.heapBytes = heapBytes;
         reader = new BufferedReader(new FilterReader(text) {
             private long chars;
             private int lineChars;
@@ -57,7 +63,10 @@ public final class TextLines implements Closeable {
             var start = peek(raw);
             boolean gzipped = start.length > 1 && start[0] == 0x1f && start[1] == (byte) 0x8b;
             var in = gzipped ? new BufferedInputStream(new GZIPInputStream(raw)) : raw;
-            return new TextLines(new InputStreamReader(in, UserText.charset(peek(in))), charsMax);
+            return new TextLines(
+                    new InputStreamReader(in, UserText.charset(peek(in))),
+                    charsMax,
+                    Runtime.getRuntime().maxMemory());
         } catch (IOException e) {
             raw.close();
             throw e;
@@ -76,6 +85,12 @@ public final class TextLines implements Closeable {
         var line = reader.readLine();
         if (line != null && ++number > LINES_MAX) {
             throw new IOException("it has more than the limit of %d lines".formatted(LINES_MAX));
+        }
+        neededBytes += line == null || line.isBlank() ? 0 : HEAP_BYTES_PER_LINE + line.length();
+        if (neededBytes > heapBytes) {
+            throw new IOException(
+                    "its records exceed Java's memory limit of %d MiB; raise it, such as with MOOR_JAVA_OPTS=-Xmx8g"
+                            .formatted(heapBytes >> 20));
         }
         return Optional.ofNullable(line).map(text -> text.replace("\uFEFF", ""));
     }

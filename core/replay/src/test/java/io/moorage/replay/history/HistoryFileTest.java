@@ -8,6 +8,7 @@ import io.moorage.cli.client.Json;
 import io.moorage.replay.cluster.ReplayException;
 import io.moorage.replay.rehearsal.Histories;
 import java.io.IOException;
+import java.io.StringReader;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -100,6 +101,15 @@ class HistoryFileTest {
                 .hasMessageContaining("line 1 is longer than the limit of 8 MiB");
         try (var lines = TextLines.open(file, 1 << 20)) {
             assertThatThrownBy(lines::next).hasMessageContaining("limit of 1 MiB of text");
+        }
+    }
+
+    @Test
+    void shouldStopBeforeTheRecordsFillTheHeap() throws IOException {
+        try (var lines = new TextLines(new StringReader("a\n\nb\n"), 100, 1000)) {
+            assertThat(lines.next()).contains("a");
+            assertThat(lines.next()).contains("");
+            assertThatThrownBy(lines::next).hasMessageContaining("memory limit");
         }
     }
 
