@@ -1,7 +1,7 @@
 import { Search } from 'lucide';
 import type { ComponentChildren } from 'preact';
 import { useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks';
-import { ActionButton, Icon } from '../components';
+import { ActionButton, Icon, Notice } from '../components';
 import { useStore } from '../data/store';
 import { formatBytes, formatNumber, plural } from '../format';
 import { useQuery } from '../shell/router';
@@ -12,8 +12,7 @@ import { LogReader, type LogState } from './reader';
 
 const END_MARGIN_PIXELS = 40;
 
-function describe({ excerpt, fileSize, firstOffset, following, skipped, error }: LogState): string {
-  if (error) return following ? `${error} Retrying…` : error;
+function describe({ excerpt, fileSize, firstOffset, following, skipped }: LogState): string {
   if (fileSize === undefined) return 'Loading…';
   const parts = [
     following ? 'Following' : 'Paused',
@@ -24,15 +23,33 @@ function describe({ excerpt, fileSize, firstOffset, following, skipped, error }:
   return parts.filter(Boolean).join(' · ');
 }
 
-/** Shows and follows one file of a sandbox. The children start the toolbar. */
-export function LogViewer({ place, path, children }: { place: Place; path: string; children?: ComponentChildren }) {
+/** Filters the lines of all logs on the page. */
+export function LogSearch() {
+  const [search, setSearch] = useQuery('find');
+  return (
+    <div class="search-box">
+      <Icon icon={Search} />
+      <input
+        type="search"
+        aria-label="Search loaded lines"
+        placeholder="Search loaded lines"
+        maxLength={200}
+        value={search}
+        onInput={(event) => setSearch(event.currentTarget.value)}
+      />
+    </div>
+  );
+}
+
+/** Shows and follows one file of a sandbox. The children start the toolbar, which is shorter in a compact viewer. */
+export function LogViewer({ place, path, compact, children }: { place: Place; path: string; compact?: boolean; children?: ComponentChildren }) {
   const reader = useMemo(
     () => new LogReader((offset, length) => readChunk(place, path, offset, length)),
     [place.taskId, place.agentId, path],
   );
   const state = useStore(reader.state);
-  const { excerpt, following, firstOffset, fileSize } = state;
-  const [search, setSearch] = useQuery('find');
+  const { excerpt, following, firstOffset, fileSize, error } = state;
+  const [search] = useQuery('find');
   const [wrap, setWrap] = useState(true);
   const pane = useRef<HTMLDivElement>(null);
   const scrolledTo = useRef(0);
@@ -65,31 +82,29 @@ export function LogViewer({ place, path, children }: { place: Place; path: strin
     <div class="section">
       <div class="row">
         {children}
-        <div class="search-box">
-          <Icon icon={Search} />
-          <input
-            type="search"
-            aria-label="Search loaded lines"
-            placeholder="Search loaded lines"
-            maxLength={200}
-            value={search}
-            onInput={(event) => setSearch(event.currentTarget.value)}
-          />
-        </div>
+        {!compact && <LogSearch />}
         <span class="muted spacer">{search && `${formatNumber(rows.length)} of ${plural(lines.length, 'line')}`}</span>
         <label class="log-option">
           <input type="checkbox" checked={following} onChange={() => reader.follow(!following)} /> Follow
         </label>
-        <label class="log-option">
-          <input type="checkbox" checked={wrap} onChange={() => setWrap(!wrap)} /> Wrap
-        </label>
+        {!compact && (
+          <label class="log-option">
+            <input type="checkbox" checked={wrap} onChange={() => setWrap(!wrap)} /> Wrap
+          </label>
+        )}
         <button type="button" disabled={excerpt.offset <= firstOffset} onClick={loadEarlier}>
           Load earlier
         </button>
-        <ActionButton label="Download" run={() => download(place, path)} />
+        {!compact && <ActionButton label="Download" run={() => download(place, path)} />}
       </div>
+      {error && (
+        <Notice tone="warn">
+          <span data-testid="log-status">{following ? `${error} Retrying…` : error}</span>
+        </Notice>
+      )}
       <div
         ref={pane}
+        hidden={error !== undefined && fileSize === undefined}
         class={wrap ? 'log wrap' : 'log'}
         role="log"
         aria-live="off"
@@ -101,7 +116,7 @@ export function LogViewer({ place, path, children }: { place: Place; path: strin
         {rows}
         {rows.length === 0 && fileSize !== undefined && <p>{search ? 'No loaded line matches.' : 'This file is empty.'}</p>}
       </div>
-      <small data-testid="log-status">{describe(state)}</small>
+      {!error && <small data-testid="log-status">{describe(state)}</small>}
     </div>
   );
 }

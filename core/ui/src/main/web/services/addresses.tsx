@@ -12,10 +12,11 @@ interface Published {
 
 interface Discovery extends ProxyRoutes {
   name: string;
-  ports: (ProxyRoutes['ports'][number] & { servicePort: number })[];
   published: Published;
   /** Where the running proxies serve the app. */
   urls?: string[];
+  /** The service ports that the running proxies open. */
+  openPorts: number[];
   /** Present if the launch policy closes the app's ports. */
   protection?: { metricsPorts: string[]; monitoringRoles: string[]; monitoringAddresses: string[] };
 }
@@ -31,7 +32,7 @@ function inCluster({ visibleTo, ports }: Published, role: string): Fact[] {
   const stable = ports.filter(({ stablePorts }) => stablePorts.length > 0);
   const roles = new Set([role.split('/')[0], ...visibleTo]);
   return [
-    ['Stable ports', stable.map(({ name, stablePorts }) => stablePorts.join(', ') + (name && ` (${name})`)).join('; ')],
+    ['Ports in tasks', stable.map(({ name, stablePorts }) => stablePorts.join(' or ') + (name && ` (${name})`)).join('; ')],
     ['Visible to', visibleTo.includes('*') ? 'All roles' : `${roles.size > 1 ? 'Roles' : 'Role'} ${[...roles].join(', ')}`],
   ];
 }
@@ -47,9 +48,9 @@ function access({ protection }: Discovery): Fact[] {
 
 export function Addresses({ id, role }: { id: string; role: string }) {
   // Addresses rarely change, and the response lists every instance.
-  const { data } = useData<Discovery>(servicePath('discovery/apps', id), { intervalMillis: 30_000 });
+  const { data } = useData<Discovery>(servicePath('discovery/apps', id, { addressLists: true }), { intervalMillis: 30_000 });
   if (!data) return null;
-  const servicePorts = data.ports.map((port) => port.servicePort).filter((port) => port !== 0);
+  const lists = data.ports.flatMap(({ allowed }) => (allowed ? [allowed.join(', ')] : []));
   const hosts = new Set(data.ports.flatMap((port) => port.routes?.map((route) => route.host) ?? port.hosts));
   return (
     <>
@@ -59,8 +60,9 @@ export function Addresses({ id, role }: { id: string; role: string }) {
           <Facts
             items={[
               ['Public URLs', data.urls?.map((url) => <div key={url}><ExternalLink url={url} /></div>)],
-              ['Proxy ports', servicePorts.join(', ')],
+              ['Proxy ports', data.openPorts.join(', ')],
               ['Proxy host names', [...hosts].join(', ')],
+              ['Proxy address lists', [...new Set(lists)].join('; ')],
             ]}
           />
         </div>

@@ -13,15 +13,19 @@ interface Container {
   image?: { id: string };
   exec?: { command: { shell?: string; argv?: string[] } };
   resources: Requested;
+  endpoints?: { name: string }[];
+  healthCheck?: { http?: { endpoint: string; scheme?: string } };
 }
 
 export interface AppOrPod extends Requested {
   files?: Files;
   cmd?: string;
   args?: string[];
-  container?: { docker?: { image: string } };
+  container?: { docker?: { image: string }; portMappings?: { name?: string }[] };
+  portDefinitions?: { name?: string }[];
   containers?: Container[];
-  healthChecks?: { protocol: string; path?: string; command?: { value: string } }[];
+  healthChecks?: { protocol: string; path?: string; portIndex?: number; port?: number; command?: { value: string } }[];
+  readinessChecks?: { protocol: string; portName: string }[];
   env?: Record<string, unknown>;
   environment?: Record<string, unknown>;
   secrets?: Record<string, { source: string; onChange?: string }>;

@@ -16,7 +16,7 @@ interface Route {
 export interface ProxyRoutes {
   id: string;
   /** A port has `routes` only if its host names alone do not describe them. */
-  ports: { hosts: string[]; routes?: Route[] }[];
+  ports: { hosts: string[]; routes?: Route[]; allowed?: string[] }[];
   routeConflicts?: string[];
   labelWarnings?: string[];
   pathLabelsIgnored?: boolean;

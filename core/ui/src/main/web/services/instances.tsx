@@ -8,16 +8,20 @@ import { OutputButton, OutputPanel, TaskLink } from '../tasks/output';
 import { type Exit, type Instance, type Service, currentCrash, servicePath } from './api';
 import type { AppOrPod } from './definition';
 import './instances.css';
+import { schemeOf } from './protocols';
 
-function Addresses({ instance: { ip, host, ports, status } }: { instance: Instance }) {
+/** Each log is polled separately. */
+const COMBINED_LOGS_MAX = 6;
+
+function Addresses({ instance: { ip, host, ports, status }, definition }: { instance: Instance; definition: AppOrPod }) {
   const address = ip.includes(':') ? `[${ip}]` : ip || host;
   return (
     <>
-      {(status === 'staging' ? [] : ports).filter(Boolean).map((port) => (
-        <div>
-          <ExternalLink url={`http://${address}:${port}`}>{`${address}:${port}`}</ExternalLink>
-        </div>
-      ))}
+      {(status === 'staging' ? [] : ports).map((port, index) => {
+        const scheme = schemeOf(definition, index);
+        const text = `${address}:${port}`;
+        return port !== 0 && <div>{scheme ? <ExternalLink url={`${scheme}://${text}`}>{text}</ExternalLink> : text}</div>;
+      })}
     </>
   );
 }
@@ -57,7 +61,8 @@ function Containers({ instance, definition, frameworkId }: { instance: Instance;
 
 export function Instances({ service, definition }: { service: Service; definition: AppOrPod }) {
   const { id, kind, frameworkId, lastExits } = service;
-  const oldest = useData<{ items: Instance[] }>(servicePath('instances', id, { limit: 1 })).data?.items;
+  const first = useData<{ items: Instance[]; total: number }>(servicePath('instances', id, { limit: COMBINED_LOGS_MAX })).data;
+  const oldest = first?.items;
   const firstTask = (instance: Instance) => {
     const main = containersOf(instance, definition).find((container) => container.kind === 'main') ?? instance.tasks[0]!;
     return { taskId: main.id, agentId: instance.agentId };
@@ -86,7 +91,7 @@ export function Instances({ service, definition }: { service: Service; definitio
       cell: (row) => <span title={formatTime(row.version)}>{row.outdated ? <Badge tone="warn">old</Badge> : 'current'}</span>,
     },
     { id: 'host', title: 'Agent', sortable: true, cell: (row) => <a href={href(['agents', row.agentId])}>{row.host}</a> },
-    { id: 'address', title: 'Address', cell: (row) => <Addresses instance={row} /> },
+    { id: 'address', title: 'Address', cell: (row) => <Addresses instance={row} definition={definition} /> },
     { id: 'stagedAt', title: 'Launched', sortable: true, cell: (row) => <Time iso={row.stagedAt} /> },
     {
       id: 'actions',
@@ -109,7 +114,11 @@ export function Instances({ service, definition }: { service: Service; definitio
         defaultSort="stagedAt"
         empty="No instances are running."
       />
-      <OutputPanel frameworkId={frameworkId} fallback={currentCrash(service) ?? (oldest && (oldest[0] ? firstTask(oldest[0]) : lastExits[0]))} />
+      <OutputPanel
+        frameworkId={frameworkId}
+        fallback={currentCrash(service) ?? (oldest && (oldest[0] ? firstTask(oldest[0]) : lastExits[0]))}
+        instances={first && { tasks: first.items.map(firstTask), total: first.total }}
+      />
     </>
   );
 }

@@ -5,7 +5,7 @@ import { useRights } from '../data/rights';
 import { shortTaskId } from '../format';
 import { href, setQuery, useRoute } from '../shell/router';
 import type { Place } from './api';
-import { Sandbox } from './sandbox';
+import { CombinedLogs, Sandbox } from './sandbox';
 
 const PANEL_ID = 'task-output';
 
@@ -29,7 +29,7 @@ export function TaskLink({ children, ...place }: Partial<Place> & { children?: C
 
 export function OutputButton({ taskId, agentId, filePrefix }: Partial<Place>) {
   const show = () => {
-    setQuery({ task: taskId, agent: agentId, logs: filePrefix, view: undefined, file: undefined, dir: undefined });
+    setQuery({ task: taskId, agent: agentId, logs: filePrefix, all: undefined, view: undefined, file: undefined, dir: undefined });
     requestAnimationFrame(() => {
       const panel = document.getElementById(PANEL_ID);
       panel?.focus();
@@ -43,17 +43,41 @@ export function OutputButton({ taskId, agentId, filePrefix }: Partial<Place>) {
   ) : null;
 }
 
-export function OutputPanel({ frameworkId, fallback }: { frameworkId?: string; fallback?: Partial<Place> }) {
+interface PanelProps {
+  frameworkId?: string;
+  fallback?: Partial<Place>;
+  /** The tasks whose logs can be shown together, and the number of instances that they were chosen from. */
+  instances?: { tasks: Pick<Place, 'taskId' | 'agentId'>[]; total: number };
+}
+
+export function OutputPanel({ frameworkId, fallback, instances = { tasks: [], total: 0 } }: PanelProps) {
   const { query } = useRoute();
   const taskId = query.get('task') ?? fallback?.taskId;
   const agentId = query.get('agent') ?? fallback?.agentId;
   if (!useRights().may('readFiles') || !frameworkId || !taskId || !agentId) return null;
   const place = { frameworkId, taskId, agentId, filePrefix: query.get('logs') ?? undefined };
+  const { tasks, total } = instances;
+  const all = tasks.length > 1 && query.has('all');
+  const scope = tasks.length < total ? `the ${tasks.length} oldest instances` : 'all instances';
+  const toggle = tasks.length > 1 && (
+    <button type="button" class="small" onClick={() => setQuery({ all: all ? undefined : 'true' })}>
+      Show {all ? 'one instance' : scope}
+    </button>
+  );
   return (
     <div id={PANEL_ID} tabIndex={-1}>
-      <Card title={`Output of ${indexIn(place.filePrefix)}${shortTaskId(taskId)}`} actions={<TaskLink {...place}>{place.filePrefix ? 'Open slot' : 'Open task'}</TaskLink>}>
-        <Sandbox key={taskId} place={place} />
-      </Card>
+      {all ? (
+        <Card title={`Output of ${scope}`} actions={toggle}>
+          <CombinedLogs places={tasks.map((task) => ({ frameworkId, ...task }))} />
+        </Card>
+      ) : (
+        <Card
+          title={`Output of ${indexIn(place.filePrefix)}${shortTaskId(taskId)}`}
+          actions={<div class="row">{toggle}<TaskLink {...place}>{place.filePrefix ? 'Open slot' : 'Open task'}</TaskLink></div>}
+        >
+          <Sandbox key={taskId} place={place} />
+        </Card>
+      )}
     </div>
   );
 }

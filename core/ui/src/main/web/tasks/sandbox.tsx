@@ -2,13 +2,16 @@
 import { File, Folder } from 'lucide';
 import { ActionButton, ClientTable, type Column, Icon, Loaded, Loading, type Tab, Tabs, Time } from '../components';
 import { useData } from '../data/use-data';
-import { formatBytes } from '../format';
-import { LogViewer } from '../logs/viewer';
+import { formatBytes, shortTaskId } from '../format';
+import { LogSearch, LogViewer } from '../logs/viewer';
 import type { FileEntry, FileList } from '../schema';
 import { setQuery, useQuery } from '../shell/router';
 import { type Place, baseName, download, logPath, sandboxPath } from './api';
 import { useFailureTail } from './failure';
 import { hasFailed, useTaskRun } from './history-api';
+
+const STREAMS = ['stdout', 'stderr'];
+const BOTH = 'both';
 
 export const sandboxTabs = (place: Place): Tab[] => [
   { id: 'logs', title: 'Logs', render: () => <Logs place={place} /> },
@@ -19,21 +22,49 @@ export const Sandbox = ({ place }: { place: Place }) => <Tabs label="Sandbox" pa
 
 /** Until the user chooses a stream, a failed task shows the one with its error. */
 function Logs({ place }: { place: Place }) {
-  const [chosen, setStream] = useQuery('stream');
+  const [chosen] = useQuery('stream');
   const { data: run, loading } = useTaskRun(chosen ? undefined : place);
   const tail = useFailureTail(hasFailed(run) ? place : undefined);
   const stream = chosen || (hasFailed(run) ? tail?.stream : !loading && 'stdout');
   if (!stream) return <Loading />;
+  if (stream === BOTH) return <CombinedLogs places={[place]} />;
   return (
     <LogViewer place={place} path={logPath(place, stream)}>
-      <div class="segmented" role="group" aria-label="Stream">
-        {['stdout', 'stderr'].map((name) => (
-          <button type="button" aria-pressed={name === stream} onClick={() => setStream(name)}>
-            {name}
-          </button>
+      <StreamChoice stream={stream} />
+    </LogViewer>
+  );
+}
+
+function StreamChoice({ stream }: { stream: string }) {
+  return (
+    <div class="segmented" role="group" aria-label="Stream">
+      {[...STREAMS, BOTH].map((name) => (
+        <button type="button" aria-pressed={name === stream} onClick={() => setQuery({ stream: name })}>
+          {name}
+        </button>
+      ))}
+    </div>
+  );
+}
+
+/** Several logs side by side, under one search. */
+export function CombinedLogs({ places }: { places: Place[] }) {
+  const stream = useQuery('stream')[0] || 'stdout';
+  const shown = places.flatMap((place) => (stream === BOTH ? STREAMS : [stream]).map((name) => ({ place, name })));
+  return (
+    <div class="section">
+      <div class="row">
+        <StreamChoice stream={stream} />
+        <LogSearch />
+      </div>
+      <div class="log-grid">
+        {shown.map(({ place, name }) => (
+          <LogViewer key={`${place.taskId} ${name}`} compact place={place} path={logPath(place, name)}>
+            <strong>{places.length > 1 ? `${shortTaskId(place.taskId)} ${name}` : name}</strong>
+          </LogViewer>
         ))}
       </div>
-    </LogViewer>
+    </div>
   );
 }
 

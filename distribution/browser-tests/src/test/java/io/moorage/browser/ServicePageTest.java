@@ -82,19 +82,51 @@ class ServicePageTest extends DetailPageTest {
     @Test
     void shouldShowTheAddressesForTasksAndOtherClients() throws IOException {
         up.services()
-                .create(app(
-                        "shop/front",
-                        "sleep 3600",
-                        ",'instances':0,'role':'shop/web','visibleTo':['billing'],"
-                                + "'portDefinitions':[{'port':10080,'name':'http','labels':{'VIP_0':'front:80'}}],"
-                                + "'labels':{'HAPROXY_0_VHOST':'shop.test'}"));
+                .create(
+                        app(
+                                "shop/front",
+                                "sleep 3600",
+                                ",'instances':0,'role':'shop/web','visibleTo':['billing'],"
+                                        + "'portDefinitions':[{'port':10080,'name':'http','labels':{'VIP_0':'front:80'}},{'port':10081}],"
+                                        + "'labels':{'HAPROXY_0_VHOST':'shop.test','HAPROXY_0_BACKEND_NETWORK_ALLOWED_ACL':'::1'}"));
+        var proxy = "/v2/discovery/proxies/p";
+        up.api().put(proxy, json("{'httpPort':80,'addressLists':true,'servicePorts':[[10000,10080]]}"));
 
         visit("/services/%2Fshop%2Ffront");
 
         assertThat(region("Addresses").locator("dd")).hasText(new String[] {
-            "front.shop.moorage", "80, 10080 (http)", "Roles shop, billing", "10080", "shop.test"
+            "front.shop.moorage",
+            "80 or 10080 (http); 10081",
+            "Roles shop, billing",
+            "http://shop.test",
+            "10080",
+            "shop.test",
+            "::1"
         });
         screenshot("addresses");
+        up.api().delete(proxy);
+    }
+
+    @Test
+    void shouldLinkOnlyHttpPortsAndShowTheLogsOfAllInstances() throws IOException {
+        deploy(
+                "pair",
+                "echo out; echo err >&2; sleep 3600",
+                ",'instances':2,'portDefinitions':[{'name':'sql'},{'name':'http'}]");
+        var ports = up.services().app("/pair").at("/tasks/0/ports");
+        visit("/services/%2Fpair");
+
+        assertThat(page.locator("a[href$=':%s']".formatted(ports.get(1)))).isVisible();
+        assertThat(page.locator("a[href$=':%s']".formatted(ports.get(0)))).hasCount(0);
+        button("Show all instances").click();
+        button("both").click();
+        assertThat(page.getByTestId("tail")).hasText(new String[] {"out", "err", "out", "err"});
+        screenshot("combined-logs");
+
+        visit("/services/%2Fpair?view=files&file=absent");
+        assertThat(page.locator(".notice").getByTestId("log-status")).containsText("absent");
+        assertThat(page.getByTestId("tail")).isHidden();
+        screenshot("unreadable-log");
     }
 
     @Test

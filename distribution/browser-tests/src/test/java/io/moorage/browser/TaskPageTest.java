@@ -44,6 +44,8 @@ class TaskPageTest extends DetailPageTest {
         assertThat(log()).hasCSS("white-space", "pre");
         button("stderr").click();
         assertThat(log()).hasText("warning");
+        button("both").click();
+        assertThat(page.getByTestId("tail")).containsText(new String[] {"still plain", "warning"});
     }
 
     @Test

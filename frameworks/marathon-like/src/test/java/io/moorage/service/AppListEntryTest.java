@@ -57,6 +57,17 @@ class AppListEntryTest {
     }
 
     @Test
+    void shouldTellTheCliOfTheUnreachableInstanceThatMakesAnAppUnhealthy() {
+        submit("{'id':'web','cmd':'serve','container':{'volumes':[{'containerPath':'d','persistent':{'size':1}}]}}");
+
+        host.agentDown(host.agentIds().getFirst());
+
+        row("unhealthy");
+        assertThat(host.get("/v2/apps?embed=moorage.explain").findValue("unreachableTasks"))
+                .hasSize(1);
+    }
+
+    @Test
     void shouldListItsChanges() {
         submit("{'id':'web','cmd':'serve'}");
         host.request("PATCH", KIND + "/web", "{'count':0}");

@@ -194,7 +194,7 @@ final class ProblemFinder {
             boolean recurs = row.details().has("nextRunAt") || row.details().has("parents");
             if (recurs || failedAt.filter(now.minus(FAILURE_RETENTION)::isAfter).isEmpty()) {
                 boolean critical =
-                        row.status().equals("crashing") || row.status().equals("stuck");
+                        row.status().equals("crashing") || row.status().equals("stuck") || isDown(row);
                 problems.add(new Problem(
                         critical,
                         row.status(),
@@ -205,5 +205,11 @@ final class ProblemFinder {
             }
         }
         return this;
+    }
+
+    /** A job that waits for room is late, but a service without a ready instance is an outage. */
+    private static boolean isDown(WorkloadRow row) {
+        boolean serves = row.kind().equals("service") || row.kind().equals("pod");
+        return row.ready() == 0 && row.desired() > 0 && (serves || row.status().equals("unhealthy"));
     }
 }

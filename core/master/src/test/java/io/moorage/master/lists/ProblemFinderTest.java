@@ -13,6 +13,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class ProblemFinderTest {
     private static final Instant NOW = Instant.parse("2027-01-10T00:00:00Z");
@@ -45,6 +47,28 @@ class ProblemFinderTest {
                         "Some workloads cannot be checked",
                         "Service '/big' cannot be placed",
                         "Batch job 'new' failed");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "service, unhealthy, 0, true",
+        "service, unhealthy, 1, false",
+        "pod, unschedulable, 0, true",
+        "engine, unhealthy, 0, true",
+        "batch, unschedulable, 0, false",
+        "batch, failed, 0, false"
+    })
+    void shouldRateAnOutageAsCritical(String kind, String status, int ready, boolean critical) {
+        var json = JsonText.object()
+                .put("id", "db")
+                .put("status", status)
+                .put("ready", ready)
+                .put("desired", 2);
+        var rows = new WorkloadIndex.Result(List.of(WorkloadRow.read(kind, json)), List.of());
+
+        assertThat(new ProblemFinder().workloads(rows, row -> row, NOW).problems())
+                .map(Problem::critical)
+                .containsExactly(critical);
     }
 
     private static WorkloadRow row(String kind, String id, String status, int ageHours) {

@@ -46,6 +46,10 @@ final class ProgressJson {
                 .filter(instance -> instance.serving().noLongerReady())
                 .forEach(instance -> json.withArrayProperty("unreadyTasks")
                         .add(instance.taskId().value()));
+        engine.state().instances(app.id()).stream()
+                .filter(instance -> instance.unreachable())
+                .forEach(instance -> json.withArrayProperty("unreachableTasks")
+                        .add(instance.taskId().value()));
         var history = engine.state().history(app.id());
         history.lastHealthy().ifPresent(version -> json.put("lastHealthyVersion", Timestamps.print(version)));
         // A failure is of interest until the version after its rollback.
