@@ -59,6 +59,27 @@ class PodVerbsTest {
     }
 
     @Test
+    void shouldReportASuspendedPodWithoutItsUrl() throws IOException {
+        master.answer("POST " + KINDS + "/pod", 200, "{\"id\":\"/web\"}")
+                .answer("GET " + KINDS + "/pod/web", 200, """
+                        {"id":"/web","state":"ready","definition":{"scaling":{"instances":0}}}""")
+                .answer("GET /v2/discovery/apps/web", 200, "{\"urls\":[\"https://a.test\"]}");
+        var file = Files.writeString(home.resolve("pod.yaml"), "id: /web\ncontainers: [{name: main}]\n");
+
+        assertThat(terminal.run("run", file.toString()).output())
+                .contains("/web is suspended", "'moor scale /web 1'")
+                .doesNotContain("ready", "a.test");
+    }
+
+    @Test
+    void shouldNameTheResourceThatAPodRequestsTooMuchOf() {
+        master.answer("GET /moorage/v1/usage/oversized", 200, """
+                {"total":1,"items":[{"requested":{"cpus":1,"mem":512},"suggested":{"cpus":1,"mem":64}}]}""");
+
+        assertThat(terminal.run("describe", "pod:a-b").output()).contains("It uses less memory than it requests.");
+    }
+
+    @Test
     void shouldPrintThePublicUrlOnceThePodRuns() throws IOException {
         master.answer("POST " + KINDS + "/pod", 200, "{\"id\":\"/web\"}")
                 .answer("GET " + KINDS + "/pod/web", 200, "{\"id\":\"/web\",\"state\":\"ready\"}")

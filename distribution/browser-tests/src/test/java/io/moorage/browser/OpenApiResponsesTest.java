@@ -107,8 +107,10 @@ class OpenApiResponsesTest {
         for (var path : api.document.get("paths").properties()) {
             var read = path.getValue().path("get");
             boolean needsProvider = read.path("operationId").asText().equals("startLogin");
+            boolean needsBundles = path.getKey().endsWith("/bundle-changes");
             if (OpenApiClient.returnsJson(read)
                     && !needsProvider
+                    && !needsBundles
                     && !read.at("/tags/0").asText().equals("internal")) {
                 api.get(fill(path.getKey()));
             }

@@ -92,6 +92,10 @@ class WorkdirTest {
         var old = bundleOf("/v2/apps/site");
         write("page.json", "{\"version\":2}");
         run(service);
+        assertThat(moor.output("history site")).contains("workdir (page.json)");
+        assertThat(moor.output("diff site"))
+                .contains("  ~ workdir:\n      ~ page.json\n")
+                .doesNotContain("sha256");
 
         var forward = spawn("forward", "port-forward site 0:PORT0");
         try {

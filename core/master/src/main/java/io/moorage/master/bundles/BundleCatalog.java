@@ -134,18 +134,38 @@ final class BundleCatalog {
     }
 
     void remove(String id, boolean force, Predicate<Role> allowed) throws IOException {
-        var digest = BundleManifest.isId(id) ? BundleManifest.digestOf(id) : "";
         locked(() -> {
-            var owner = roles.values().stream()
-                    .filter(one -> one.bundles().containsKey(digest) && allowed.test(one.role()))
-                    .findFirst()
-                    .orElseThrow(() -> new HttpException(404, "Bundle '%.80s' does not exist.".formatted(id)));
+            var owner = owner(id, allowed);
+            var digest = BundleManifest.digestOf(id);
             if (!force && inUse.digests().contains(digest)) {
                 throw new HttpException(409, "A definition, an earlier version of one or a task refers to the bundle.");
             }
             owner.remove(digest);
             return id;
         });
+    }
+
+    /** Reads the parts without the lock, so that it does not delay uploads. */
+    BundleApi.BundleChanges compare(String from, String to, Predicate<Role> allowed) throws IOException {
+        return new BundleDiff(store).between(manifest(from, allowed), manifest(to, allowed));
+    }
+
+    private BundleManifest manifest(String id, Predicate<Role> allowed) throws IOException {
+        return locked(() -> owner(id, allowed)
+                .read(BundleManifest.digestOf(id))
+                .orElseThrow(() -> new HttpException(409, "Bundle '%s' cannot be read.".formatted(id))));
+    }
+
+    private RoleBundles owner(String id, Predicate<Role> allowed) {
+        var digest = BundleManifest.isId(id) ? BundleManifest.digestOf(id) : "";
+        return roles.values().stream()
+                .filter(one -> one.bundles().containsKey(digest) && allowed.test(one.role()))
+                .findFirst()
+                .orElseThrow(() -> missing(id));
+    }
+
+    static HttpException missing(String id) {
+        return new HttpException(404, "Bundle '%.80s' does not exist.".formatted(id));
     }
 
     /** Deletes what has not been used for {@link #KEPT}. */

@@ -22,7 +22,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The routes that upload, list and remove bundles. None returns their content. */
+/** The routes that upload, list, compare and remove bundles. None returns their content. */
 public final class BundleRoutes implements Feature {
     private static final Logger LOG = LoggerFactory.getLogger(BundleRoutes.class);
 
@@ -56,6 +56,7 @@ public final class BundleRoutes implements Feature {
             count(call.context());
             respond(call.context(), catalog -> catalog.list(role -> sees(call.caller(), role)));
         });
+        routes.handle(BundleApi.COMPARE_BUNDLES, this::compare);
         routes.handle(BundleApi.CREATE_BUNDLE, this::create);
         routes.add(BundleApi.PUT_BUNDLE_PART, this::putPart);
         routes.handle(BundleApi.REMOVE_BUNDLE, call -> {
@@ -66,6 +67,17 @@ public final class BundleRoutes implements Feature {
                 return new Empty();
             });
         });
+    }
+
+    /** Only a caller who could run a task with the bundles, and so read them, learns the names of their files. */
+    private void compare(Call<Empty, BundleApi.BundleChanges> call) {
+        var from = call.query("from").orElse("");
+        var to = call.query("to").orElse("");
+        if (bundles.hasNone()) {
+            throw BundleCatalog.missing(from);
+        }
+        count(call.context());
+        respond(call.context(), catalog -> catalog.compare(from, to, role -> mayWrite(call.caller(), role)));
     }
 
     private void create(Call<BundleApi.BundleParts, BundleApi.BundleUpload> call) {

@@ -184,7 +184,7 @@ final class RoleBundles {
     }
 
     /** Returns a manifest; empty if it is damaged or of a newer format. */
-    private Optional<BundleManifest> read(String digest) throws IOException {
+    Optional<BundleManifest> read(String digest) throws IOException {
         var stored = manifests.get(digest);
         try {
             return Optional.of(BundleManifest.decode(

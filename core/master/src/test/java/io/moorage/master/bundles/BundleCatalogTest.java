@@ -4,13 +4,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.moorage.api.Role;
+import io.moorage.api.bundle.BundleEntry;
 import io.moorage.api.bundle.BundleManifest;
 import io.moorage.api.bundle.BundleManifest.Part;
 import io.moorage.api.store.ObjectStore;
 import io.moorage.master.server.HttpException;
 import io.moorage.protocol.api.BundleApi;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -24,6 +27,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -122,6 +126,56 @@ class BundleCatalogTest {
         assertThat(listed()).containsExactly(bundle.id());
         assertThat(storedParts()).containsExactly(1);
         assertThat(own.resolve(BundleKeys.of(TEAM).parts())).isEmptyDirectory();
+    }
+
+    @Test
+    void shouldNameTheChangedFilesWithoutReadingSharedParts() throws IOException {
+        var shared = files("lib", "same");
+        var from = store(files("a", "1", "gone", "", "moved", "x"), shared);
+        var to = store(files("a", "2", "b", ""), shared, files("moved", "x"));
+        objects.remove(BundleKeys.of(TEAM).part(BundleManifest.digest(shared)));
+
+        assertThat(catalog.compare(from, to, TEAM::equals).files())
+                .map(file -> file.path() + " " + file.change())
+                .containsExactly("a changed", "b added", "gone removed");
+        assertRejected(404, "does not exist", () -> catalog.compare(from, to, role -> false));
+        var cut = store(Arrays.copyOf(files("a", "long"), 13));
+        assertRejected(409, "inside an entry", () -> catalog.compare(cut, store(), TEAM::equals));
+    }
+
+    @Test
+    void shouldBoundAComparison() throws IOException {
+        var names = IntStream.rangeClosed(0, BundleDiff.COMPARED_MAX)
+                .boxed()
+                .flatMap(number -> Stream.of(number.toString(), ""))
+                .toArray(String[]::new);
+        var none = store();
+        var many = store(files(Arrays.copyOf(names, 2 * BundleDiff.LISTED_MAX + 2)));
+        var tooMany = store(files(names));
+
+        var changes = catalog.compare(none, many, TEAM::equals);
+        assertThat(changes.files()).hasSize(BundleDiff.LISTED_MAX);
+        assertThat(changes.total()).isEqualTo(BundleDiff.LISTED_MAX + 1);
+        assertRejected(409, "Too many files", () -> catalog.compare(none, tooMany, TEAM::equals));
+    }
+
+    private static byte[] files(String... pathsAndTexts) {
+        var out = new ByteArrayOutputStream();
+        for (int i = 0; i < pathsAndTexts.length; i += 2) {
+            var text = pathsAndTexts[i + 1].getBytes(StandardCharsets.UTF_8);
+            out.writeBytes(new BundleEntry(BundleEntry.Type.FILE, pathsAndTexts[i], text.length).encode());
+            out.writeBytes(text);
+        }
+        return out.toByteArray();
+    }
+
+    private String store(byte[]... parts) throws IOException {
+        for (var part : parts) {
+            catalog.putPart(account(TEAM), BundleManifest.digest(part), part);
+        }
+        var manifest = new BundleManifest(TEAM, Stream.of(parts).map(Part::of).toList());
+        assertThat(catalog.create(account(TEAM), manifest)).isEmpty();
+        return manifest.id();
     }
 
     private BundleCatalog newLeader() {

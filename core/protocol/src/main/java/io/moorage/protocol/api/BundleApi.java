@@ -30,6 +30,15 @@ public final class BundleApi {
             .or(409, "The masters have no shared store.")
             .returns(BundleLimits.class);
 
+    public static final Operation<Empty, BundleChanges> COMPARE_BUNDLES = Operation.get(
+                    "/bundle-changes", READ, "List the files in which two bundles differ")
+            .needs(LEADER)
+            .with(Parameter.text("from", "The ID of the earlier bundle."))
+            .with(Parameter.text("to", "The ID of the later bundle."))
+            .or(404, "A bundle does not exist, or the caller may not submit work in its role.")
+            .or(409, "The bundles cannot be compared.")
+            .returns(BundleChanges.class);
+
     public static final Operation<BundleParts, BundleUpload> CREATE_BUNDLE = Operation.post(
                     "/bundles", WRITE, "Create a bundle from its parts")
             .needs(LEADER)
@@ -68,6 +77,13 @@ public final class BundleApi {
 
             @Field("What counts against the quota. A part that bundles share counts once.")
             long bytes) {}
+
+    public record BundleChanges(
+            @Field("The first 1,000 by path.") List<ChangedFile> files, int total) {}
+
+    public record ChangedFile(
+            String path,
+            @Field("`added`, `changed` or `removed`.") String change) {}
 
     public record BundleLimits(long bundleBytes, long quotaBytes, String defaultRole) {}
 

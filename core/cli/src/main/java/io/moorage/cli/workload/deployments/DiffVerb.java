@@ -1,11 +1,11 @@
 package io.moorage.cli.workload.deployments;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.moorage.cli.client.ExitCode;
 import io.moorage.cli.client.Json;
 import io.moorage.cli.client.Surroundings;
 import io.moorage.cli.command.AskingVerb;
 import io.moorage.cli.workload.WorkloadResolver;
-import io.moorage.cli.workload.kind.FieldDiff;
 import io.moorage.cli.workload.service.History;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
@@ -42,7 +42,16 @@ public final class DiffVerb extends AskingVerb {
                 .put("from", before.path("version").asText())
                 .put("to", after.path("version").asText());
         var heading = json.get("from").asText() + " -> " + json.get("to").asText();
-        answer(FieldDiff.print(this, heading + (diff.isEmpty() ? ": no changes." : ""), diff, json));
+        say(heading + (diff.isEmpty() ? ": no changes." : ""));
+        var changes = json.putArray("changes");
+        for (var entry : diff) {
+            var files = ChangedFiles.of(master(), entry, after.path("definition"));
+            say(files.map(ChangedFiles::lines).orElseGet(entry::line));
+            var change = (ObjectNode) entry.json();
+            changes.add(change);
+            files.ifPresent(known -> known.addTo(change));
+        }
+        answer(json);
         return ExitCode.OK;
     }
 }

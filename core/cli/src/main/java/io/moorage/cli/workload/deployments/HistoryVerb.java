@@ -1,13 +1,12 @@
 package io.moorage.cli.workload.deployments;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.moorage.cli.client.ExitCode;
 import io.moorage.cli.client.Surroundings;
 import io.moorage.cli.command.AskingVerb;
 import io.moorage.cli.text.Table;
 import io.moorage.cli.workload.WorkloadResolver;
-import io.moorage.cli.workload.kind.FieldDiff;
 import io.moorage.cli.workload.service.History;
-import java.util.List;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
@@ -37,7 +36,7 @@ public final class HistoryVerb extends AskingVerb {
                     version.path("outcome").asText(),
                     version.at("/definition/instances")
                             .asText(version.at("/definition/scaling/instances").asText()),
-                    i + 1 < versions.size() ? changes(History.diff(versions.get(i + 1), version)) : "");
+                    i + 1 < versions.size() ? changes(versions.get(i + 1), version) : "");
         }
         say(table);
         versions.stream()
@@ -48,12 +47,15 @@ public final class HistoryVerb extends AskingVerb {
         return ExitCode.OK;
     }
 
-    private static String changes(List<FieldDiff.Entry> diff) {
+    private String changes(JsonNode before, JsonNode after) {
+        var diff = History.diff(before, after);
         return diff.isEmpty()
                 ? "(restart)"
                 : diff.stream()
                         .limit(FIELDS_MAX)
-                        .map(FieldDiff.Entry::path)
+                        .map(entry -> ChangedFiles.of(master(), entry, after.path("definition"))
+                                .map(ChangedFiles::summary)
+                                .orElse(entry.path()))
                         .collect(Collectors.joining(", ", "", diff.size() > FIELDS_MAX ? ", ..." : ""));
     }
 }

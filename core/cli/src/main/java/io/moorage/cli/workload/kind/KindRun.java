@@ -89,7 +89,7 @@ public final class KindRun implements Submission {
         }
         var workload =
                 ReportFollower.awaitReady(verb, kind, id, request.options().timeout(), () -> hooks.onHold(id), hooks);
-        hooks.finish(id);
+        workload.suspension().ifPresentOrElse(verb::say, () -> hooks.finish(id));
         workload.usage().forEach(verb::say);
         return workload.json();
     }

@@ -183,7 +183,13 @@ public class WorkloadReport implements Workload {
     }
 
     private String shownState() {
-        return json.path("scaling").asBoolean() ? "scaling" : state();
+        return json.path("scaling").asBoolean() ? "scaling" : suspension().isPresent() ? "suspended" : state();
+    }
+
+    Optional<String> suspension() {
+        return kind().matches("service|pod") && state().equals("ready")
+                ? Suspension.notice(id(), json.path("definition"))
+                : Optional.empty();
     }
 
     /** Returns the summary and the message. */
