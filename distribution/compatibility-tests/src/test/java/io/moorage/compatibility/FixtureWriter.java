@@ -30,6 +30,7 @@ final class FixtureWriter {
         capabilities.addAll(Capabilities.AGENT);
         Files.write(release.fixture(Release.CAPABILITIES), capabilities);
         var home = Path.of(arguments[2]);
+        StoredHistory.write(release, installation, Files.createDirectory(home.resolveSibling("history")));
         runCluster(installation, home);
         writeDataDirectory(release, home);
     }

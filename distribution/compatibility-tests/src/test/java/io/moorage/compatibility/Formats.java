@@ -14,6 +14,7 @@ import io.moorage.link.Frame;
 import io.moorage.master.events.EventFormat;
 import io.moorage.master.history.HistoryPage;
 import io.moorage.master.loop.CborChangeCodec;
+import io.moorage.master.taskhistory.HistoryFormat;
 import io.moorage.master.usage.history.BlockSection;
 import io.moorage.service.engine.stored.ServiceFormats;
 import java.util.List;
@@ -49,6 +50,7 @@ final class Formats {
         List<Format<?>> single = List.of(
                 Format.cbor("journal", JournalRecord.class),
                 EventFormat.get(),
+                HistoryFormat.get(),
                 CheckpointFormat.get(),
                 Format.versioned("usage-history", BlockSection.class, BlockSection.CODEC),
                 Format.versioned("grid-history", HistoryPage.class, HistoryPage.CODEC));

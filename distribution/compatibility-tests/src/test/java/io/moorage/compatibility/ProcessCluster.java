@@ -100,7 +100,7 @@ final class ProcessCluster implements AutoCloseable {
                 "--runtime",
                 "process",
                 "--resources",
-                "cpus:4;mem:2048;disk:2048;ports:[31000-31099]");
+                "cpus:64;mem:16384;disk:16384;ports:[31000-31199]");
         awaitAgent(true);
     }
 
@@ -154,6 +154,25 @@ final class ProcessCluster implements AutoCloseable {
         assertThat(http.send(request.build(), HttpResponse.BodyHandlers.ofFile(file))
                         .statusCode())
                 .isEqualTo(200);
+    }
+
+    /** Runs a client command of an installation in the home directory, and returns its output. It must succeed. */
+    String client(Path installation, String... arguments) throws IOException, InterruptedException {
+        var builder = java(installation, List.of(arguments)).directory(home.toFile());
+        builder.environment().put("MOOR_MASTER", master);
+        var output = Files.createTempFile(home, "client", ".log");
+        var process = builder.redirectOutput(output.toFile()).start();
+        try {
+            process.getOutputStream().close();
+            assertThat(process.waitFor(3, TimeUnit.MINUTES) && process.exitValue() == 0)
+                    .as(
+                            "moor %s of %s succeeds: %s",
+                            String.join(" ", arguments), installation, Files.readString(output))
+                    .isTrue();
+        } finally {
+            process.destroyForcibly();
+        }
+        return Files.readString(output);
     }
 
     Path keeperDirectory() {
@@ -216,8 +235,9 @@ final class ProcessCluster implements AutoCloseable {
         AWAIT.untilAsserted(
                 "the state of the agent changes",
                 () -> assertThat(get("/moorage/v1/state")
-                                .at("/agents/0/connected")
-                                .asBoolean())
+                                .path("agents")
+                                .valueStream()
+                                .anyMatch(one -> one.path("connected").asBoolean()))
                         .as("The agent is connected; logs are in %s", home)
                         .isEqualTo(connected));
     }
@@ -227,17 +247,21 @@ final class ProcessCluster implements AutoCloseable {
     }
 
     private void launch(Path installation, String role, String name, List<String> options) throws IOException {
+        var arguments = new ArrayList<>(
+                List.of(role, "--hostname", "localhost", "--data", home + "/" + name.replace(':', '-')));
+        arguments.addAll(options);
+        var log = ProcessBuilder.Redirect.appendTo(home.resolve(name + ".log").toFile());
+        processes.put(name, java(installation, arguments).redirectOutput(log).start());
+    }
+
+    private ProcessBuilder java(Path installation, List<String> arguments) {
         var command = new ArrayList<>(List.of(jdk + "/bin/java", "-Djava.home=" + jdk));
         command.addAll(List.of("-Xmx256m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1"));
         command.addAll(List.of("-Dmoorage.home=" + installation, "-jar", installation + "/moor.jar"));
-        command.addAll(List.of(role, "--hostname", "localhost", "--data", home + "/" + name.replace(':', '-')));
-        command.addAll(options);
-        var builder = new ProcessBuilder(command)
-                .redirectErrorStream(true)
-                .redirectOutput(ProcessBuilder.Redirect.appendTo(
-                        home.resolve(name + ".log").toFile()));
+        command.addAll(arguments);
+        var builder = new ProcessBuilder(command).redirectErrorStream(true);
         builder.environment().clear();
         builder.environment().putAll(Map.of("HOME", home.toString(), "PATH", "/usr/bin:/bin"));
-        processes.put(name, builder.start());
+        return builder;
     }
 }

@@ -13,7 +13,8 @@ import java.util.stream.Stream;
 enum Release {
     FIRST("1aebc5c1"),
     SECOND("cb78c4f0"),
-    THIRD("312c880b");
+    THIRD("312c880b"),
+    FOURTH("cbdcb0bd");
 
     /** The fixture with the capabilities of the release's masters and agents, one per line. */
     static final String CAPABILITIES = "capabilities";
@@ -38,6 +39,16 @@ enum Release {
     /** The releases that have drivers, secrets, volumes and the other features of {@link FeatureWorkloads}. */
     static Stream<Release> sinceSecond() {
         return Stream.of(values()).skip(1);
+    }
+
+    /** The releases that have a {@link StoredHistory}. */
+    static Stream<Release> sinceFourth() {
+        return Stream.of(values()).skip(3);
+    }
+
+    /** The releases that this version is compared with: the last one, or in the long suite all but the first. */
+    static Stream<Release> compared() {
+        return Boolean.getBoolean("moorage.test.full") ? sinceSecond() : Stream.of(last());
     }
 
     Path fixture(String name) {

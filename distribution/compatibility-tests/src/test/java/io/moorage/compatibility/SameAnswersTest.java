@@ -11,7 +11,6 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
@@ -30,12 +29,8 @@ class SameAnswersTest {
     @TempDir(cleanup = CleanupMode.ON_SUCCESS)
     Path home;
 
-    static Stream<Release> releases() {
-        return Boolean.getBoolean("moorage.test.full") ? Release.sinceSecond() : Stream.of(Release.last());
-    }
-
     @ParameterizedTest
-    @MethodSource("releases")
+    @MethodSource("io.moorage.compatibility.Release#compared")
     void shouldAcceptAndReturnWhatTheReleaseDoes(Release release) throws Exception {
         var submissions = GeneratedDefinitions.of(release == Release.SECOND ? 1 : 2, 120);
         try (var old = new ProcessCluster(Files.createDirectory(home.resolve("old")));

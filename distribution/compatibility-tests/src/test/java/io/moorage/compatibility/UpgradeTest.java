@@ -17,6 +17,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -119,13 +120,32 @@ class UpgradeTest {
             assertThat(cluster.get("/moorage/v1/lists/volumes?status=kept&workload=/a")
                             .path("items"))
                     .hasSize(1);
-            assertThat(cluster.get("/frameworks").toString()).doesNotContain("\"value\":\"0.4\"");
+            assertThat(defaults(cluster)).isEqualTo("0." + (from.ordinal() + 1));
 
-            cluster.restartMaster(CURRENT, "--defaults", "0.4");
+            cluster.restartMaster(CURRENT, "--defaults", "0.5");
             cluster.restartMaster(CURRENT);
             assertThat(keepsVolumeOnDelete(cluster, "c", "")).isTrue();
-            assertThat(cluster.get("/frameworks").toString()).contains("\"value\":\"0.4\"");
+            assertThat(defaults(cluster)).isEqualTo("0.5");
         }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"SECOND, 0.2+0.4", "THIRD, 0.3+0.4"})
+    void shouldRememberThatAClusterHasRunRelease04(Release first, String expected) throws Exception {
+        try (var cluster = new ProcessCluster(home)) {
+            cluster.restartMaster(first.installation());
+            cluster.restartMaster(Release.FOURTH.installation());
+
+            cluster.restartMaster(CURRENT);
+            assertThat(defaults(cluster)).isEqualTo(expected);
+
+            cluster.restartMaster(CURRENT, "--defaults", "0.3");
+            assertThat(defaults(cluster)).isEqualTo("0.3+0.4");
+        }
+    }
+
+    private static String defaults(ProcessCluster cluster) throws Exception {
+        return cluster.get("/moorage/v1/allocator").path("clusterDefaults").asText();
     }
 
     private static boolean keepsVolumeOnDelete(ProcessCluster cluster, String id, String query) throws Exception {

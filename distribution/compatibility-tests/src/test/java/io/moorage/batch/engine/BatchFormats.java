@@ -16,10 +16,11 @@ public final class BatchFormats {
                 Format.json("batch-course", Job.class, StateCodec::writeCourse, BatchFormats::readCourse)
                         .withJsonExamples(),
                 Format.json(
-                        "batch-task",
-                        LiveTask.class,
-                        StateCodec::writeTask,
-                        json -> StateCodec.readTask("job", new TaskId("task"), json)),
+                                "batch-task",
+                                LiveTask.class,
+                                StateCodec::writeTask,
+                                json -> StateCodec.readTask("job", new TaskId("task"), json))
+                        .withJsonExamples(),
                 Format.of("batch-chunk", Row.class, Format.Encoding.FIXED, Row::encode, Row::decode));
     }
 
