@@ -31,6 +31,7 @@ class JobFields(TypedDict, total=False):
     retry: dict[str, Any]
     unreachableTimeoutSeconds: float
     retryUnreachable: bool
+    retryDisrupted: bool
     remoteRegions: bool
     interruptible: bool
     cpus: float

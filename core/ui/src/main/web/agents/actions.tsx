@@ -23,7 +23,7 @@ function DrainDialog({ agent, onClose }: { agent: AgentDetail; onClose: () => vo
           {agent.tasksWithVolumes.slice(0, 10).map(shortTaskId).join(', ')}. Such tasks stay stopped until you reactivate the agent.
         </Notice>
       ) : null}
-      <Field label="Deadline in seconds" hint="How long services have to move. 0 kills all tasks at once.">
+      <Field label="Deadline in seconds" hint="How long services have to move, and jobs to finish. 0 kills all tasks at once.">
         <input name="deadline" type="number" min={0} required defaultValue="300" />
       </Field>
       <Field label="Maximum grace period in seconds" hint="The time between SIGTERM and SIGKILL. Leave empty to use each task's own.">

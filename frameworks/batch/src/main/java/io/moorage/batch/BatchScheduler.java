@@ -14,6 +14,7 @@ import io.moorage.batch.engine.StateLoader;
 import io.moorage.batch.http.Api;
 import io.moorage.batch.http.BatchKind;
 import io.moorage.framework.BundledScheduler;
+import io.moorage.framework.JobDrains;
 import io.moorage.workload.Turn;
 import io.moorage.workload.kind.KindRoutes;
 import io.moorage.workload.kind.ListEntry;
@@ -40,7 +41,8 @@ final class BatchScheduler extends BundledScheduler {
                 StateLoader.load(correctedState(start, StateLoader.TIMES)),
                 framework,
                 HomeRegion.of(start),
-                start.archives());
+                start.archives(),
+                JobDrains.of(start));
         api = new BatchKind(engine, new Api(engine));
         engine.state().use(Packing.of(start));
         engine.state().use(ClusterDefaults.of(start));

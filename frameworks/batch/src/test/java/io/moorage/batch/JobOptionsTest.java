@@ -40,6 +40,7 @@ class JobOptionsTest {
             value = {
                 "'gang':true|Cannot be combined",
                 "'ports':1|Cannot be combined",
+                "'retryDisrupted':false|Cannot be false",
                 "'outputs':['a']|MOORAGE_RESULT",
                 "'files':{'a':'{{MOORAGE_INDEX}}'}|MOORAGE_INDEX"
             })

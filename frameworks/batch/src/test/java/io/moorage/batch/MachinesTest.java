@@ -22,6 +22,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Remote, interruptible and rented agents. The masters are in the region {@code eu}. */
@@ -116,6 +117,27 @@ class MachinesTest {
 
         assertThat(host.tasks()).hasSize(3);
         assertThat(host.get("/job").path("state").asText()).isEqualToIgnoringCase("succeeded");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"'', 1", "',''gang'':true', 2"})
+    void shouldFailInsteadOfRestartingIfTheJobAsksForThat(String gang, int tasks) {
+        var drained = spot("drained", 2);
+        submit("job", "'array':%d,'interruptible':true,'retryDisrupted':false%s".formatted(tasks, gang));
+        host.start();
+        world.restart();
+
+        world.send(world.masterStatus(
+                host.live().getFirst().id(),
+                Optional.of(drained),
+                TaskState.TASK_KILLING,
+                StatusReason.AGENT_DRAINING));
+        world.drainAgent(drained);
+        spot("next", 2);
+        host.runAll();
+
+        assertThat(host.tasks()).hasSize(tasks);
+        assertThat(host.get("/job").at("/outcomes/killed").asInt()).isEqualTo(tasks);
     }
 
     @Test

@@ -18,6 +18,7 @@ import io.moorage.cron.http.Api;
 import io.moorage.cron.http.CronKind;
 import io.moorage.cron.model.JobName;
 import io.moorage.framework.BundledScheduler;
+import io.moorage.framework.JobDrains;
 import io.moorage.workload.Turn;
 import io.moorage.workload.kind.KindRoutes;
 import io.moorage.workload.kind.ListEntry;
@@ -48,7 +49,8 @@ final class CronScheduler extends BundledScheduler {
                 retryAfter,
                 framework,
                 HomeRegion.of(start),
-                rerunPreempted);
+                rerunPreempted,
+                JobDrains.of(start));
         routes = new Api(engine, start.config());
         api = new CronKind(engine, routes);
         engine.state().use(Packing.of(start));

@@ -336,6 +336,7 @@ components:
             leaseSeconds: {type: integer, description: The job is cancelled unless its lease is renewed this often.}
             ports: {type: integer, description: The number of ports for each task. Needs one task or a gang.}
             reuse: {type: boolean, description: Each task runs many indexes one after another.}
+            retryDisrupted: {type: boolean, description: A drained or preempted task runs again without using an attempt.}
             outputsFrom: {type: integer, description: The only index that saves the outputs.}
             partialOutputs: {type: boolean, description: The indexes other than `outputsFrom` also save the outputs that they have.}
             steps:

@@ -3,6 +3,7 @@ package io.moorage.batch.engine;
 import io.moorage.api.FrameworkId;
 import io.moorage.api.FrameworkInfo;
 import io.moorage.api.scheduler.SchedulerEvent;
+import io.moorage.framework.JobDrains;
 import io.moorage.workload.Turn;
 import io.moorage.workload.offer.WaitingWork;
 import io.moorage.workload.spec.HomeRegion;
@@ -26,13 +27,13 @@ public final class BatchEngine {
     private final Slots slots;
 
     /** @param framework as it subscribes */
-    public BatchEngine(BatchState state, FrameworkInfo framework, HomeRegion home, boolean archived) {
+    public BatchEngine(BatchState state, FrameworkInfo framework, HomeRegion home, boolean archived, JobDrains drains) {
         this.state = state;
         state.archived(archived);
         queue = new JobQueue(state, framework, home);
         slots = new Slots(state, queue::otherJobWaits);
         reconciliation = new Reconciliation<>(state.tracker(), slots);
-        steering = new Steering(state, reconciliation, queue, new KeptOutputs(state, archived), slots);
+        steering = new Steering(state, reconciliation, queue, new KeptOutputs(state, archived), slots, drains);
         var updates = new StatusUpdates<>(state.tracker(), reconciliation, slots, state::unreadable);
         dispatcher = new EventDispatcher<>(reconciliation, updates, steering);
         commands = new Commands(state, reconciliation, queue);

@@ -1,5 +1,6 @@
 package io.moorage.batch.engine;
 
+import io.moorage.api.AgentId;
 import io.moorage.api.ExecutorId;
 import io.moorage.api.Filters;
 import io.moorage.api.TaskId;
@@ -57,6 +58,7 @@ final class Slots implements InstanceListener<LiveTask> {
         int emptyReplies;
         boolean elastic;
         boolean readToEnd;
+        boolean leaving;
 
         /** It is not acknowledged until the outbox is read, so the agent keeps the task and repeats it after a failover. */
         Optional<TaskStatus> terminal = Optional.empty();
@@ -98,6 +100,13 @@ final class Slots implements InstanceListener<LiveTask> {
             default -> {}
         }
         return Optional.of(event);
+    }
+
+    /** Has the slots on a draining agent exit after their current index. */
+    void leave(AgentId agent) {
+        state.tracker().on(agent).stream()
+                .flatMap(task -> Stream.ofNullable(exchanges.get(task.taskId())))
+                .forEach(exchange -> exchange.leaving = true);
     }
 
     private static boolean isStartedSlot(LiveTask task) {
@@ -187,6 +196,7 @@ final class Slots implements InstanceListener<LiveTask> {
             }
         } else if (overdue
                 || job.removing()
+                || exchange.leaving
                 || pace.isOver(slot, exchanges.size(), () -> otherJobWaits.test(job), turn.now())) {
             slot.close();
         } else if (atEnd) {

@@ -1,6 +1,8 @@
 package io.moorage.batch.engine;
 
+import io.moorage.api.InverseOffer;
 import io.moorage.api.Offer;
+import io.moorage.framework.JobDrains;
 import io.moorage.workload.Turn;
 import io.moorage.workload.WakeTimer;
 import io.moorage.workload.launch.Alarms;
@@ -26,6 +28,7 @@ final class Steering implements EventDispatcher.Planner {
     private final KeptOutputs outputs;
     private final Leases leases;
     private final Slots slots;
+    private final JobDrains drains;
     private final WakeTimer timer = new WakeTimer();
     /** When jobs that are over are forgotten by themselves. */
     private final Alarms<String> forgetting = new Alarms<>();
@@ -39,7 +42,9 @@ final class Steering implements EventDispatcher.Planner {
             Reconciliation<LiveTask> reconciliation,
             JobQueue queue,
             KeptOutputs outputs,
-            Slots slots) {
+            Slots slots,
+            JobDrains drains) {
+        this.drains = drains;
         this.slots = slots;
         this.state = state;
         this.reconciliation = reconciliation;
@@ -66,6 +71,22 @@ final class Steering implements EventDispatcher.Planner {
     @Override
     public void offered(Turn turn, List<Offer> offers) {
         queue.offered(turn, offers);
+    }
+
+    @Override
+    public void asked(Turn turn, List<InverseOffer> offers) {
+        var others = drains.postpone(
+                turn, offers, agent -> state.tracker().on(agent).stream().anyMatch(this::shouldFinish));
+        offers.stream().filter(offer -> !others.contains(offer)).forEach(offer -> slots.leave(offer.agentId()));
+        if (!others.isEmpty()) {
+            EventDispatcher.Planner.super.asked(turn, others);
+        }
+    }
+
+    private boolean shouldFinish(LiveTask task) {
+        boolean revocable =
+                task.slot().isPresent() ? task.fallback() : state.jobOf(task).revocable(task.ordinal());
+        return !slots.stopping(task) && JobDrains.waitsFor(task.location(), revocable);
     }
 
     void settle(Turn turn) {

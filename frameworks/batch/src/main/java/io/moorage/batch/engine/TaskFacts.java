@@ -44,7 +44,9 @@ final class TaskFacts implements InstanceListener<LiveTask> {
 
     @Override
     public void preempting(Turn turn, LiveTask task) {
-        state.jobOf(task).preempt();
+        if (retriesDisrupted(task)) {
+            state.jobOf(task).preempt();
+        }
     }
 
     @Override
@@ -77,7 +79,8 @@ final class TaskFacts implements InstanceListener<LiveTask> {
                     Outcome.of(Outcome.Kind.NOT_STARTED),
                     "the outputs of task '%s' are lost, so that task runs again.".formatted(lostInput.get()));
             requeue(turn, job, task);
-        } else if (neverRan(task, status) || (disrupted(task, status) && !late(task, turn.now()))) {
+        } else if (neverRan(task, status)
+                || (disrupted(task, status) && retriesDisrupted(task) && !late(task, turn.now()))) {
             dropped(turn, task, status);
         } else {
             ended(turn, task, outcome(task, status, turn.now()), status.message());
@@ -110,6 +113,10 @@ final class TaskFacts implements InstanceListener<LiveTask> {
     static String unreachableMessage(LiveTask task) {
         return "agent %s is unreachable, and the task may still be running there."
                 .formatted(AgentLabel.suffix(task.agentId()));
+    }
+
+    private boolean retriesDisrupted(LiveTask task) {
+        return state.jobOf(task).definition().options().retryDisrupted();
     }
 
     private static boolean disrupted(LiveTask task, TaskStatus status) {

@@ -14,6 +14,7 @@ import java.util.Optional;
  * @param partialOutputs whether the other indexes also save those outputs that they have
  * @param reuse whether each task is a slot, which runs many indexes
  * @param torchVariables whether a gang gets the variables of PyTorch; if absent, the cluster's defaults decide
+ * @param retryDisrupted whether a task that is stopped for a drain or for other work runs again without using an attempt
  */
 public record JobOptions(
         int ports,
@@ -21,10 +22,11 @@ public record JobOptions(
         Optional<Integer> outputsFrom,
         boolean partialOutputs,
         boolean reuse,
-        Optional<Boolean> torchVariables) {
+        Optional<Boolean> torchVariables,
+        boolean retryDisrupted) {
     private static final int PORTS_MAX = 32;
     private static final List<String> FIELDS =
-            List.of("ports", "leaseSeconds", "outputsFrom", "partialOutputs", "reuse");
+            List.of("ports", "leaseSeconds", "outputsFrom", "partialOutputs", "reuse", "retryDisrupted");
 
     static JobOptions read(Cursor job, Optional<IndexRange> range, boolean step) {
         var options = new JobOptions(
@@ -33,10 +35,14 @@ public record JobOptions(
                 job.integer("outputsFrom", 0, Integer.MAX_VALUE),
                 job.bool("partialOutputs", false),
                 job.bool("reuse", false),
-                Optional.of(job.bool("torchVariables", false)).filter(any -> job.has("torchVariables")));
+                Optional.of(job.bool("torchVariables", false)).filter(any -> job.has("torchVariables")),
+                job.bool("retryDisrupted", true));
         FIELDS.stream()
                 .filter(field -> step && job.has(field))
                 .forEach(field -> job.invalidAt(field, "Cannot be set in a workflow."));
+        if (options.reuse() && !options.retryDisrupted()) {
+            job.invalidAt("retryDisrupted", "Cannot be false in a job with 'reuse'.");
+        }
         if (options.ports() > 0
                 && !job.bool("gang", false)
                 && range.filter(one -> one.count() > 1).isPresent()) {
@@ -73,6 +79,9 @@ public record JobOptions(
             json.put("partialOutputs", true);
         }
         torchVariables.ifPresent(wanted -> json.put("torchVariables", wanted));
+        if (!retryDisrupted) {
+            json.put("retryDisrupted", false);
+        }
         leaseSeconds.ifPresent(seconds -> json.put("leaseSeconds", seconds));
         outputsFrom.ifPresent(index -> json.put("outputsFrom", index));
     }

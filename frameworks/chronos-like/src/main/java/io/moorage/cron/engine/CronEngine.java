@@ -4,6 +4,7 @@ import io.moorage.api.FrameworkId;
 import io.moorage.api.FrameworkInfo;
 import io.moorage.api.scheduler.IoEvent;
 import io.moorage.api.scheduler.SchedulerEvent;
+import io.moorage.framework.JobDrains;
 import io.moorage.workload.Turn;
 import io.moorage.workload.offer.WaitingWork;
 import io.moorage.workload.spec.HomeRegion;
@@ -33,7 +34,12 @@ public final class CronEngine {
      * @param rerunPreempted whether a preempted run starts again without using a retry
      */
     public CronEngine(
-            CronState state, Duration retryAfter, FrameworkInfo framework, HomeRegion home, boolean rerunPreempted) {
+            CronState state,
+            Duration retryAfter,
+            FrameworkInfo framework,
+            HomeRegion home,
+            boolean rerunPreempted,
+            JobDrains drains) {
         this.state = state;
         var runs = new Runs(state);
         var attempts = new Attempts(state, runs, retryAfter, rerunPreempted);
@@ -43,7 +49,7 @@ public final class CronEngine {
         var slots = new Slots(state, runs, backfills);
         var updates = new StatusUpdates<>(state.tracker(), reconciliation, facts, state::unreadable);
         deferred = new DeferredUpdates(updates);
-        steering = new Steering(state, slots, runs, attempts, reconciliation, deferred, framework, home);
+        steering = new Steering(state, slots, runs, attempts, reconciliation, deferred, framework, home, drains);
         dispatcher = new EventDispatcher<>(reconciliation, updates, steering);
         commands = new Commands(state, runs, slots, backfills);
     }

@@ -1,9 +1,11 @@
 package io.moorage.cron.engine;
 
 import io.moorage.api.FrameworkInfo;
+import io.moorage.api.InverseOffer;
 import io.moorage.api.Offer;
 import io.moorage.api.scheduler.SchedulerEvent;
 import io.moorage.cron.model.JobDefinition.Demand;
+import io.moorage.framework.JobDrains;
 import io.moorage.workload.Turn;
 import io.moorage.workload.WakeTimer;
 import io.moorage.workload.launch.OfferDemand;
@@ -31,6 +33,7 @@ final class Steering implements EventDispatcher.Planner {
     private final Notifications notifications;
     private final OfferDemand demand;
     private final RunDemand reports;
+    private final JobDrains drains;
     private final WakeTimer timer = new WakeTimer();
 
     Steering(
@@ -41,7 +44,9 @@ final class Steering implements EventDispatcher.Planner {
             Reconciliation<Instance> reconciliation,
             DeferredUpdates deferred,
             FrameworkInfo framework,
-            HomeRegion home) {
+            HomeRegion home,
+            JobDrains drains) {
+        this.drains = drains;
         this.deferred = deferred;
         this.state = state;
         this.slots = slots;
@@ -61,6 +66,19 @@ final class Steering implements EventDispatcher.Planner {
     @Override
     public void subscribed() {
         demand.subscribed();
+    }
+
+    @Override
+    public void asked(Turn turn, List<InverseOffer> offers) {
+        var others = drains.postpone(
+                turn,
+                offers,
+                agent -> state.tracker().on(agent).stream()
+                        .anyMatch(run ->
+                                run.stopping().isEmpty() && JobDrains.waitsFor(run.location(), run.revocable())));
+        if (!others.isEmpty()) {
+            EventDispatcher.Planner.super.asked(turn, others);
+        }
     }
 
     @Override

@@ -20,6 +20,7 @@ forgetAfterSeconds: "Seconds until a finished job is deleted, from 1 to ten year
 retry: "When a failed task runs again. Even without it, a task that could not start gets three attempts."
 retry.attempts: "The total attempts for each task, from 1 to 100. Required in retry."
 retry.exitCodes: "Retry only after these exit codes, from 1 to 255, or after an unknown outcome. By default, any failure is retried."
+retryDisrupted: "Whether a task that is stopped for a drain, an interruption or other work runs again without using an attempt. The default is true. Not allowed in workflows or with reuse."
 retryUnreachable: "Whether a task that timed out on an unreachable agent is retried, at least once, although it may still be running. The default is false."
 unreachableTimeoutSeconds: "Seconds to wait for a task after its agent is marked unreachable, from 0 to one year. By default, there is no limit."
 revocable: "Whether tasks run on idle resources, from which they can be evicted. The default is false."
