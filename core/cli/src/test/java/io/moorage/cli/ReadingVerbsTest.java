@@ -315,6 +315,8 @@ class ReadingVerbsTest {
                     "hello from %s\n".formatted(uuid));
         }
 
+        master.answer("GET /tasks", 200, "{\"tasks\":[]}");
+
         // when
         var both = terminal.run("logs", "/web", "--stderr");
         var one = terminal.run("logs", "web.aaaaaaaa", "-f");
@@ -323,7 +325,7 @@ class ReadingVerbsTest {
         assertThat(both.output()).isEqualTo("web.aaaaaaaa | hello from aaaaaaaa\nweb.aaaabbbb | hello from aaaabbbb\n");
         assertThat(one.output()).isEqualTo("hello from aaaaaaaa\n");
         assertThat(master.requests()).anyMatch(r -> r.contains("file?path=stderr&offset=0"));
-        assertThat(master.requests()).anyMatch(r -> r.endsWith("file?path=stdout&offset=0&follow=true"));
+        assertThat(master.requests()).anyMatch(r -> r.contains("file?path=stdout&offset=0"));
     }
 
     @Test

@@ -1,9 +1,11 @@
 package io.moorage.cli.agents;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.moorage.api.scheduler.ClusterDefaults;
 import io.moorage.cli.client.ExitCode;
 import io.moorage.cli.client.FailedException;
 import io.moorage.cli.client.Json;
+import io.moorage.cli.client.Outage;
 import io.moorage.cli.client.Surroundings;
 import io.moorage.cli.command.AskingVerb;
 import io.moorage.cli.tasks.client.Task;
@@ -20,11 +22,14 @@ import picocli.CommandLine.Parameters;
 
 @Command(
         name = "drain",
-        description = "Stop offering an agent's resources, move its service instances, then kill its other tasks.",
+        description =
+                "Stop offering an agent's resources, move its service instances, wait for its jobs, then kill its other tasks.",
         footer = {"", "Return a drained agent to service with 'moor reactivate AGENT'."})
 public final class DrainVerb extends AskingVerb {
     private static final int TASKS_LISTED_MAX = 10;
     private static final Duration LOOK_EVERY = Duration.ofMillis(250);
+    private static final Duration TIMEOUT = Duration.ofMinutes(10);
+    private static final Duration TIME_FOR_KILLS = Duration.ofMinutes(5);
 
     @Parameters(index = "0", paramLabel = "AGENT", description = "agent ID, ID suffix (A1) or hostname")
     private String agent = "";
@@ -38,7 +43,8 @@ public final class DrainVerb extends AskingVerb {
     @Option(
             names = "--deadline",
             paramLabel = "TIME",
-            description = "time for replacements to start before all tasks are killed; 0s kills at once (default: 5m)")
+            description =
+                    "time for services to move and jobs to finish before all tasks are killed; 0s kills at once (default: 5m)")
     private Optional<String> deadline = Optional.empty();
 
     @Option(names = "--mark-gone", description = "permanently mark the agent as gone once it is drained")
@@ -50,8 +56,9 @@ public final class DrainVerb extends AskingVerb {
     @Option(
             names = "--timeout",
             paramLabel = "SECONDS",
-            description = "maximum time to wait; draining continues afterwards (default: ${DEFAULT-VALUE})")
-    private int timeoutSeconds = 600;
+            description =
+                    "maximum time to wait; draining continues afterwards (default: 600, or 300 past a longer --deadline)")
+    private Optional<Integer> timeout = Optional.empty();
 
     public DrainVerb(Surroundings surroundings) {
         super(surroundings);
@@ -68,9 +75,11 @@ public final class DrainVerb extends AskingVerb {
         var name = agents.names().apply(id);
         var stranded = Json.elements(agents.one(id).path("tasksWithVolumes"));
         var capacity = detach ? new ServiceCapacity(List.of()) : ServiceCapacity.read(master());
+        long timeoutSeconds = timeout.map(Long::valueOf)
+                .orElseGet(() -> defaultTimeout(request).toSeconds());
         agents.decide(id, AgentApi.DRAIN_AGENT, request);
         warnOfVolumes(stranded, name);
-        JsonNode after = detach ? agents.one(id) : drained(agents, id, name);
+        JsonNode after = detach ? agents.one(id) : drained(id, name, timeoutSeconds);
         if (!detach) {
             ServiceCapacity.read(master()).lossesSince(capacity).forEach(this::warn);
         }
@@ -108,10 +117,27 @@ public final class DrainVerb extends AskingVerb {
                         "moor drain AGENT %s 5m".formatted(option)));
     }
 
-    private JsonNode drained(Agents agents, String id, String name) throws InterruptedException {
+    /** Where jobs may use the time until the deadline, the wait must outlast it. */
+    private Duration defaultTimeout(AgentApi.DrainRequest request) {
+        return request.deadlineSeconds()
+                .map(TIME_FOR_KILLS::plus)
+                .filter(wait -> wait.compareTo(TIMEOUT) > 0 && waitsForJobs())
+                .orElse(TIMEOUT);
+    }
+
+    private boolean waitsForJobs() {
+        var allocator = master().get("/moorage/v1/allocator").json();
+        return ClusterDefaults.of(allocator.path("clusterDefaults").asText(), "")
+                .atLeast(5);
+    }
+
+    private JsonNode drained(String id, String name, long timeoutSeconds) throws InterruptedException {
+        var master = master();
+        var outage = new Outage(master, Duration.ofSeconds(timeoutSeconds), this::say);
         Instant until = now().plusSeconds(timeoutSeconds);
         int before = -1;
-        for (JsonNode now = agents.one(id); ; now = agents.one(id)) {
+        while (true) {
+            var now = outage.bridge(() -> new Agents(master).one(id));
             if (over(now)) {
                 return now;
             }

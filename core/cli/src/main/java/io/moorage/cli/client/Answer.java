@@ -7,6 +7,7 @@ import java.util.stream.Collectors;
 public record Answer(String request, int status, JsonNode json, String text) {
     private static final int ERROR_MIN = 400;
     private static final int UNAUTHORIZED = 401;
+    private static final int FORBIDDEN = 403;
     private static final int NOT_FOUND = 404;
     private static final int CONFLICT = 409;
     private static final int LOCKED = 423;
@@ -14,6 +15,10 @@ public record Answer(String request, int status, JsonNode json, String text) {
 
     public boolean ok() {
         return status < ERROR_MIN;
+    }
+
+    public boolean forbidden() {
+        return status == FORBIDDEN;
     }
 
     public boolean notFound() {
@@ -34,10 +39,13 @@ public record Answer(String request, int status, JsonNode json, String text) {
             return this;
         }
         if (status == UNAUTHORIZED) {
-            throw FailedException.refused(
+            throw FailedException.denied(
                     "Cannot authenticate to the master.",
                     "Authentication required: no token was sent, or it has expired, was revoked or is for another cluster.",
                     "With single sign-on, run 'moor login'. On a master's host, run 'moor token create NAME --save'. Elsewhere, set MOOR_TOKEN to a token from an operator.");
+        }
+        if (forbidden()) {
+            throw FailedException.denied(what, reason(), remedy);
         }
         if (unavailable()) {
             throw new FailedException(

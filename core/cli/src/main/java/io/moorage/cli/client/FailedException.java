@@ -13,6 +13,7 @@ public final class FailedException extends RuntimeException {
     private final ExitCode exitCode;
     private final String why;
     private final String remedy;
+    private boolean denied;
 
     public FailedException(ExitCode exitCode, String what, String why, String remedy) {
         this(exitCode, what, why, remedy, null);
@@ -28,6 +29,18 @@ public final class FailedException extends RuntimeException {
 
     public static FailedException refused(String what, String why, String remedy) {
         return new FailedException(ExitCode.REFUSED, what, why, remedy);
+    }
+
+    /** Returns the failure of a request that the caller's credentials do not allow. */
+    static FailedException denied(String what, String why, String remedy) {
+        var failed = refused(what, why, remedy);
+        failed.denied = true;
+        return failed;
+    }
+
+    /** Returns whether authentication or authorization failed, so that waiting does not help. */
+    public boolean denied() {
+        return denied;
     }
 
     public static FailedException usage(String what, String why, String remedy) {

@@ -21,6 +21,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import javax.net.ssl.HttpsURLConnection;
 
 /**
@@ -31,6 +32,8 @@ public final class MasterClient {
     private static final int CONNECT_MILLIS_MAX = 5_000;
     private static final int READ_MILLIS_MAX = 30_000;
     private static final int SLOW_READ_MILLIS_MAX = 300_000;
+    /** Three heartbeats. A master that hangs, or whose host has vanished, does not close the connection. */
+    private static final int EVENT_SILENCE_MILLIS_MAX = 45_000;
 
     private final String from;
     private final Optional<String> token;
@@ -107,6 +110,17 @@ public final class MasterClient {
 
     MasterClient failingOverTo(List<MasterAddress> all) {
         return new MasterClient(all, from, token, authorities, bare);
+    }
+
+    /** Returns a client that continues with those of the others that would get the same token in the same way. */
+    MasterClient failingOverToAlike(List<MasterClient> others) {
+        return failingOverTo(Stream.concat(Stream.of(this), others.stream())
+                .filter(other -> other.token.equals(token)
+                        && other.bare == bare
+                        && other.address().secure() == address().secure())
+                .map(MasterClient::given)
+                .distinct()
+                .toList());
     }
 
     /** Returns a client of another master, with the same scheme, token and trust. */
@@ -200,7 +214,7 @@ public final class MasterClient {
 
     /** The same from a position on, the id of an event; empty for from now on. */
     public EventStream events(String path, String lastEventId) {
-        HttpURLConnection connection = open("GET", path, 0);
+        HttpURLConnection connection = open("GET", path, EVENT_SILENCE_MILLIS_MAX);
         if (!lastEventId.isEmpty()) {
             connection.setRequestProperty("Last-Event-ID", lastEventId);
         }

@@ -16,7 +16,7 @@ public final class MasterSearch {
 
     private MasterSearch() {}
 
-    /** Returns a client of a master that responds. In a TLS cluster, it moves to the next master after a failure. */
+    /** Returns a client of a master that responds. It moves to the next master after a failure. */
     public static MasterClient find(Optional<String> option, Surroundings surroundings) {
         var clients = all(option, surroundings);
         var first = clients.getFirst();
@@ -27,7 +27,11 @@ public final class MasterSearch {
         // If none responds, the error names the first.
         return clients.size() == 1
                 ? first
-                : clients.stream().filter(MasterClient::answers).findFirst().orElse(first);
+                : clients.stream()
+                        .filter(MasterClient::answers)
+                        .findFirst()
+                        .map(found -> found.failingOverToAlike(clients))
+                        .orElse(first);
     }
 
     /** Returns a client for each configured master, and for each other known master of a TLS cluster. */

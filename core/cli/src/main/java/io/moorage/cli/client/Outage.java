@@ -7,6 +7,9 @@ import java.util.function.Supplier;
 
 /** Keeps whoever follows something through the death of a master and the start of the next. Not thread-safe. */
 public final class Outage {
+    /** How long a command that follows work waits for a master, unless it has a timeout of its own. */
+    public static final Duration FOLLOW_MAX = Duration.ofMinutes(5);
+
     private static final Duration LOOK_EVERY = Duration.ofMillis(250);
 
     private final MasterClient master;
@@ -39,7 +42,7 @@ public final class Outage {
                 }
                 return answer;
             } catch (FailedException failed) {
-                if (System.nanoTime() - end > 0 || !isOutage(failed)) {
+                if (System.nanoTime() - end > 0 || Thread.currentThread().isInterrupted() || !isOutage(failed)) {
                     throw failed;
                 }
                 if (!told) {

@@ -25,7 +25,7 @@ public abstract class AskingVerb extends Verb {
 
     public MasterClient master() {
         var client = found.orElseGet(() -> MasterSearch.find(master, surroundings()));
-        // Only a TLS cluster's client can move to another master, and finding it costs a handshake.
+        // Finding a TLS cluster's client costs a handshake.
         found = Optional.of(client).filter(any -> client.cluster().isPresent());
         return client;
     }

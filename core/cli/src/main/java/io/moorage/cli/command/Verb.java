@@ -111,6 +111,11 @@ public abstract class Verb implements Callable<Integer> {
         return ControlCharacters.escape(text);
     }
 
+    /** Prints a line on standard error, for a command whose standard output belongs to a task. */
+    public void note(String line) {
+        surroundings.err().println(ControlCharacters.escape(line));
+    }
+
     public void warn(String message) {
         Failures.warn(message, surroundings);
     }

@@ -6,12 +6,12 @@ import io.moorage.cli.client.EventStream;
 import io.moorage.cli.client.ExitCode;
 import io.moorage.cli.client.Json;
 import io.moorage.cli.client.MasterClient;
+import io.moorage.cli.client.Outage;
 import io.moorage.cli.client.Surroundings;
 import io.moorage.cli.command.AskingVerb;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -27,6 +27,7 @@ public final class EventsVerb extends AskingVerb {
     private static final String STATE = "/moorage/v1/state?partial=true";
     private static final String RESET = "reset";
     private static final Duration LONG = Duration.ofMinutes(1);
+    private static final Duration RECONNECT_PAUSE = Duration.ofMillis(100);
 
     @Option(
             names = {"-f", "--follow"},
@@ -35,6 +36,8 @@ public final class EventsVerb extends AskingVerb {
 
     @Option(names = "--all", description = "include bookkeeping, such as offers and filters; JSON always does")
     private boolean all;
+
+    private String lastId = "";
 
     public EventsVerb(Surroundings surroundings) {
         super(surroundings);
@@ -50,31 +53,48 @@ public final class EventsVerb extends AskingVerb {
         return ExitCode.OK;
     }
 
+    /** Resumes a broken stream after its last event. A master that cannot continue there sends a reset. */
     private void printNew(MasterClient master) throws InterruptedException {
-        try (var events = master.events(PATH)) {
-            var describer = new EventDescriber(
-                    json() ? Json.object() : master.get(STATE).json());
-            boolean first = true;
-            while (!events.over()) {
-                Optional<EventStream.Event> next = events.next(LONG);
-                if (next.isEmpty()) {
-                    continue;
+        var outage = new Outage(master, Outage.FOLLOW_MAX, line -> warn(line.strip()));
+        var events = master.events(PATH);
+        while (true) {
+            try (var stream = events) {
+                var state = json() ? Json.object() : outage.bridge(() -> state(master));
+                if (!printUntilEnd(stream, new EventDescriber(state))) {
+                    return;
                 }
-                var event = next.get();
+            }
+            Thread.sleep(RECONNECT_PAUSE);
+            events = outage.bridge(() -> master.events(PATH, lastId));
+        }
+    }
+
+    private static JsonNode state(MasterClient master) {
+        return master.get(STATE).json();
+    }
+
+    /** Returns false if standard output was closed. */
+    private boolean printUntilEnd(EventStream events, EventDescriber describer) throws InterruptedException {
+        while (!events.over()) {
+            events.next(LONG).ifPresent(event -> {
                 if (json()) {
                     printJson(event);
-                } else if (!first || !event.type().equals(RESET)) { // Every new stream starts with a reset.
+                } else if (!lastId.isEmpty() || !event.type().equals(RESET)) { // The first stream starts with a reset.
                     describer.describe(event).stream()
                             .filter(change -> all || !change.bookkeeping())
                             .forEach(change -> say(new EventLine(now(), false, change.notice()).text()));
                 }
-                first = false;
+                lastId = event.id();
+            });
+            if (surroundings().out().checkError()) {
+                return false;
             }
         }
+        return true;
     }
 
     private void printPast(MasterClient master) throws InterruptedException {
-        JsonNode state = master.get(STATE).json();
+        JsonNode state = state(master);
         var events = replay(master, state);
         if (json()) {
             events.forEach(this::printJson);

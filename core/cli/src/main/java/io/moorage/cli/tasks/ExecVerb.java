@@ -5,17 +5,20 @@ import io.moorage.api.TaskId;
 import io.moorage.api.TaskKey;
 import io.moorage.cli.client.ExitCode;
 import io.moorage.cli.client.FailedException;
-import io.moorage.cli.client.MasterClient;
 import io.moorage.cli.client.Surroundings;
 import io.moorage.cli.command.AskingVerb;
 import io.moorage.cli.command.Verb;
 import io.moorage.cli.tasks.client.ExecSession;
 import io.moorage.cli.tasks.client.Sandbox;
+import io.moorage.cli.tasks.client.TaskEnding;
 import io.moorage.cli.workload.WorkloadResolver;
+import io.moorage.cli.workload.kind.Workload;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -27,6 +30,9 @@ import picocli.CommandLine.Parameters;
         showEndOfOptionsDelimiterInUsageHelp = true,
         footer = {"", "Example: moor exec -it web -- sh"})
 public final class ExecVerb extends AskingVerb {
+    /** The exit codes after SIGKILL and SIGTERM. */
+    private static final Set<Integer> KILLED = Set.of(137, 143);
+
     @Parameters(
             index = "0",
             paramLabel = "ID",
@@ -52,6 +58,7 @@ public final class ExecVerb extends AskingVerb {
             description = "set an environment variable")
     private Map<String, String> environment = new TreeMap<>();
 
+    private Optional<Sandbox> task = Optional.empty();
     private int commandExitCode;
 
     public ExecVerb(Surroundings surroundings) {
@@ -61,12 +68,27 @@ public final class ExecVerb extends AskingVerb {
     @Override
     protected ExitCode run() throws InterruptedException {
         var master = master();
-        commandExitCode = new ExecSession(command, environment, interactive, tty)
-                .run(
-                        surroundings(),
-                        master,
-                        () -> runningTask(this, master, id, "Cannot run the command in '%s'.".formatted(id)));
+        var session = new ExecSession(command, environment, interactive, tty);
+        commandExitCode = session.run(surroundings(), master, () -> {
+            var found = runningTask(
+                    this, new WorkloadResolver(master).find(id), "Cannot run the command in '%s'.".formatted(id));
+            task = Optional.of(new Sandbox(
+                    master, found.frameworkId().value(), found.taskId().value(), Optional.empty()));
+            return found;
+        });
+        if (KILLED.contains(commandExitCode)) {
+            explainKill();
+        }
         return ExitCode.OK;
+    }
+
+    /** A task that stops takes its sessions with it, which their exit code does not show. */
+    private void explainKill() {
+        try {
+            task.flatMap(TaskEnding::await).flatMap(TaskEnding::of).ifPresent(this::warn);
+        } catch (FailedException unreachable) {
+            // The exit code matters more than its explanation.
+        }
     }
 
     @Override
@@ -75,8 +97,7 @@ public final class ExecVerb extends AskingVerb {
     }
 
     /** Returns the first running task of a workload, or the task with this ID. */
-    static TaskKey runningTask(Verb verb, MasterClient master, String id, String failure) {
-        var workload = new WorkloadResolver(master).find(id);
+    static TaskKey runningTask(Verb verb, Workload workload, String failure) {
         var running = workload.running();
         var target = running.stream()
                 .min(Comparator.comparing(Sandbox::taskId))

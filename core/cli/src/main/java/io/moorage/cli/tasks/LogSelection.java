@@ -94,7 +94,7 @@ record LogSelection(MasterClient master, Workload target, Consumer<String> warni
                 .toList();
     }
 
-    private PastTasks history() {
+    PastTasks history() {
         var all = new PastTasks(master);
         return target instanceof SingleTask ? all.with("task", target.id()) : all.of(target.plugin(), target.id());
     }

@@ -1,31 +1,23 @@
 package io.moorage.cli.tasks;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.moorage.cli.client.ExitCode;
 import io.moorage.cli.client.FailedException;
-import io.moorage.cli.client.Json;
 import io.moorage.cli.client.Surroundings;
 import io.moorage.cli.command.AskingVerb;
-import io.moorage.cli.command.Failures;
 import io.moorage.cli.command.Since;
 import io.moorage.cli.tasks.client.Sandbox;
 import io.moorage.cli.text.ControlCharacters;
 import io.moorage.cli.text.TerminalText;
 import io.moorage.cli.workload.WorkloadResolver;
+import io.moorage.cli.workload.kind.FollowedWorkload;
 import io.moorage.endpoints.LogMarks;
-import java.io.BufferedReader;
-import java.io.ByteArrayInputStream;
 import java.io.IOException;
-import java.io.InputStreamReader;
-import java.io.SequenceInputStream;
-import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
 import java.util.function.ToLongFunction;
-import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -39,7 +31,7 @@ public final class LogsVerb extends AskingVerb {
 
     @Option(
             names = {"-f", "--follow"},
-            description = "stream new output")
+            description = "stream new output, also of the tasks that replace these")
     private boolean follow;
 
     @Option(names = "--stderr", description = "show stderr instead of stdout")
@@ -96,29 +88,32 @@ public final class LogsVerb extends AskingVerb {
         }
         terminal = TerminalText.showsOutput();
         from = since.map(text -> Since.parse(text, now()));
-        var selection = new LogSelection(master(), new WorkloadResolver(master()).findOrPast(id), this::warn);
+        var master = master();
+        var workload = new FollowedWorkload(master, new WorkloadResolver(master).findOrPast(id));
+        var selection = new LogSelection(master, workload.target(), this::warn);
+        var watch = Optional.of(workload)
+                .filter(any -> follow)
+                .map(one -> new TaskWatch(one, selection.history(), one.hasSuccessors() && !previous));
         var sandboxes =
                 previous ? selection.previous() : from.map(selection::since).orElseGet(() -> selection.current(now()));
-        if (!follow || sandboxes.size() <= 1) {
-            printInOrder(sandboxes);
+        var printer = new LogPrinter(
+                this, terminal, sandboxes.size() > 1, workload.target().plugin().equals("service"));
+        if (watch.isEmpty()) {
+            printInOrder(sandboxes, printer);
             return ExitCode.OK;
         }
-        var readers = new ArrayList<Thread>();
-        for (Sandbox sandbox : sandboxes) {
-            readers.add(Thread.ofPlatform().daemon().start(() -> amongOthers(() -> print(sandbox, true))));
-        }
-        for (Thread reader : readers) {
-            reader.join();
-        }
+        var follower = new LogFollower(this, master, watch.get(), printer);
+        sandboxes.forEach(sandbox -> follower.add(sandbox, found -> tails(found, printer)));
+        follower.follow(later -> tails(later, log -> new MergedLogs.Rest("", 0), printer));
         return ExitCode.OK;
     }
 
     /** Prints every readable log before it fails for the first unreadable one. */
-    private void printInOrder(List<Sandbox> sandboxes) {
+    private void printInOrder(List<Sandbox> sandboxes, LogPrinter printer) {
         var failures = new ArrayList<FailedException>();
         for (var sandbox : sandboxes) {
             try {
-                print(sandbox, sandboxes.size() > 1);
+                print(sandbox, printer);
             } catch (FailedException failed) {
                 failures.add(failed);
             }
@@ -128,65 +123,59 @@ public final class LogsVerb extends AskingVerb {
         }
     }
 
-    private void amongOthers(Runnable reader) {
-        try {
-            reader.run();
-        } catch (FailedException failed) {
-            // The others go on.
-            Failures.print(failed, json(), surroundings());
-        }
-    }
-
-    private void print(Sandbox sandbox, boolean several) {
-        var marks = allStreams || from.isPresent() ? sandbox.marks() : new LogMarks(List.of());
-        var first = from.map(marks::before).orElse(LogMarks.Mark.START);
-        ToLongFunction<String> start = log -> Math.max(
-                log.equals("stdout") ? first.stdout() : first.stderr(),
-                tail.map(sandbox.file(log)::offsetOfLast).orElse(0L));
-        if (!allStreams) {
-            var log = stderr ? "stderr" : "stdout";
-            print(sandbox, log, new MergedLogs.Rest("", start.applyAsLong(log)), several);
+    private void print(Sandbox sandbox, LogPrinter printer) {
+        if (allStreams || printer.named() || json()) {
+            for (var log : tails(sandbox, printer)) {
+                log.read();
+                log.finish();
+            }
             return;
         }
-        var merged = new MergedLogs(sandbox::file, start, (log, line) -> printLine(sandbox, log, line, several));
-        merged.read(marks);
-        if (follow) {
-            var errors = CompletableFuture.runAsync(
-                    () -> amongOthers(() -> print(sandbox, "stderr", merged.rest("stderr"), several)),
-                    work -> Thread.ofPlatform().daemon().start(work));
-            print(sandbox, "stdout", merged.rest("stdout"), several);
-            errors.join();
-        } else {
-            Stream.of("stdout", "stderr")
-                    .filter(log -> !merged.rest(log).text().isEmpty())
-                    .forEach(log -> printLine(sandbox, log, merged.rest(log).text(), several));
-        }
-    }
-
-    private void print(Sandbox sandbox, String log, MergedLogs.Rest start, boolean several) {
-        try (var in = sandbox.open(log, start.offset(), follow)) {
-            if (!follow && !several && !json()) {
-                TerminalText.copy(in, surroundings().out());
-                return;
-            }
-            var begun = new ByteArrayInputStream(start.text().getBytes(StandardCharsets.UTF_8));
-            try (var lines = new BufferedReader(
-                    new InputStreamReader(new SequenceInputStream(begun, in), StandardCharsets.UTF_8))) {
-                for (String line = lines.readLine(); line != null; line = lines.readLine()) {
-                    printLine(sandbox, log, line, several);
-                }
-            }
+        var log = logs().getFirst();
+        try (var in = sandbox.file(log).from(start(sandbox, marks(sandbox)).applyAsLong(log))) {
+            TerminalText.copy(in, surroundings().out());
         } catch (IOException over) {
             throw sandbox.interrupted(over);
         }
     }
 
-    private void printLine(Sandbox sandbox, String log, String line, boolean several) {
-        say(several ? sandbox.name() + " | " + line : line);
-        answerLine(json(sandbox, log, line));
+    /** Returns a task's logs at their first line to print. With two logs, it prints what exists of them, in order. */
+    private List<LogTail> tails(Sandbox sandbox, LogPrinter printer) {
+        var marks = marks(sandbox);
+        var start = start(sandbox, marks);
+        if (!allStreams) {
+            return tails(sandbox, log -> new MergedLogs.Rest("", start.applyAsLong(log)), printer);
+        }
+        var merged = new MergedLogs(sandbox::file, start, (log, line) -> printer.printLine(sandbox, log, line));
+        try {
+            merged.read(marks);
+        } catch (FailedException failed) {
+            // When following, the tails continue after the lines that were printed.
+            if (!follow) {
+                throw failed;
+            }
+        }
+        return tails(sandbox, merged::rest, printer);
     }
 
-    private static ObjectNode json(Sandbox sandbox, String file, String line) {
-        return Json.object().put("taskId", sandbox.taskId()).put("file", file).put("line", line);
+    private List<LogTail> tails(Sandbox sandbox, Function<String, MergedLogs.Rest> start, LogPrinter printer) {
+        return logs().stream()
+                .map(log -> new LogTail(sandbox, log, start.apply(log), printer))
+                .toList();
+    }
+
+    private List<String> logs() {
+        return allStreams ? List.of("stdout", "stderr") : List.of(stderr ? "stderr" : "stdout");
+    }
+
+    private LogMarks marks(Sandbox sandbox) {
+        return allStreams || from.isPresent() ? sandbox.marks() : new LogMarks(List.of());
+    }
+
+    private ToLongFunction<String> start(Sandbox sandbox, LogMarks marks) {
+        var first = from.map(marks::before).orElse(LogMarks.Mark.START);
+        return log -> Math.max(
+                log.equals("stdout") ? first.stdout() : first.stderr(),
+                tail.map(sandbox.file(log)::offsetOfLast).orElse(0L));
     }
 }

@@ -8,10 +8,11 @@ import io.moorage.cli.client.MasterClient;
 import io.moorage.cli.client.Surroundings;
 import io.moorage.cli.command.AskingVerb;
 import io.moorage.cli.tasks.client.PortForward;
+import io.moorage.cli.workload.WorkloadResolver;
+import io.moorage.cli.workload.kind.FollowedWorkload;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.LinkedBlockingQueue;
-import java.util.function.Consumer;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
@@ -20,7 +21,8 @@ import picocli.CommandLine.Parameters;
         description = "Forward local ports to ports of a running task, through the master.",
         footer = {
             "",
-            "It runs until Ctrl-C, or until a connection finds that the task has ended.",
+            "It runs until Ctrl-C, or until a connection finds that the task or workload has ended.",
+            "After a restart, new connections go to a current task of the workload.",
             "Example: moor port-forward db 5432:PORT0"
         })
 public final class PortForwardVerb extends AskingVerb {
@@ -54,19 +56,14 @@ public final class PortForwardVerb extends AskingVerb {
                             "Example: moor port-forward web 8080:http");
                 });
         var master = master();
-        var task = ExecVerb.runningTask(this, master, id, "Cannot forward a port of '%s'.".formatted(id));
+        var workload = new WorkloadResolver(master).find(id);
+        var task = ExecVerb.runningTask(this, workload, "Cannot forward a port of '%s'.".formatted(id));
         var fatal = new LinkedBlockingQueue<FailedException>();
+        var instance = new CurrentInstance(new FollowedWorkload(master, workload), task, this::warn, fatal::add);
         var forwards = new ArrayList<PortForward>();
         try {
             for (var port : ports) {
-                forwards.add(forward(master, task, port, failure -> {
-                    if (failure.why().endsWith(" is not running.")
-                            || failure.why().contains("not authorized")) {
-                        fatal.add(failure);
-                    } else {
-                        warn(failure.why());
-                    }
-                }));
+                forwards.add(forward(master, task, port, instance));
             }
             throw fatal.take();
         } finally {
@@ -74,12 +71,12 @@ public final class PortForwardVerb extends AskingVerb {
         }
     }
 
-    private PortForward forward(MasterClient master, TaskKey task, String given, Consumer<FailedException> failed) {
+    private PortForward forward(MasterClient master, TaskKey task, String given, CurrentInstance instance) {
         int colon = given.indexOf(':');
         var remote = given.substring(colon + 1);
         int number = PortForward.request(master, task, remote).port();
         var forward = new PortForward(colon < 0 ? number : Integer.parseInt("0" + given.substring(0, colon)));
-        forward.start(master, () -> task, remote, failed);
+        forward.start(master, () -> instance.open(remote), failure -> warn(failure.why()));
         say("Forwarding %s to port %d of %s."
                 .formatted(forward.address(), number, task.taskId().value()));
         answerLine(Json.object()

@@ -114,7 +114,7 @@ final class SandboxCopy {
     private void copyFile(String path, Path local) throws IOException {
         var out = Files.newOutputStream(local, StandardOpenOption.CREATE_NEW);
         try (out;
-                var in = sandbox.open(path, 0, false)) {
+                var in = sandbox.file(path).from(0)) {
             bytes += in.transferTo(out);
         } catch (IOException | FailedException e) {
             Files.deleteIfExists(local); // A partial file would look complete.

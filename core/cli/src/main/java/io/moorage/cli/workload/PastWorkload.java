@@ -34,6 +34,11 @@ record PastWorkload(String id, PastTasks history, List<TaskRun> latest) implemen
     }
 
     @Override
+    public boolean exists() {
+        return false;
+    }
+
+    @Override
     public String label() {
         return kind() + ":" + id;
     }

@@ -84,10 +84,16 @@ class EventsVerbTest {
     @Test
     void shouldFollowWithArrivalTimesAndReportOnlyLaterResets() {
         // given
-        stream(RESET + turns(DRAINED, ACCEPTED) + RESET);
+        stream(RESET + turns(DRAINED, ACCEPTED));
+        stream(RESET);
+        master.answer("GET /moorage/v1/events", 401, "{}");
+
+        // when
+        var result = terminal.run("events", "-f");
 
         // then
-        assertThat(terminal.run("events", "-f").output().lines())
+        assertThat(result.errors()).contains("Cannot authenticate");
+        assertThat(result.output().lines())
                 .containsExactly(
                         "2026-11-22T12:00:00Z  info     Agent 'host1' is drained.",
                         "2026-11-22T12:00:00Z  warning  The event stream restarted; some events may be missing.");

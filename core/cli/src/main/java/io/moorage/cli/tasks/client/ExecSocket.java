@@ -3,6 +3,8 @@ package io.moorage.cli.tasks.client;
 import io.moorage.api.TaskKey;
 import io.moorage.api.containerizer.ExecRequest;
 import io.moorage.cli.client.ApiRequest;
+import io.moorage.cli.client.ExitCode;
+import io.moorage.cli.client.FailedException;
 import io.moorage.cli.client.MasterClient;
 import io.moorage.link.ExecFrame;
 import io.moorage.protocol.api.TaskApi;
@@ -20,6 +22,8 @@ import org.jspecify.annotations.Nullable;
 public final class ExecSocket implements AutoCloseable {
     private static final ExecFrame LOST = ExecFrame.error("The connection to the master or the agent was lost.");
 
+    private static final String REJECTED = "Cannot run the command in task";
+
     private final BlockingQueue<byte[]> received = new LinkedBlockingQueue<>();
     private final WebSocket socket;
 
@@ -33,8 +37,7 @@ public final class ExecSocket implements AutoCloseable {
                 .with(new TaskApi.ExecRequest(request.argv(), Optional.of(request.environment()), terminal));
         var session = master.send(open)
                 .orFail(
-                        "Cannot run the command in task '%s'."
-                                .formatted(task.taskId().value()),
+                        REJECTED + " '%s'.".formatted(task.taskId().value()),
                         "List running tasks with 'moor ps --tasks'.");
         socket = master.webSocket(open.read(session).path(), new Receiver());
     }
@@ -42,6 +45,14 @@ public final class ExecSocket implements AutoCloseable {
     /** Connects to a session that has been requested. */
     ExecSocket(MasterClient master, String path) {
         socket = master.webSocket(path, new Receiver());
+    }
+
+    /** Returns whether the master has refused a session in a running task, rather than lost it. */
+    public static boolean isRejection(FailedException failed) {
+        return failed.denied()
+                || (failed.exitCode() == ExitCode.REFUSED
+                        && failed.what().startsWith(REJECTED)
+                        && !failed.why().endsWith(" is not running."));
     }
 
     /** Returns the next frame; an ERROR frame if the connection is lost or silent. */

@@ -90,6 +90,21 @@ public final class PastTasks {
         return request.read(checked(master.send(request)));
     }
 
+    /** Returns empty if the master is older than the history, or the caller may not read it. */
+    public Optional<HistoryApi.TaskRunPage> pageIfKept() {
+        var request = request(HistoryApi.LIST_TASK_HISTORY);
+        return Optional.of(master.send(request))
+                .filter(answer -> !answer.notFound() && !answer.forbidden())
+                .map(answer -> request.read(checked(answer)));
+    }
+
+    /** Returns the latest launch of a task, whether or not it has ended. */
+    public Optional<TaskRun> find(Sandbox task) {
+        return with("task", task.taskId()).with("running", true).latest(MEMBERS_MAX).stream()
+                .filter(run -> run.id().equals(task.taskId()))
+                .findFirst();
+    }
+
     /** One page as CSV, with a header line. */
     public record CsvPage(String text, Optional<String> next) {
         public Stream<String> lines() {

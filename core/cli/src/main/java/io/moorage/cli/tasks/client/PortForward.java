@@ -63,8 +63,14 @@ public final class PortForward implements AutoCloseable {
         return "127.0.0.1:" + listener.getLocalPort();
     }
 
-    /** Serves connections in the background until it is closed. {@code failed} receives the errors of single connections. */
-    public void start(MasterClient master, Supplier<TaskKey> task, String port, Consumer<FailedException> failed) {
+    /**
+     * Serves connections in the background until it is closed.
+     *
+     * @param session requests the session of one connection, or returns empty to close the connection
+     * @param failed receives the errors of single connections
+     */
+    public void start(
+            MasterClient master, Supplier<Optional<TaskApi.PortTicket>> session, Consumer<FailedException> failed) {
         Thread.ofPlatform().daemon().name("port-forward").start(() -> {
             while (!listener.isClosed()) {
                 free.acquireUninterruptibly();
@@ -72,10 +78,7 @@ public final class PortForward implements AutoCloseable {
                     var socket = listener.accept();
                     Thread.ofPlatform().daemon().name("port-connection").start(() -> {
                         try {
-                            serve(
-                                    socket,
-                                    master,
-                                    () -> request(master, task.get(), port).path());
+                            serve(socket, master, session);
                         } catch (FailedException e) {
                             failed.accept(e);
                         } finally {
@@ -89,13 +92,18 @@ public final class PortForward implements AutoCloseable {
         });
     }
 
-    private static void serve(Socket socket, MasterClient master, Supplier<String> path) {
-        try (socket;
-                var session = new ExecSocket(master, path.get())) {
-            socket.setTcpNoDelay(true);
-            var out = new PrintStream(socket.getOutputStream(), false, StandardCharsets.UTF_8);
-            new ExecStreams(session, Optional.of(endingAtReset(socket.getInputStream())), Optional.empty())
-                    .run(out, out);
+    private static void serve(Socket socket, MasterClient master, Supplier<Optional<TaskApi.PortTicket>> request) {
+        try (socket) {
+            var ticket = request.get();
+            if (ticket.isEmpty()) {
+                return;
+            }
+            try (var session = new ExecSocket(master, ticket.get().path())) {
+                socket.setTcpNoDelay(true);
+                var out = new PrintStream(socket.getOutputStream(), false, StandardCharsets.UTF_8);
+                new ExecStreams(session, Optional.of(endingAtReset(socket.getInputStream())), Optional.empty())
+                        .run(out, out);
+            }
         } catch (IOException reset) {
             // The local program has gone.
         } catch (InterruptedException e) {

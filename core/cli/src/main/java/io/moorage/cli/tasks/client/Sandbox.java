@@ -8,7 +8,6 @@ import io.moorage.cli.text.TerminalText;
 import io.moorage.endpoints.LogMarks;
 import io.moorage.protocol.api.TaskApi;
 import java.io.IOException;
-import java.io.InputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -51,13 +50,6 @@ public record Sandbox(
     /** Returns the short ID of the task, with the index if it is a slot. */
     public String name() {
         return Task.name(taskId) + logPrefix.replaceFirst(".*/(\\d+)\\.", "[$1]");
-    }
-
-    /** Streams a file from an offset to its current end or, when following, until the task terminates. */
-    public InputStream open(String file, long offset, boolean follow) {
-        return follow
-                ? master.bytes(path(file, offset) + "&follow=true", failure(file), REMEDY)
-                : file(file).from(offset);
     }
 
     public RemoteFile file(String file) {
@@ -149,7 +141,7 @@ public record Sandbox(
             long size = master.header(path(log, 0) + "&length=1", "x-moor-size")
                     .map(Long::parseLong)
                     .orElse(0L);
-            try (var in = open(log, Math.max(0, size - TAIL_BYTES_MAX), false)) {
+            try (var in = file(log).from(Math.max(0, size - TAIL_BYTES_MAX))) {
                 List<String> all = new String(in.readAllBytes(), StandardCharsets.UTF_8)
                         .lines()
                         .toList();

@@ -60,6 +60,11 @@ record BatchJob(BatchJobs jobs, JsonNode json) implements Workload {
     }
 
     @Override
+    public boolean sharesSandboxes() {
+        return json.at("/definition/reuse").asBoolean();
+    }
+
+    @Override
     public List<Sandbox> running() {
         return jobs.sandboxes(id(), Optional.of("live"));
     }

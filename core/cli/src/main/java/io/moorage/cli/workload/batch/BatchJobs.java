@@ -1,10 +1,12 @@
 package io.moorage.cli.workload.batch;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.moorage.cli.client.Answer;
 import io.moorage.cli.client.FailedException;
 import io.moorage.cli.client.Json;
 import io.moorage.cli.client.MasterClient;
+import io.moorage.cli.client.Outage;
 import io.moorage.cli.tasks.client.PlacedTask;
 import io.moorage.cli.tasks.client.Sandbox;
 import io.moorage.cli.text.Table;
@@ -14,11 +16,14 @@ import io.moorage.cli.workload.kind.RunHooks;
 import io.moorage.cli.workload.kind.RunRequest;
 import io.moorage.cli.workload.kind.Submission;
 import io.moorage.cli.workload.kind.Workload;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.regex.Pattern;
 
 /** The kind {@code batch}: the batch framework's routes, and the table of its jobs. */
@@ -28,6 +33,7 @@ public record BatchJobs(MasterClient master) implements BundledKind {
     /** The format is {@code JOB.MARK.INDEX.LAUNCH}. */
     private static final Pattern TASK_ID = Pattern.compile("(?<job>.+)\\.\\w+\\.(?<index>\\d{1,9})\\.\\d{1,9}");
 
+    private static final Duration SUBMISSION_OUTAGE_MAX = Duration.ofMinutes(1);
     private static final String REMEDY =
             "Check the jobs with 'moor batch list' and the frameworks with 'moor plugin list'.";
 
@@ -124,6 +130,27 @@ public record BatchJobs(MasterClient master) implements BundledKind {
     /** Creates the job, or returns the one that the same definition created earlier. */
     Answer createOnce(JsonNode definition) {
         return master.post(ROOT + "?idempotent=true", Optional.of(definition));
+    }
+
+    /**
+     * Creates the job of {@code moor batch run}, and repeats the request through a failover.
+     *
+     * @param request sends the definition with the function that it receives
+     * @param named whether the user chose the ID, so that the job may exist
+     */
+    JsonNode submit(Function<Function<ObjectNode, Answer>, Answer> request, boolean named, Consumer<String> notices) {
+        master.get("/health"); // Without any master, the command fails at once.
+        var mayExist = new AtomicBoolean(named);
+        return new Outage(master, SUBMISSION_OUTAGE_MAX, notices).bridge(() -> {
+            boolean once = mayExist.getAndSet(true);
+            var answer = request.apply(job -> once ? createOnce(job) : create(job, false));
+            return answer.orFail(
+                            "Cannot submit the command.",
+                            answer.conflict() && named
+                                    ? "A retry needs the same command and flags. For a new run, use another --id."
+                                    : "Fix the error above and retry.")
+                    .json();
+        });
     }
 
     boolean killTask(String id, String taskId) {

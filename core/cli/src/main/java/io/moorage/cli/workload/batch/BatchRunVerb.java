@@ -221,14 +221,8 @@ public final class BatchRunVerb extends AskingVerb {
                 .flatMap(uri -> FetchUri.of(uri).bundle());
         workdir.map(directory -> sent.orElseGet(() -> upload(jobs.master(), directory)))
                 .ifPresent(bundle -> json.put("workdir", bundle));
-        var answer = options.submit(json, body -> id.isPresent() ? jobs.createOnce(body) : jobs.create(body, false));
-        var job = answer.orFail(
-                        "Cannot submit the command.",
-                        answer.conflict() && id.isPresent()
-                                ? "A retry needs the same command and flags. For a new run, use another --id."
-                                : "Fix the error above and retry.")
-                .json();
-        if (!job.path("created").asBoolean(true)) {
+        var job = jobs.submit(post -> options.submit(json, post), id.isPresent(), line -> warn(line.strip()));
+        if (id.isPresent() && !job.path("created").asBoolean(true)) {
             note("Job %s exists already; following it, with the files of its first run.".formatted(id.orElseThrow()));
         }
         return new BatchJob(jobs, job);
@@ -252,22 +246,23 @@ public final class BatchRunVerb extends AskingVerb {
         running.ifPresent(task -> forward.ifPresent(local -> {
             // Fails now, and not at the first connection, if the caller may not reach the port.
             int remote = PortForward.request(master, task, "PORT0").port();
-            local.start(master, follower::firstTask, "PORT0", failure -> warn(failure.why()));
+            local.start(
+                    master,
+                    () -> Optional.of(PortForward.request(master, follower.firstTask(), "PORT0")),
+                    failure -> warn(failure.why()));
             note("Forwarding %s to port %d of %s."
                     .formatted(local.address(), remote, task.taskId().value()));
         }));
+        List<JsonNode> results;
         if (hasSession() && running.isPresent()) {
             var words = outputs.isEmpty() ? command : InteractiveRun.inSandbox(command);
-            new InteractiveRun(this, master, follower).run(new ExecSession(words, Map.of(), interactive, tty));
+            results =
+                    new InteractiveRun(this, master, follower).run(new ExecSession(words, Map.of(), interactive, tty));
+        } else {
+            results = follower.follow();
         }
-        var results = follower.follow();
         commandExitCode = exitCode(results);
         return results;
-    }
-
-    /** Standard output belongs to the command. */
-    private void note(String line) {
-        surroundings().err().println(printable(line));
     }
 
     /** Follows the conventions of the shell, timeout(1) and docker run. In a gang, the member that failed first decides. */

@@ -10,6 +10,8 @@ import io.moorage.cli.client.Outage;
 import io.moorage.cli.command.Verb;
 import io.moorage.cli.explain.causes.Causes;
 import io.moorage.cli.tasks.client.Sandbox;
+import io.moorage.cli.tasks.client.TaskEnding;
+import io.moorage.protocol.api.HistoryApi;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -22,7 +24,6 @@ import java.util.stream.IntStream;
  */
 final class BatchTaskFollower {
     private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
-    private static final Duration OUTAGE_MAX = Duration.ofMinutes(5);
     private static final int POLLS_BEFORE_EXPLAINING = 50;
     private static final int POLLS_FOR_AN_END = 20;
 
@@ -45,9 +46,10 @@ final class BatchTaskFollower {
         this.verb = verb;
         this.jobs = jobs;
         this.id = id;
-        outage = new Outage(jobs.master(), OUTAGE_MAX, line -> verb.warn(line.strip()));
+        outage = new Outage(jobs.master(), Outage.FOLLOW_MAX, line -> verb.warn(line.strip()));
         members = IntStream.range(0, tasks)
-                .mapToObj(rank -> new TaskOutput(verb.surroundings(), tasks == 1 ? "" : "[" + rank + "] "))
+                .mapToObj(rank ->
+                        new TaskOutput(verb.surroundings(), tasks == 1 ? "" : "[" + rank + "] ", this::reportRestart))
                 .toList();
     }
 
@@ -55,6 +57,40 @@ final class BatchTaskFollower {
     TaskKey firstTask() {
         return new TaskKey(
                 new FrameworkId(frameworkId), new TaskId(first.path("taskId").asText()));
+    }
+
+    /** Returns the state of the first task at the last poll. */
+    JsonNode firstResult() {
+        return first;
+    }
+
+    /** Returns whether this attempt of the first task was running at the last poll. */
+    boolean isLive(TaskKey attempt) {
+        return firstTask().equals(attempt) && first.path("state").asText().equals("live");
+    }
+
+    /** Waits for the end of an attempt of the first task, and returns whether the task has its result. */
+    boolean awaitEnd(TaskKey attempt) throws InterruptedException {
+        for (poll(); isLive(attempt); poll()) {
+            Thread.sleep(POLL_INTERVAL);
+        }
+        return isFinal(first);
+    }
+
+    /** Returns why an attempt has ended, or empty if it never started. */
+    Optional<String> ending(Sandbox attempt) {
+        var ended = outage.bridge(() -> TaskEnding.await(attempt));
+        return ended.isEmpty()
+                ? Optional.of(TaskEnding.unexplained(attempt))
+                : ended.filter(run -> run.startedAt().isPresent()
+                                || run.end()
+                                        .flatMap(HistoryApi.TaskEnd::exitCode)
+                                        .isPresent())
+                        .flatMap(TaskEnding::of);
+    }
+
+    private void reportRestart(Sandbox attempt) {
+        ending(attempt).ifPresent(why -> verb.warn(why + " The command starts again, and so does its output."));
     }
 
     /** Returns whether the first task was running and is being killed. Thread-safe. */
@@ -117,6 +153,11 @@ final class BatchTaskFollower {
         if (!unread.isEmpty()) {
             verb.warn("Cannot read the task's output from its agent.");
         }
+        results.stream()
+                .filter(result -> result.path("outcome").asText().equals("killed"))
+                .flatMap(result -> sandbox(result).stream())
+                .limit(1)
+                .forEach(killed -> ending(killed).ifPresent(verb::warn));
         if (results.stream().anyMatch(result -> result.has("outcome"))) {
             // An exit code says all, unless the agent set it because an output is missing.
             jobs.get(id).lastFailures().stream()
@@ -143,12 +184,15 @@ final class BatchTaskFollower {
                 .forEach(verb::warn);
     }
 
-    /** Returns the tasks whose sandbox does not exist yet, or whose agent is disconnected. */
+    /** Returns the tasks that wait for a launch, whose sandbox does not exist yet, or whose agent is disconnected. */
     private List<JsonNode> copy(List<JsonNode> results) {
         var unread = new ArrayList<JsonNode>();
         for (int rank = 0; rank < results.size(); rank++) {
-            if (!sandbox(results.get(rank)).map(members.get(rank)::copy).orElse(false)) {
-                unread.add(results.get(rank));
+            var result = results.get(rank);
+            var member = members.get(rank);
+            boolean waits = result.path("state").asText().equals("waiting");
+            if (!sandbox(result).map(sandbox -> member.copy(sandbox, waits)).orElse(false)) {
+                unread.add(result);
             }
         }
         if (verb.surroundings().out().checkError()) {

@@ -85,6 +85,11 @@ final class RunOptions {
     private Optional<Integer> attempts = Optional.empty();
 
     @Option(
+            names = "--no-restart",
+            description = "count a stop for a drain or for other work as a failure, instead of starting again")
+    private boolean noRestart;
+
+    @Option(
             names = "--constraint",
             paramLabel = "FIELD:OPERATOR[:VALUE]",
             description = "restrict the agents, such as hostname:UNIQUE")
@@ -125,6 +130,9 @@ final class RunOptions {
         }
         if (revocable) {
             json.put("revocable", true);
+        }
+        if (noRestart) {
+            json.put("retryDisrupted", false);
         }
         timeLimit.ifPresent(seconds -> json.put("timeoutSeconds", seconds));
         notifyUrl.ifPresent(url -> json.putObject("notify")

@@ -36,7 +36,7 @@ record RunOutputs(OutputCopy copy, String jobId, Consumer<String> notes) {
             var sandbox = tasks.get(rank).orElseThrow();
             try {
                 if ((rank == 0 && succeeded) || sandbox.exists(TaskFiles.ARCHIVE)) {
-                    archives.put(rank, () -> sandbox.open(TaskFiles.ARCHIVE, 0, false));
+                    archives.put(rank, () -> sandbox.file(TaskFiles.ARCHIVE).from(0));
                 } else if (tasks.size() > 1) {
                     left.addAll(leftBehind(rank, sandbox));
                 }

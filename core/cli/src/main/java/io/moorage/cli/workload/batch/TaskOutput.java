@@ -10,6 +10,7 @@ import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 
 /** Copies the new output of one task of a job, through all its attempts, to this process's streams. */
 final class TaskOutput {
@@ -18,23 +19,45 @@ final class TaskOutput {
 
     private final List<Log> logs;
     private final byte[] prefix;
+    private final Consumer<Sandbox> restarts;
     private Optional<Sandbox> current = Optional.empty();
+    private String replaced = "";
 
-    /** Without a prefix, bytes pass unchanged and at once. With one, whole lines do. */
-    TaskOutput(Surroundings local, String prefix) {
+    /**
+     * Without a prefix, bytes pass unchanged and at once. With one, whole lines do.
+     *
+     * @param restarts receives each attempt that another one replaces, after its last output
+     */
+    TaskOutput(Surroundings local, String prefix, Consumer<Sandbox> restarts) {
         this.prefix = prefix.getBytes(StandardCharsets.UTF_8);
+        this.restarts = restarts;
         logs = List.of(new Log("stdout", local.out()), new Log("stderr", local.err()));
     }
 
-    /** Returns false if the sandbox cannot be read now. */
-    boolean copy(Sandbox sandbox) {
+    /**
+     * Returns false if there is no attempt that can be read now.
+     *
+     * @param waits whether the attempt has ended, and the task waits for its next one
+     */
+    boolean copy(Sandbox sandbox, boolean waits) {
         current.filter(earlier -> !earlier.taskId().equals(sandbox.taskId())).ifPresent(earlier -> {
-            var unused = read(earlier); // Its last lines tell why it failed.
-            finish();
+            endAttempt(earlier);
             logs.forEach(log -> log.offset = 0);
         });
         current = Optional.of(sandbox);
-        return read(sandbox);
+        if (waits && !replaced.equals(sandbox.taskId())) {
+            endAttempt(sandbox);
+        }
+        return !waits && read(sandbox);
+    }
+
+    private void endAttempt(Sandbox attempt) {
+        var unused = read(attempt); // Its last lines tell why it failed.
+        finish();
+        if (!replaced.equals(attempt.taskId())) {
+            replaced = attempt.taskId();
+            restarts.accept(attempt);
+        }
     }
 
     /** Prints unfinished lines. */
@@ -56,6 +79,7 @@ final class TaskOutput {
         private final String file;
         private final PrintStream out;
         private long offset;
+        private byte previous;
 
         Log(String file, PrintStream out) {
             this.file = file;
@@ -79,6 +103,11 @@ final class TaskOutput {
                 return;
             }
             for (byte one : bytes) {
+                // A progress bar starts each update with a carriage return.
+                if (one != '\n' && previous == '\r' && line.size() > 1) {
+                    printLine();
+                }
+                previous = one;
                 if (one != '\n') {
                     line.write(one);
                 }

@@ -29,6 +29,7 @@ public abstract class Follower<T> {
     private final String kind;
     private final Consumer<String> output;
     private long explainedAt = System.nanoTime();
+    private long progressAt;
     private String printedProgress = "";
     private String printedCauses = "";
 
@@ -53,8 +54,12 @@ public abstract class Follower<T> {
 
     /** Returns the last state. */
     public final T await() throws InterruptedException {
-        var outage = new Outage(master, timeout, output);
-        long progressAt = System.nanoTime();
+        progressAt = System.nanoTime();
+        // Time without a master is not the workload's lack of progress.
+        var outage = new Outage(master, timeout, line -> {
+            progressAt = System.nanoTime();
+            output.accept(line);
+        });
         while (true) {
             T state = outage.bridge(this::read);
             var idle = Duration.ofNanos(System.nanoTime() - progressAt);

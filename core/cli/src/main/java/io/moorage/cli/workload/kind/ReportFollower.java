@@ -19,6 +19,7 @@ public final class ReportFollower extends Follower<Optional<WorkloadReport>> {
     private final Predicate<String> isFinal;
     private BooleanSupplier stayedUp = () -> true;
     private boolean watching;
+    private boolean done;
     private String progress = "";
     private Causes causes = Causes.NONE;
 
@@ -65,6 +66,8 @@ public final class ReportFollower extends Follower<Optional<WorkloadReport>> {
     protected Optional<WorkloadReport> read() {
         var found = kind.find(id);
         watching = found.isPresent() && found.get().state().equals("ready") && !stayedUp.getAsBoolean();
+        // The test may ask the master, and only this method is repeated after a failover.
+        done = !watching && (found.isEmpty() || isFinal.test(found.get().state()));
         return found;
     }
 
@@ -73,10 +76,10 @@ public final class ReportFollower extends Follower<Optional<WorkloadReport>> {
         if (watching) {
             return Step.PROGRESS;
         }
-        if (found.isEmpty() || isFinal.test(found.get().state())) {
+        if (done) {
             return Step.DONE;
         }
-        var workload = found.get();
+        var workload = found.orElseThrow();
         boolean changed = !workload.progress().equals(progress);
         progress = workload.progress();
         if (changed || causesDue()) {

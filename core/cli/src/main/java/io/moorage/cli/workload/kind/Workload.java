@@ -32,6 +32,16 @@ public interface Workload {
     /** Returns the sandboxes whose output {@code moor logs} prints. */
     List<Sandbox> sandboxes();
 
+    /** Returns whether several logs are in one task's sandbox, so that only {@link #sandboxes} can list them. */
+    default boolean sharesSandboxes() {
+        return false;
+    }
+
+    /** Returns false for a workload that is known only from the task history. */
+    default boolean exists() {
+        return true;
+    }
+
     /** Returns the sandboxes of which {@code moor files} shows the first. */
     default List<Sandbox> sandboxesToBrowse() {
         return sandboxes();

@@ -77,6 +77,9 @@ public final class AppFollower extends Follower<App> implements AutoCloseable {
         }
         version = version.isEmpty() ? app.version() : version;
         checkDeployment(app);
+        if (submitted && app.configVersion().compareTo(version) > 0) {
+            printProgress("Version %s has replaced the submitted one; following it.".formatted(app.configVersion()));
+        }
         // 'moor run' follows the other apps next, and reports their failures under their own IDs.
         boolean settled = app.settled() || (submitted && app.ownStepDone());
         if (app.onHold().isPresent()

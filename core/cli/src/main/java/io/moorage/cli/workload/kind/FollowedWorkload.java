@@ -1,0 +1,37 @@
+package io.moorage.cli.workload.kind;
+
+import io.moorage.cli.client.MasterClient;
+import io.moorage.cli.tasks.client.Sandbox;
+import java.util.List;
+import java.util.Optional;
+
+/** The current state of a workload, for a command that outlives single tasks. Each call asks the master. */
+public record FollowedWorkload(MasterClient master, Workload target) {
+    /** Returns whether later tasks continue the target. They do not for a task, a removed workload or a cron job's run. */
+    public boolean hasSuccessors() {
+        return !(target instanceof SingleTask)
+                && target.exists()
+                && !target.plugin().equals("cron");
+    }
+
+    public List<Sandbox> running() {
+        return report().map(WorkloadReport::running).orElse(List.of());
+    }
+
+    /** Returns why the workload will start no more tasks, or empty if it may. */
+    public Optional<String> whyOver() {
+        var report = report();
+        if (report.isEmpty()) {
+            return Optional.of("'%s' was removed.".formatted(target.id()));
+        }
+        // A service whose deployment has failed still restarts its instances.
+        return report.map(WorkloadReport::state)
+                .filter(state ->
+                        state.matches("succeeded|failed") && !target.plugin().equals("service"))
+                .map(state -> "'%s' has %s.".formatted(target.id(), state));
+    }
+
+    private Optional<WorkloadReport> report() {
+        return KindClient.named(master, target.kind()).find(target.id());
+    }
+}
