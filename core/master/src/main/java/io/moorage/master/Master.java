@@ -24,6 +24,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -34,6 +35,8 @@ public final class Master implements AutoCloseable {
 
     /** The ticket of a command that no request waits for. */
     private static final Ticket UNANSWERED = new Ticket(0);
+
+    private static final long CLOSE_SECONDS_MAX = 60;
 
     private final MasterResources resources;
     private final MasterFeatures features;
@@ -208,15 +211,30 @@ public final class Master implements AutoCloseable {
         }
         // Timers and handlers still run while the parts that they use are closed.
         resources.vertx().exceptionHandler(error -> LOG.debug("A handler failed during shutdown.", error));
-        features.close();
-        resources.close();
-        ready().completeExceptionally(new IOException(reason));
+        try {
+            features.close();
+        } finally {
+            try {
+                resources.close();
+            } finally {
+                ready().completeExceptionally(new IOException(reason));
+            }
+        }
         return true;
     }
 
+    /** The process must exit even if a part fails to close, or hangs on the broken disk. */
     private void fail(String reason) {
+        if (!closing.get()) {
+            var unused = ended.completeOnTimeout(reason, CLOSE_SECONDS_MAX, TimeUnit.SECONDS);
+        }
         Runnable end = () -> {
-            if (close(reason)) {
+            try {
+                if (close(reason)) {
+                    ended.complete(reason);
+                }
+            } catch (RuntimeException | Error e) {
+                LOG.warn("The master did not shut down cleanly.", e);
                 ended.complete(reason);
             }
         };

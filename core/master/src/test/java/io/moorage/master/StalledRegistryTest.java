@@ -167,4 +167,15 @@ class StalledRegistryTest {
         // then
         assertThat(master.master.ended()).succeedsWithin(10, TimeUnit.SECONDS).isEqualTo("The disk is full.");
     }
+
+    @Test
+    void shouldEndEvenIfAPartCannotBeClosed() {
+        registry.onClose = () -> {
+            throw new IllegalStateException("The log is closed.");
+        };
+
+        registry.fail("The disk is full.");
+
+        assertThat(master.master.ended()).succeedsWithin(10, TimeUnit.SECONDS).isEqualTo("The disk is full.");
+    }
 }

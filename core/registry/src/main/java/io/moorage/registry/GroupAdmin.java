@@ -81,6 +81,15 @@ public final class GroupAdmin {
 
     /** Transfers leadership to the most up-to-date responsive follower, if this member leads and has one. */
     public void handOver() throws IOException {
+        try {
+            transferLeadership();
+        } catch (IllegalStateException e) {
+            // Ratis closes the log after a failed write, but this member remains the leader until the next election.
+            throw new IOException(e.getMessage(), e);
+        }
+    }
+
+    private void transferLeadership() throws IOException {
         var successor = lease.followers(division).stream()
                 .filter(follower ->
                         follower.getLastRpcResponseTime().elapsedTimeMs() < RaftSettings.ELECTION_MILLIS_MIN)
