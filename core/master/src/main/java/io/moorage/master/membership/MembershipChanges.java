@@ -18,6 +18,8 @@ import org.slf4j.LoggerFactory;
 public final class MembershipChanges {
     private static final Logger LOG = LoggerFactory.getLogger(MembershipChanges.class);
     private static final Duration RESPONSIVE = Duration.ofSeconds(1);
+    private static final String HOW_TO_START =
+            "Start it with an empty data directory, the same cluster secret and --join.";
 
     /** The result of a change. */
     public sealed interface Result {}
@@ -59,7 +61,14 @@ public final class MembershipChanges {
             return new Done();
         }
         var next = Stream.concat(members.stream(), Stream.of(added)).toList();
-        var problem = checkMembers(members, next).or(() -> checkCandidate(added));
+        var problem = checkMembers(members, next);
+        try {
+            if (problem.isEmpty()) {
+                problem = checkCandidate(added, PeerInfo.fetch(client, added));
+            }
+        } catch (IOException e) {
+            return unanswered(e);
+        }
         if (problem.isPresent()) {
             return new Rejected(problem.get());
         }
@@ -114,23 +123,22 @@ public final class MembershipChanges {
         return capabilities.of(other).contains("membership");
     }
 
-    private Optional<String> checkCandidate(MasterAddress added) {
-        var fix = "Start it with an empty data directory, the same cluster secret and --join.";
-        PeerInfo info;
-        try {
-            info = PeerInfo.fetch(client, added);
-        } catch (IOException e) {
-            return Optional.of(e.getMessage() + " " + fix);
-        }
+    /** Returns the result for a candidate whose report could not be fetched. */
+    static Result unanswered(IOException error) {
+        var reason = String.valueOf(error.getMessage());
+        return PeerInfo.isStarting(error) ? new Retry(reason) : new Rejected(reason + " " + HOW_TO_START);
+    }
+
+    private Optional<String> checkCandidate(MasterAddress added, PeerInfo info) {
         if (!peers.clusterId().equals(Optional.of(info.clusterId()))) {
             return Optional.of("It belongs to another cluster, '%s'. %s"
-                    .formatted(info.clusterId().value(), fix));
+                    .formatted(info.clusterId().value(), HOW_TO_START));
         }
         if (!info.address().equals(added)) {
             return Optional.of("Its address is %s. Use that address.".formatted(info.address()));
         }
         if (!info.members().isEmpty()) {
-            return Optional.of("It has data from an earlier membership. " + fix);
+            return Optional.of("It has data from an earlier membership. " + HOW_TO_START);
         }
         var missing = Capabilities.missing(capabilities.common(), info.capabilities());
         if (!missing.isEmpty()) {

@@ -121,6 +121,11 @@ public record PeerInfo(
                         && String.valueOf(cause.getMessage()).contains("fatal alert"));
     }
 
+    /** Whether the other side responds, but has not opened its registry yet. */
+    static boolean isStarting(Exception error) {
+        return cause(error) instanceof PeerClient.UnavailableException;
+    }
+
     private static Throwable cause(Throwable error) {
         return error.getCause() == null ? error : cause(error.getCause());
     }
@@ -141,6 +146,9 @@ public record PeerInfo(
                     .toCompletableFuture()
                     .join();
         } catch (CompletionException e) {
+            if (isStarting(e)) {
+                throw new IOException("Master %s is still starting.".formatted(master), e);
+            }
             throw new IOException(
                     "No valid response from %s (%s)."
                             .formatted(

@@ -31,6 +31,15 @@ public final class PeerClient {
         }
     }
 
+    /** A response with the status 503. */
+    public static final class UnavailableException extends IOException {
+        private static final long serialVersionUID = 1L;
+
+        UnavailableException() {
+            super("status 503");
+        }
+    }
+
     public PeerClient(Vertx vertx, HttpClientOptions options) {
         client = MasterClientOptions.client(vertx, options, new PoolOptions());
     }
@@ -72,6 +81,9 @@ public final class PeerClient {
     }
 
     private static Throwable failure(HttpResponseHead response, Throwable error) {
+        if (response.statusCode() == 503) {
+            return new UnavailableException();
+        }
         return response.statusCode() / 100 == 4 ? new RejectedException(response.statusCode()) : error;
     }
 

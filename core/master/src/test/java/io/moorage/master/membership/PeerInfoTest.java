@@ -2,11 +2,15 @@ package io.moorage.master.membership;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchIOException;
 
 import io.moorage.master.peers.MasterAddress;
+import io.moorage.master.peers.PeerClient;
 import io.vertx.core.Handler;
 import io.vertx.core.Vertx;
+import io.vertx.core.http.HttpClientOptions;
 import io.vertx.core.http.HttpServerRequest;
+import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -45,6 +49,29 @@ class PeerInfoTest {
 
         assertThatThrownBy(() -> PeerInfo.discover(master, Optional.empty(), true))
                 .hasMessageContainingAll("Cannot join the cluster", "404");
+    }
+
+    @Test
+    void shouldLetTheOperatorRetryAddingAMasterThatIsStillStarting() {
+        var master = serve(request -> request.response().setStatusCode(503).end());
+
+        assertThat(MembershipChanges.unanswered(fetchError(master)))
+                .isEqualTo(new MembershipChanges.Retry("Master %s is still starting.".formatted(master.getFirst())));
+    }
+
+    @Test
+    void shouldRejectAddingAServerThatIsNoMaster() {
+        var other = serve(request -> request.response().setStatusCode(404).end());
+
+        assertThat(MembershipChanges.unanswered(fetchError(other)))
+                .isInstanceOfSatisfying(
+                        MembershipChanges.Rejected.class,
+                        rejected -> assertThat(rejected.reason()).contains("404", "--join"));
+    }
+
+    private IOException fetchError(List<MasterAddress> master) {
+        var client = new PeerClient(vertx, new HttpClientOptions());
+        return catchIOException(() -> PeerInfo.fetch(client, master.getFirst()));
     }
 
     private List<MasterAddress> serve(Handler<HttpServerRequest> handler) {
