@@ -26,9 +26,9 @@ record DiskCheck(String place, long totalBytes, long freeBytes, Inodes inodes) {
     }
 
     /** Reads a master's {@code /metrics}; empty if they lack the disk. */
-    static Optional<DiskCheck> ofMetrics(String text) {
+    static Optional<DiskCheck> ofMetrics(String master, String text) {
         return Optional.of(new DiskCheck(
-                        "on the master",
+                        "on the master " + master,
                         gauge(text, "size_bytes"),
                         gauge(text, "free_bytes"),
                         new Inodes(gauge(text, "inodes"), gauge(text, "free_inodes"))))

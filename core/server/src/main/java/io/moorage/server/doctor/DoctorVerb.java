@@ -8,6 +8,7 @@ import io.moorage.cli.client.ExitCode;
 import io.moorage.cli.client.FailedException;
 import io.moorage.cli.client.Json;
 import io.moorage.cli.client.MasterClient;
+import io.moorage.cli.client.MemberMetrics;
 import io.moorage.cli.client.Surroundings;
 import io.moorage.cli.command.AskingVerb;
 import io.moorage.cli.command.HostVersion;
@@ -89,11 +90,12 @@ public final class DoctorVerb extends AskingVerb {
         } else {
             bad("ready", missing(ready));
         }
-        masterDisk(master);
+        var members = Json.elements(master.get("/moorage/v1/masters").json().path("masters"));
+        masterDisks(master, members);
         if (RestoreVerb.isHeld(master)) {
             bad("restore", RestoreHold.MESSAGE);
         }
-        masters(Json.elements(master.get("/moorage/v1/masters").json().path("masters")));
+        masters(members);
         Answer cluster = master.get("/moorage/v1/state?partial=true");
         if (!cluster.unavailable()) {
             cluster.orFail("Cannot list the agents.", "Check the master's log.");
@@ -299,11 +301,25 @@ public final class DoctorVerb extends AskingVerb {
         localDisk.ifPresent(this::disk);
     }
 
-    /** Skips the disk that was checked locally. A caller who may not read the master's metrics gets no finding. */
-    private void masterDisk(MasterClient master) {
-        DiskCheck.ofMetrics(master.get("/metrics").text())
-                .filter(remote -> localDisk.filter(remote::sameSize).isEmpty())
-                .ifPresent(this::disk);
+    /** A caller who may not read metrics gets no finding, and a single master's disk is not reported twice. */
+    private void masterDisks(MasterClient master, List<JsonNode> members) {
+        if (members.size() <= 1) {
+            DiskCheck.ofMetrics(
+                            master.address().authority(), master.get("/metrics").text())
+                    .filter(remote -> localDisk.filter(remote::sameSize).isEmpty())
+                    .ifPresent(this::disk);
+            return;
+        }
+        for (var member : members) {
+            var address = member.path("address").asText();
+            try {
+                DiskCheck.ofMetrics(address, MemberMetrics.read(master, address).text())
+                        .ifPresent(this::disk);
+            } catch (FailedException failed) {
+                findings.add(new Finding(
+                        true, true, "disk", "not checked on the master %s. %s".formatted(address, failed.why())));
+            }
+        }
     }
 
     private void disk(DiskCheck check) {
