@@ -53,6 +53,7 @@ func main() {
 
 // A write with an unknown outcome can take effect at any later time, so it never returns. If no read has its value, it
 // fits after all other operations. It is then left out, because each open write doubles the search.
+// An abandoned write is optional too, but it cannot take effect after its end.
 func history(recorded []operation) []porcupine.Operation {
 	read := map[int]bool{}
 	for _, op := range recorded {
@@ -60,10 +61,10 @@ func history(recorded []operation) []porcupine.Operation {
 	}
 	var operations []porcupine.Operation
 	for _, op := range recorded {
+		if (op.Kind == "UNKNOWN_WRITE" || op.Kind == "ABANDONED_WRITE") && !read[op.Value] {
+			continue
+		}
 		if op.Kind == "UNKNOWN_WRITE" {
-			if !read[op.Value] {
-				continue
-			}
 			op.End = math.MaxInt64
 		}
 		operations = append(operations, porcupine.Operation{ClientId: op.Client, Input: op, Call: op.Start, Return: op.End})

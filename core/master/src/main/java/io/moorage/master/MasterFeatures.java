@@ -69,6 +69,7 @@ import io.moorage.master.secrets.SecretRoutes;
 import io.moorage.master.secrets.Secrets;
 import io.moorage.master.server.Feature;
 import io.moorage.master.server.HttpEndpoint;
+import io.moorage.master.server.LateWrites;
 import io.moorage.master.server.MasterContext;
 import io.moorage.master.server.PendingTickets;
 import io.moorage.master.server.RouterBuilder;
@@ -126,6 +127,7 @@ final class MasterFeatures {
     private final MasterConfig config;
     private final EffectRouter effects;
     private final CompletableFuture<Void> ready = new CompletableFuture<>();
+    private final LateWrites lateWrites = new LateWrites(System::nanoTime);
     private final Membership membership;
     private final Chronicle chronicle;
     private final Secrets secrets;
@@ -247,12 +249,14 @@ final class MasterFeatures {
         var vertx = context.vertx();
         var http = config.http();
         var trust = resources.trust();
+        lateWrites.start();
         loadPlugins();
         allocator.ifPresent(AllocatorHost::start);
         vertx.setPeriodic(TOKEN_CHECK_MILLIS, timer -> context.gate().endExpired());
         secrets.startReencryption(vertx, context.loop(), trust.isPresent());
 
-        var standby = new Standby(vertx, () -> context.loop().published().leads(), this::otherLeader, trust);
+        var standby =
+                new Standby(vertx, () -> context.loop().published().leads(), this::otherLeader, trust, lateWrites);
         var router = new RouterBuilder(context, standby, features(log));
         port = HttpEndpoint.open(vertx, http, router.build(http), trust).port();
         streams.listening(http.hostname(), InetAddress.getByName(http.localHost()), port);
@@ -330,7 +334,7 @@ final class MasterFeatures {
                 new ExecRoutes(context, links),
                 new FileRoutes(
                         vertx, new TaskFileSource(context, links.files(), history, archive.map(Archive::reader))),
-                history.start(vertx, context.peers(), loop.firstReads()::goFirst),
+                history.start(vertx, context.peers(), loop.firstReads()::goFirst, membership::handOver),
                 new HistoryRoutes(history),
                 new ListRoutes(new Lists(vertx, sources)),
                 new DiscoveryRoute(context.peers(), config.http().hostname()),
@@ -398,6 +402,7 @@ final class MasterFeatures {
         providerZips.close();
         allocator.ifPresent(AllocatorHost::close);
         replication.grid().close();
+        lateWrites.close();
     }
 
     UsageReports usageReports() {

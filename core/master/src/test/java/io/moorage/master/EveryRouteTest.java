@@ -54,6 +54,7 @@ class EveryRouteTest {
             "/moorage/v1/peer/cluster",
             "/moorage/v1/peer/grid",
             "/moorage/v1/peer/history",
+            "/moorage/v1/peer/history/unwritten",
             "/moorage/v1/peer/keys",
             "/moorage/v1/peer/position",
             "/moorage/v1/peer/usage",

@@ -52,6 +52,8 @@ public enum Bug {
     WRITES_UNDER_NEWEST_TERM,
     /** A leader releases turns without checking its lease. */
     IGNORES_LEASE,
+    /** A standby forwards the writes that waited through its pause. */
+    FORWARDS_LATE_WRITES,
     /** A new leader answers reads although it does not know the tasks of some agents. */
     SERVES_INCOMPLETE_STATE,
     /** A page of the grid is read as it is now, not as it was in the cut that the manifest names. */

@@ -113,6 +113,23 @@ class FailoverWorldsTest {
     }
 
     @Test
+    void shouldLetNoWriteThatWaitedInAPausedStandbyUndoALaterOne() {
+        var reached = new HashSet<String>();
+        for (long seed = 1; seed <= SEEDS; seed++) {
+            var cluster = new SimCluster(seed, 1, 3).boot();
+            new SimLateWrites(cluster).start();
+            new Weather(cluster).blow(Duration.ofSeconds(10), Duration.ofSeconds(60));
+            cluster.run(Duration.ofMinutes(2));
+            reached.addAll(cluster.world().reached().keySet());
+        }
+        assertThat(reached).contains("late write rejected", "write forwarded");
+
+        var broken = new SimCluster(1, 1, 3).boot();
+        new SimLateWrites(broken).seed(Bug.FORWARDS_LATE_WRITES).start();
+        assertThatThrownBy(() -> broken.run(Duration.ofMinutes(10))).hasMessageContaining("undid the confirmed");
+    }
+
+    @Test
     @Tag("full")
     @Tag("simulation")
     void shouldKeepAllInvariantsUnderRandomFaults() {

@@ -5,10 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.moorage.cli.client.Json;
 import java.io.IOException;
+import java.net.Socket;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
 import java.security.cert.X509Certificate;
@@ -16,6 +18,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLSocket;
 import javax.net.ssl.TrustManagerFactory;
 
 /** Sends each request to one master, without following redirects or repeating writes. */
@@ -56,6 +59,23 @@ final class FaultClient {
         return Optional.of(send(master, "GET", path, ""))
                 .filter(Response::ok)
                 .map(response -> Json.read(response.body()));
+    }
+
+    /** Opens a connection, on which a request can be sent even after the master has been paused. */
+    Socket connect(int master) throws IOException {
+        var address = URI.create("https://" + FaultNetwork.address(master));
+        var socket =
+                (SSLSocket) http.sslContext().getSocketFactory().createSocket(address.getHost(), address.getPort());
+        socket.startHandshake();
+        return socket;
+    }
+
+    /** Sends a PUT, and does not read the response. */
+    void putAndForget(Socket socket, int master, String path, String body) throws IOException {
+        var request =
+                "PUT %s HTTP/1.1\r\nHost: %s\r\nAuthorization: Bearer %s\r\nContent-Type: application/json\r\nContent-Length: %d\r\n\r\n%s"
+                        .formatted(path, FaultNetwork.address(master), token, body.length(), body);
+        socket.getOutputStream().write(request.getBytes(StandardCharsets.US_ASCII));
     }
 
     Response send(int master, String method, String path, String body) {

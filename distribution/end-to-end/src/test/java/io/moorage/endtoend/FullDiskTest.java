@@ -25,7 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("faults")
 class FullDiskTest {
     private static final ObjectMapper JSON = new ObjectMapper();
-    private static final int APPS_MAX = 200;
+    static final int APPS_MAX = 200;
     /** Of each app, which has eight. */
     private static final int LABEL_LENGTH = 30_000;
 
@@ -83,7 +83,7 @@ class FullDiskTest {
         assertThat(client.get("/v2/apps").json().path("apps").size()).isBetween(confirmed, confirmed + 1);
     }
 
-    private static boolean post(MasterClient client, int number) throws IOException {
+    static boolean post(MasterClient client, int number) throws IOException {
         var app = JSON.createObjectNode()
                 .put("id", "app-" + number)
                 .put("cmd", "true")
@@ -99,7 +99,7 @@ class FullDiskTest {
         }
     }
 
-    private static void fill(Path file) throws IOException {
+    static void fill(Path file) throws IOException {
         try (var out = Files.newOutputStream(file)) {
             var bytes = new byte[64 * 1024];
             while (true) {

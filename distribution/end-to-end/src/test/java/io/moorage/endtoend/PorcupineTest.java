@@ -1,5 +1,6 @@
 package io.moorage.endtoend;
 
+import static io.moorage.endtoend.RegisterOperation.Kind.ABANDONED_WRITE;
 import static io.moorage.endtoend.RegisterOperation.Kind.READ;
 import static io.moorage.endtoend.RegisterOperation.Kind.UNKNOWN_WRITE;
 import static io.moorage.endtoend.RegisterOperation.Kind.WRITE;
@@ -57,6 +58,14 @@ class PorcupineTest {
         assertThat(accepts(op(READ, 2, 0, 1), op(UNKNOWN_WRITE, 2, 2, 3))).isFalse();
         assertThat(accepts(op(UNKNOWN_WRITE, 2, 0, 1), op(READ, 2, 2, 3), op(READ, 1, 4, 5)))
                 .isFalse();
+    }
+
+    @Test
+    void shouldRejectAnAbandonedWriteThatUndoesALaterOne() throws Exception {
+        assertThat(accepts(op(ABANDONED_WRITE, 2, 0, 1), op(WRITE, 3, 2, 3), op(READ, 2, 4, 5)))
+                .isFalse();
+        assertThat(accepts(op(ABANDONED_WRITE, 2, 0, 1), op(READ, 1, 2, 3))).isTrue();
+        assertThat(accepts(op(ABANDONED_WRITE, 2, 0, 1), op(READ, 2, 2, 3))).isTrue();
     }
 
     @Test

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.moorage.cli.client.Json;
 import io.moorage.endtoend.FaultClient.Response;
 import io.moorage.endtoend.RegisterOperation.Kind;
+import java.io.IOException;
+import java.net.Socket;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Queue;
@@ -112,11 +114,27 @@ final class RegisterLoad {
         history.add(new RegisterOperation(register.name(), kind, master, start, now(), value));
     }
 
+    /** Sends a write to a paused master, and gives up on it. The connection stays open, as one behind a proxy may. */
+    void abandonWrite(Socket connection, int master, Register register) throws IOException {
+        int value = lastValue.incrementAndGet();
+        long start = now();
+        client.putAndForget(connection, master, path(register), body(register, value));
+        history.add(new RegisterOperation(register.name(), Kind.ABANDONED_WRITE, master, start, now(), value));
+    }
+
     private Response put(int master, Register register, int value) {
+        return client.send(master, "PUT", path(register), body(register, value));
+    }
+
+    private static String path(Register register) {
+        return register == Register.WEIGHT ? WEIGHTS + "/register" : APP + "?force=true";
+    }
+
+    private static String body(Register register, int value) {
         return switch (register) {
-            case WEIGHT -> client.send(master, "PUT", WEIGHTS + "/register", "{\"weight\": %d}".formatted(value));
-            case LABEL -> client.send(master, "PUT", APP + "?force=true", """
-                    {"cmd": "true", "instances": 0, "labels": {"value": "%d"}}""".formatted(value));
+            case WEIGHT -> "{\"weight\": %d}".formatted(value);
+            case LABEL -> """
+                    {"cmd": "true", "instances": 0, "labels": {"value": "%d"}}""".formatted(value);
         };
     }
 

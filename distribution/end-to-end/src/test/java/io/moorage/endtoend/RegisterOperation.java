@@ -6,6 +6,8 @@ record RegisterOperation(String register, Kind kind, int client, long start, lon
         READ,
         WRITE,
         /** A write without a response or with a 5xx status. It may take effect at any later time, or never. */
-        UNKNOWN_WRITE
+        UNKNOWN_WRITE,
+        /** A write whose client gave up while its master was paused. It takes effect before its end, or never. */
+        ABANDONED_WRITE
     }
 }

@@ -19,7 +19,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * With 100 ms of delay and 2% loss in each direction between all masters and the agent, the leader, the agent's connection
- * and the tasks stay. Reads and writes through every master are linearizable, also across partitions.
+ * and the tasks stay. Reads and writes through every master are linearizable, also across partitions and
+ * after the pause of a standby that holds abandoned writes.
  */
 @Tag("root")
 @Tag("wirefilter")
@@ -62,6 +63,7 @@ class SlowLinksTest {
             var driver = new Driver(home, arguments[1]);
             driver.slowDown(Duration.ofSeconds(Long.parseLong(arguments[2])));
             driver.partition();
+            driver.pauseStandby();
             driver.check(new Porcupine(home));
             System.exit(0);
         }
@@ -116,6 +118,20 @@ class SlowLinksTest {
             isolateAndHeal(FaultNetwork.others(leader).getFirst());
             log("Isolated standby");
             assertThat(client.term(leader)).as("the term").isEqualTo(term);
+        }
+
+        private void pauseStandby() throws Exception {
+            int standby = FaultNetwork.others(client.leader(MASTERS)).getFirst();
+            try (var first = client.connect(standby);
+                    var second = client.connect(standby)) {
+                cluster.master(standby).signal("STOP");
+                load.abandonWrite(first, standby, RegisterLoad.Register.WEIGHT);
+                load.abandonWrite(second, standby, RegisterLoad.Register.LABEL);
+                load.awaitService(FaultNetwork.others(standby));
+                cluster.master(standby).signal("CONT");
+                load.awaitService(MASTERS);
+            }
+            log("Paused standby");
         }
 
         private void isolateAndHeal(int master) throws Exception {

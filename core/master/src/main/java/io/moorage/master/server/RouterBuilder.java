@@ -63,6 +63,7 @@ public final class RouterBuilder {
                         context.reroute(HttpMethod.GET, context.request().uri()));
         routes.aliases.forEach((path, target) -> router.get(path)
                 .handler(context -> target.apply(context).ifPresentOrElse(context::reroute, context::next)));
+        router.route().handler(pipeline.standby().lateWrites()::dropAbandoned);
         router.route().handler(new ForeignNames(config)::handle);
         router.route().handler(new ForeignPages()::handle);
         routes.claimedPaths.ifPresent(paths -> router.route()

@@ -4,17 +4,19 @@ import io.moorage.master.identity.Visible;
 import io.moorage.master.peers.MasterClientOptions;
 import io.moorage.protocol.StandbyMode;
 import io.moorage.trust.MasterTrust;
+import io.netty.channel.ChannelOption;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpClient;
 import io.vertx.core.http.HttpClientRequest;
 import io.vertx.core.http.HttpConnection;
-import io.vertx.core.http.HttpMethod;
+import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.http.PoolOptions;
 import io.vertx.core.http.RequestOptions;
 import io.vertx.core.json.JsonObject;
 import io.vertx.core.net.HostAndPort;
+import io.vertx.core.net.impl.ConnectionBase;
 import io.vertx.ext.web.RoutingContext;
 import io.vertx.httpproxy.Body;
 import io.vertx.httpproxy.HttpProxy;
@@ -23,6 +25,7 @@ import io.vertx.httpproxy.ProxyContext;
 import io.vertx.httpproxy.ProxyInterceptor;
 import io.vertx.httpproxy.ProxyOptions;
 import io.vertx.httpproxy.ProxyResponse;
+import java.io.IOException;
 import java.net.ConnectException;
 import java.util.Map;
 import java.util.Optional;
@@ -49,18 +52,30 @@ public final class Standby {
 
     private final BooleanSupplier leads;
     private final Supplier<Optional<String>> leader;
+    private final LateWrites late;
     private final HttpClient client;
     private final HttpProxy proxy;
 
     /** Open connections, and the leader that each was opened to. */
     private final Map<HttpConnection, String> connections = new ConcurrentHashMap<>();
 
+    /** A write that was not forwarded, because it may have waited too long. */
+    private static final class LateException extends IOException {
+        private static final long serialVersionUID = 1L;
+    }
+
     /**
      * @param leads whether this master does
      * @param leader the other master that leads, as {@code HOST:PORT}; nothing while none is known
      * @param trust by which masters know each other; without it they speak in clear text
      */
-    public Standby(Vertx vertx, BooleanSupplier leads, Supplier<Optional<String>> leader, Optional<MasterTrust> trust) {
+    public Standby(
+            Vertx vertx,
+            BooleanSupplier leads,
+            Supplier<Optional<String>> leader,
+            Optional<MasterTrust> trust,
+            LateWrites late) {
+        this.late = late;
         this.leads = leads;
         this.leader = leader;
         var options = MasterClientOptions.of(trust)
@@ -72,13 +87,18 @@ public final class Standby {
                 new PoolOptions().setHttp1MaxSize(CONNECTIONS_MAX).setMaxWaitQueueSize(CONNECTIONS_MAX));
         vertx.setPeriodic(LEADER_CHECK_MILLIS, timer -> closeOutdatedConnections());
         proxy = HttpProxy.reverseProxy(new ProxyOptions().setSupportWebSocket(false), client)
-                .origin(context -> toLeader())
+                .origin(context -> toLeader()
+                        .compose(request -> unlessAbandoned(context.request().proxiedRequest(), request)))
                 .addInterceptor(new ProxyInterceptor() {
                     @Override
                     public Future<ProxyResponse> handleProxyRequest(ProxyContext context) {
                         return ask(context);
                     }
                 });
+    }
+
+    LateWrites lateWrites() {
+        return late;
     }
 
     /** Sends the request to the leader if the mode says so. Returns false if this master must handle it. */
@@ -120,6 +140,30 @@ public final class Standby {
                     context.request().resume();
                     Answers.later(context.response(), "Cannot reach the leading master.");
                 });
+    }
+
+    /** The leader may have accepted later changes from a client that no longer waits, so its write must not arrive. */
+    private Future<HttpClientRequest> unlessAbandoned(HttpServerRequest received, HttpClientRequest forwarded) {
+        if (!LateWrites.isWrite(received)) {
+            return Future.succeededFuture(forwarded);
+        }
+        if (late.includes(received) || received.response().closed()) {
+            forwarded.reset();
+            return Future.failedFuture(new LateException());
+        }
+        // The connection is closed if the client goes or the leader changes. After a normal close, the kernel would
+        // keep
+        // sending the request, and deliver it when a partition ends. Tunnels reuse connections, and need the normal
+        // close.
+        setLinger(forwarded.connection(), 0);
+        forwarded.response().onSuccess(response -> setLinger(forwarded.connection(), -1));
+        return Future.succeededFuture(forwarded);
+    }
+
+    private static void setLinger(HttpConnection connection, int seconds) {
+        if (connection instanceof ConnectionBase open && open.channel().isOpen()) {
+            open.channel().config().setOption(ChannelOption.SO_LINGER, seconds);
+        }
     }
 
     private Future<HttpClientRequest> toLeader() {
@@ -169,8 +213,10 @@ public final class Standby {
                 context.request().getURI(),
                 broken);
         boolean nothingDone =
-                method.equals(HttpMethod.GET) || method.equals(HttpMethod.HEAD) || broken instanceof ConnectException;
-        var sentence = "Cannot reach the leading master." + (nothingDone ? "" : Answers.UNKNOWN);
+                !LateWrites.isWrite(context.request().proxiedRequest()) || broken instanceof ConnectException;
+        var sentence = broken instanceof LateException
+                ? "Cannot forward the request: this master was paused, so the request may be outdated. Nothing was changed; retry."
+                : "Cannot reach the leading master." + (nothingDone ? "" : Answers.UNKNOWN);
         return context.request()
                 .release()
                 .response()

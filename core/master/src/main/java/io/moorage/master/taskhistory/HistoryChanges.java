@@ -14,7 +14,7 @@ import java.util.List;
  */
 record HistoryChanges(long database, long last, boolean more, List<Change> changes) {
     static final RecordCodec<HistoryChanges> CODEC = RecordCodec.cbor(HistoryChanges.class);
-    private static final int SIZE_MAX = 1_000;
+    static final int SIZE_MAX = 1_000;
 
     /** A record, and the ID of the database in which it was made. */
     record Change(long origin, HistoryEntry entry) {}

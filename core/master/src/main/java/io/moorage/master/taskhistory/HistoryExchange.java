@@ -7,7 +7,7 @@ import io.moorage.master.peers.Peers;
 import io.moorage.master.server.Answers;
 import io.moorage.master.server.Feature;
 import io.moorage.master.server.Routes;
-import io.moorage.protocol.api.PeerApi;
+import io.moorage.protocol.Operation;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.ext.web.RoutingContext;
@@ -31,11 +31,25 @@ final class HistoryExchange implements Feature {
     private final Vertx vertx;
     private final Peers peers;
     private final HistoryDatabase database;
+    private final Source source;
     private final Runnable receivedRunningTask;
     private final PeerClient client;
     private final Map<MasterAddress, Integer> skipped = new HashMap<>();
 
-    HistoryExchange(Vertx vertx, Peers peers, HistoryDatabase database, Runnable receivedRunningTask) {
+    /** Reads this master's records after a position, for the database with the ID {@code receiver}. */
+    interface Reader {
+        HistoryChanges read(HistoryChanges.Position known, long receiver) throws IOException;
+    }
+
+    /**
+     * A sequence of records that every master offers.
+     *
+     * @param suffix follows a master's address in the name under which its position is stored
+     */
+    record Source(Operation<?, ?> operation, String suffix, Reader reader) {}
+
+    HistoryExchange(Vertx vertx, Peers peers, HistoryDatabase database, Source source, Runnable receivedRunningTask) {
+        this.source = source;
         this.vertx = vertx;
         this.peers = peers;
         this.database = database;
@@ -45,7 +59,7 @@ final class HistoryExchange implements Feature {
 
     @Override
     public void mount(Routes routes) {
-        routes.add(PeerApi.GET_PEER_HISTORY, this::serve);
+        routes.add(source.operation(), this::serve);
     }
 
     private void serve(RoutingContext request) {
@@ -56,10 +70,7 @@ final class HistoryExchange implements Feature {
         }
         var known = new HistoryChanges.Position(number(request, "database"), number(request, "after"));
         long receiver = number(request, "receiver");
-        vertx.executeBlocking(
-                        () -> HistoryChanges.CODEC.encode(
-                                database.read(db -> HistoryChanges.read(db, database.id(), known, receiver))),
-                        false)
+        vertx.executeBlocking(() -> HistoryChanges.CODEC.encode(source.reader().read(known, receiver)), false)
                 .onSuccess(body -> request.response()
                         .putHeader("content-type", "application/cbor")
                         .end(Buffer.buffer(body)))
@@ -89,16 +100,17 @@ final class HistoryExchange implements Feature {
 
     private boolean download(MasterAddress master)
             throws IOException, InterruptedException, ExecutionException, CodecException {
-        var known = database.read(db -> HistoryChanges.Position.of(db, master.toString()));
+        var sender = master + source.suffix();
+        var known = database.read(db -> HistoryChanges.Position.of(db, sender));
         var path = "%s?database=%d&after=%d&receiver=%d"
-                .formatted(PeerApi.GET_PEER_HISTORY.path(), known.database(), known.last(), database.id());
+                .formatted(source.operation().path(), known.database(), known.last(), database.id());
         var changes = HistoryChanges.CODEC.decode(client.get(master, path, TIMEOUT)
                 .toCompletionStage()
                 .toCompletableFuture()
                 .get()
                 .getBytes());
         if (!known.equals(new HistoryChanges.Position(changes.database(), changes.last()))
-                && database.write(db -> changes.store(db, database.id(), master.toString()))) {
+                && database.write(db -> changes.store(db, database.id(), sender))) {
             receivedRunningTask.run();
         }
         return changes.more();

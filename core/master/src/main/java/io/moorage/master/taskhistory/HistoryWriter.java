@@ -12,7 +12,6 @@ import io.moorage.codec.CodecException;
 import io.moorage.codec.RecordCodec;
 import io.moorage.master.usage.UsageKey;
 import io.moorage.master.usage.UsageOwner;
-import io.moorage.protocol.api.HistoryApi.CapacityChange;
 import io.moorage.protocol.api.HistoryApi.TaskEnd;
 import java.io.IOException;
 import java.sql.SQLException;
@@ -24,7 +23,7 @@ import java.util.OptionalLong;
 import java.util.function.BiPredicate;
 
 /** The changes to the history within one transaction. Storing the same records in any order gives the same result. */
-final class HistoryWriter {
+final class HistoryWriter implements RecordStore {
     private static final RecordCodec<UsageOwner> OWNERS = RecordCodec.cbor(UsageOwner.class);
     private static final String SAME_TASK = "subject = ?1 AND framework = ?2 AND agent = ?3";
 
@@ -48,42 +47,9 @@ final class HistoryWriter {
         this.self = self;
     }
 
-    void record(HistoryRecorder.Batch batch, long revision, boolean archived) throws SQLException, IOException {
-        for (var task : batch.tasks()) {
-            var launch = task.launch();
-            var earlier = launch.inherited()
-                    ? latest(
-                                    launch.key().taskId().value(),
-                                    launch.key().frameworkId().value(),
-                                    launch.agentId().value())
-                            .map(HistoryEntry.Task.class::cast)
-                            .filter(known -> !known.terminal() || task.end().isPresent())
-                    : Optional.<HistoryEntry.Task>empty();
-            var entry = task.entry(earlier, revision, archived);
-            // An agent repeats the end of a task until its framework acknowledges it.
-            boolean repeated = earlier.filter(known -> known.run().equals(entry.run())
-                            || (known.terminal() && (hasCause(known) || !hasCause(entry))))
-                    .isPresent();
-            if (!repeated) {
-                put(entry, self, launch.inherited());
-            }
-        }
-        for (var change : batch.capacity()) {
-            var last = latest(subject(change), "", "").map(entry -> ((HistoryEntry.Capacity) entry).change());
-            if (!change.amounts().equals(last.map(CapacityChange::amounts).orElse(Map.of()))
-                    || !change.attributes()
-                            .equals(last.map(CapacityChange::attributes).orElse(Map.of()))) {
-                // The time is part of the key, so it must differ from that of the change before.
-                var at = last.map(known -> known.at().plusMillis(1))
-                        .filter(change.at()::isBefore)
-                        .orElse(change.at());
-                put(
-                        new HistoryEntry.Capacity(new CapacityChange(
-                                at, change.type(), change.subject(), change.amounts(), change.attributes())),
-                        self,
-                        false);
-            }
-        }
+    @Override
+    public void add(Key key, HistoryEntry entry, boolean foreign) throws SQLException, IOException {
+        put(entry, self, foreign);
     }
 
     /** Stores a record unless a later version is there. {@code foreign} says that another master may have recorded the same task. */
@@ -120,7 +86,7 @@ final class HistoryWriter {
                 long at = change.at().toEpochMilli();
                 db.update(
                         INSERT,
-                        subject(change),
+                        Key.of(change).subject(),
                         "",
                         "",
                         at,
@@ -181,15 +147,15 @@ final class HistoryWriter {
         }
     }
 
-    private Optional<HistoryEntry> latest(String subject, String framework, String agent)
-            throws SQLException, IOException {
+    @Override
+    public Optional<HistoryEntry> latest(Key key) throws SQLException, IOException {
         return db
                 .query(
                         "SELECT body FROM entries WHERE %s ORDER BY launched DESC LIMIT 1".formatted(SAME_TASK),
                         HistoryDatabase::entry,
-                        subject,
-                        framework,
-                        agent)
+                        key.subject(),
+                        key.framework(),
+                        key.agent())
                 .stream()
                 .findFirst();
     }
@@ -211,17 +177,5 @@ final class HistoryWriter {
         } catch (CodecException e) {
             throw new IOException("a record is damaged: " + e.getMessage(), e);
         }
-    }
-
-    private static String subject(CapacityChange change) {
-        return change.type() + "/" + change.subject();
-    }
-
-    /** An end has no cause yet if its state arrived before its status. */
-    private static boolean hasCause(HistoryEntry.Task task) {
-        return task.run()
-                .end()
-                .filter(end -> !end.message().isEmpty() || end.exitCode().isPresent())
-                .isPresent();
     }
 }

@@ -5,6 +5,7 @@ import io.moorage.api.TaskKey;
 import io.moorage.master.peers.Peers;
 import io.moorage.master.server.Feature;
 import io.moorage.protocol.api.HistoryApi;
+import io.moorage.protocol.api.PeerApi;
 import io.vertx.core.Vertx;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -18,6 +19,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -26,16 +29,20 @@ public final class TaskHistory implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(TaskHistory.class);
     private static final Duration WRITE_INTERVAL = Duration.ofMillis(500);
     private static final Duration PRUNE_INTERVAL = Duration.ofSeconds(10);
+    private static final Duration COPY_TIMEOUT = Duration.ofSeconds(10);
 
     private final HistoryConfig config;
     private final boolean archived;
     private final InstantSource clock;
     private final HistoryDatabase database;
     private final HistoryRecorder recorder;
+    private final UnwrittenRecords unwritten;
     private final List<PeriodicWork> workers = new ArrayList<>();
     private final AtomicBoolean checkedRunning = new AtomicBoolean();
     private final Object writing = new Object();
     private long revision;
+    private boolean handedOver;
+    private volatile BooleanSupplier hasPeers = () -> false;
 
     /** The tasks of one agent that wait for their upload, and when the first and the last of them ended. */
     public record Backlog(AgentId agentId, long tasks, Instant oldest, Instant newest) {}
@@ -46,6 +53,7 @@ public final class TaskHistory implements AutoCloseable {
         this.archived = archived;
         this.clock = clock;
         database = new HistoryDatabase(directory);
+        unwritten = new UnwrittenRecords(database);
         recorder = new HistoryRecorder(clock, config.ageMax().isPositive());
     }
 
@@ -53,18 +61,38 @@ public final class TaskHistory implements AutoCloseable {
         return recorder;
     }
 
-    /** Starts the threads, which do not write while {@code postponed}, and returns the route for other masters. */
-    public Feature start(Vertx vertx, Peers peers, BooleanSupplier postponed) {
-        var exchange = new HistoryExchange(vertx, peers, database, () -> checkedRunning.set(false));
+    /**
+     * Starts the threads, which do not write while {@code postponed}, and returns the routes for other masters.
+     *
+     * @param handOver passes the leadership to another master; may block
+     */
+    public Feature start(Vertx vertx, Peers peers, BooleanSupplier postponed, Runnable handOver) {
+        hasPeers = () -> !peers.others().isEmpty();
+        var sources = Stream.of(
+                new HistoryExchange.Source(
+                        PeerApi.GET_PEER_HISTORY,
+                        "",
+                        (known, receiver) ->
+                                database.read(db -> HistoryChanges.read(db, database.id(), known, receiver))),
+                new HistoryExchange.Source(
+                        PeerApi.GET_PEER_UNWRITTEN_HISTORY, "/unwritten", (known, receiver) -> unwritten.after(known)));
+        var exchanges = sources.map(
+                        source -> new HistoryExchange(vertx, peers, database, source, () -> checkedRunning.set(false)))
+                .toList();
         workers.add(new PeriodicWork("write the task history", WRITE_INTERVAL, () -> {
             if (!postponed.getAsBoolean()) {
-                flush();
+                flushOr(handOver);
                 endMissing();
             }
         }));
-        workers.add(new PeriodicWork("copy the task history", WRITE_INTERVAL, exchange::download));
+        exchanges.forEach(
+                exchange -> workers.add(new PeriodicWork("copy the task history", WRITE_INTERVAL, exchange::download)));
         workers.add(new PeriodicWork("delete old tasks from the history", PRUNE_INTERVAL, this::prune));
-        return exchange;
+        return routes -> exchanges.forEach(exchange -> exchange.mount(routes));
+    }
+
+    UnwrittenRecords unwritten() {
+        return unwritten;
     }
 
     /** Returns why the history is not being kept, if it is not. */
@@ -74,7 +102,9 @@ public final class TaskHistory implements AutoCloseable {
 
     /** Returns the latest launch of a task, on this agent or on any. */
     public Optional<HistoryEntry.Task> find(TaskKey task, Optional<AgentId> agentId) throws IOException {
-        return read(db -> new HistoryReader(db).find(task, agentId));
+        flushIfPossible();
+        var recent = unwritten.find(task, agentId);
+        return recent.isPresent() ? recent : database.read(db -> new HistoryReader(db).find(task, agentId));
     }
 
     /** Returns whether the task's ID was launched again on the same agent. */
@@ -88,14 +118,18 @@ public final class TaskHistory implements AutoCloseable {
                 > 0);
     }
 
+    /** An agent can have several backlogs while the disk is full. */
     public List<Backlog> backlogs() throws IOException {
-        return read(db -> db.query(
+        flushIfPossible();
+        var backlogs = new ArrayList<>(unwritten.backlogs());
+        backlogs.addAll(database.read(db -> db.query(
                 "SELECT agent, count(*), min(ended), max(ended) FROM entries WHERE pending GROUP BY agent",
                 row -> new Backlog(
                         new AgentId(row.getString(1)),
                         row.getLong(2),
                         Instant.ofEpochMilli(row.getLong(3)),
-                        Instant.ofEpochMilli(row.getLong(4)))));
+                        Instant.ofEpochMilli(row.getLong(4))))));
+        return backlogs;
     }
 
     /** Returns the oldest tasks of an agent that wait for their upload. */
@@ -143,30 +177,57 @@ public final class TaskHistory implements AutoCloseable {
 
     /** Runs a query that sees everything that this master has recorded, unless its disk is full. */
     <T> T read(HistoryDatabase.Work<T> query) throws IOException {
+        flushIfPossible();
+        return database.read(query);
+    }
+
+    private void flushIfPossible() {
         try {
             flush();
         } catch (IOException e) {
             LOG.debug("Reading the task history without its latest records.", e);
         }
-        return database.read(query);
+    }
+
+    /**
+     * A leader that cannot write can neither list nor archive new tasks. It hands over once another master has stored its
+     * records, and only once until a write succeeds, so that masters with full disks do not take turns.
+     */
+    void flushOr(Runnable handOver) throws IOException {
+        try {
+            flush();
+            handedOver = false;
+        } catch (IOException e) {
+            if (!handedOver && recorder.leads() && unwritten.anyCopied()) {
+                handedOver = true;
+                LOG.warn(
+                        "This leader cannot write the task history. Another master has its records, so it hands over.");
+                handOver.run();
+            }
+            throw e;
+        }
     }
 
     void flush() throws IOException {
         synchronized (writing) {
             var batch = recorder.drain();
-            if (batch.tasks().isEmpty() && batch.capacity().isEmpty()) {
+            var earlier = unwritten.all();
+            if (batch.tasks().isEmpty() && batch.capacity().isEmpty() && earlier.isEmpty()) {
                 return;
+            }
+            if (batch.dropped() > 0) {
+                checkedRunning.set(false);
             }
             // The step leaves room for the revision that marks an upload.
             revision = Math.max(revision + 2, clock.millis());
             try {
-                database.write(db -> record(db, batch));
+                database.write(db -> record(db, earlier, batch));
             } catch (IOException e) {
-                recorder.restore(batch);
+                recorder.restore(earlier.size() < UnwrittenRecords.RECORDS_MAX ? keepInMemory(batch) : batch);
                 throw e;
             }
+            unwritten.clear();
             if (batch.dropped() > 0) {
-                checkedRunning.set(false);
                 LOG.warn(
                         "The task history lacks {} changes, because they could not be written in time.",
                         batch.dropped());
@@ -174,9 +235,31 @@ public final class TaskHistory implements AutoCloseable {
         }
     }
 
-    private HistoryRecorder.Batch record(Sqlite db, HistoryRecorder.Batch batch) throws SQLException, IOException {
-        new HistoryWriter(db, database.id()).record(batch, revision, archived);
+    private HistoryRecorder.Batch record(Sqlite db, List<HistoryEntry> earlier, HistoryRecorder.Batch batch)
+            throws SQLException, IOException {
+        var writer = new HistoryWriter(db, database.id());
+        for (var entry : earlier) {
+            writer.put(entry, database.id(), true);
+        }
+        writer.record(batch, revision, archived);
         return batch;
+    }
+
+    /** Returns what is left. Inherited tasks and changes of capacity need earlier records, which may be unreadable. */
+    private HistoryRecorder.Batch keepInMemory(HistoryRecorder.Batch batch) {
+        var inherited = batch.tasks().stream()
+                .collect(Collectors.partitioningBy(task -> task.launch().inherited()));
+        var own = new HistoryRecorder.Batch(inherited.getOrDefault(false, List.of()), List.of(), 0);
+        var rest =
+                new HistoryRecorder.Batch(inherited.getOrDefault(true, List.of()), batch.capacity(), batch.dropped());
+        try {
+            unwritten.record(own, revision, archived);
+            unwritten.record(rest, revision, archived);
+            return new HistoryRecorder.Batch(List.of(), List.of(), batch.dropped());
+        } catch (SQLException | IOException e) {
+            LOG.debug("Cannot read the task history.", e);
+            return rest;
+        }
     }
 
     /** Runs once per leadership, and again after records of another master have arrived. */
@@ -185,10 +268,15 @@ public final class TaskHistory implements AutoCloseable {
             checkedRunning.set(false);
         } else if (checkedRunning.compareAndSet(false, true) && database.exists()) {
             synchronized (writing) {
-                database.write(db -> {
-                    new HistoryWriter(db, database.id()).endMissing(recorder::isMissing, clock.instant(), archived);
-                    return db;
-                });
+                try {
+                    database.write(db -> {
+                        new HistoryWriter(db, database.id()).endMissing(recorder::isMissing, clock.instant(), archived);
+                        return db;
+                    });
+                } catch (IOException e) {
+                    checkedRunning.set(false);
+                    throw e;
+                }
             }
         }
     }
@@ -207,8 +295,21 @@ public final class TaskHistory implements AutoCloseable {
         try {
             flush();
         } catch (IOException e) {
-            LOG.warn("Cannot write the last tasks to the history.", e);
+            if (hasPeers.getAsBoolean() && awaitCopies()) {
+                LOG.info("Another master has stored the last tasks, which this one cannot write to its history.");
+            } else {
+                LOG.warn("Cannot write the last tasks to the history.", e);
+            }
         }
         database.close();
+    }
+
+    private boolean awaitCopies() {
+        try {
+            return unwritten.awaitCopied(COPY_TIMEOUT);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            return false;
+        }
     }
 }

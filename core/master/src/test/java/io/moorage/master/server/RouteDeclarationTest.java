@@ -28,7 +28,7 @@ class RouteDeclarationTest {
 
     private static Router start(Feature feature) throws IOException {
         var master = new MasterContext(VERTX, null, null, null, null, null, null, "");
-        var standby = new Standby(VERTX, () -> true, Optional::empty, Optional.empty());
+        var standby = new Standby(VERTX, () -> true, Optional::empty, Optional.empty(), new LateWrites(() -> 0));
         return new RouterBuilder(master, standby, List.of(feature)).build(HttpConfig.on("127.0.0.1", 0));
     }
 

@@ -1,20 +1,28 @@
 package io.moorage.master.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.moorage.engine.registry.PauseWatch;
 import io.moorage.protocol.StandbyMode;
 import io.vertx.core.Vertx;
 import io.vertx.ext.web.Router;
+import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
+import java.net.Socket;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -25,6 +33,10 @@ class StandbyTest {
 
     private final Vertx vertx = Vertx.vertx();
     private final HttpClient client = HttpClient.newHttpClient();
+    private final AtomicLong nanos = new AtomicLong();
+    private final LateWrites late = new LateWrites(nanos::get);
+    private final List<String> served = new CopyOnWriteArrayList<>();
+    private volatile boolean leads;
     private ServerSocket leader;
     private int port;
     private volatile String address;
@@ -33,10 +45,12 @@ class StandbyTest {
     void listen() throws Exception {
         leader = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
         address = "127.0.0.1:" + leader.getLocalPort();
-        var standby = new Standby(vertx, () -> false, () -> Optional.of(address), Optional.empty());
+        var standby = new Standby(vertx, () -> leads, () -> Optional.of(address), Optional.empty(), late);
         var router = Router.router(vertx);
+        router.route().handler(late::dropAbandoned);
         router.route().handler(context -> {
             if (!standby.divert(context, StandbyMode.FORWARD)) {
+                served.add(context.request().path());
                 context.response().end("itself");
             }
         });
@@ -79,7 +93,7 @@ class StandbyTest {
             try (var connection = leader.accept()) {
                 var read = connection.getInputStream().read();
                 assertThat(read).isNotNegative();
-            } catch (java.io.IOException closed) {
+            } catch (IOException closed) {
                 throw new AssertionError(closed);
             }
         });
@@ -90,6 +104,92 @@ class StandbyTest {
         // then
         assertThat(answer.statusCode()).isEqualTo(503);
         assertThat(answer.body()).contains(UNKNOWN);
+    }
+
+    @Test
+    void shouldForwardNoWriteUntilItHasCaughtUpWithAPause() throws Exception {
+        // given
+        nanos.addAndGet(TimeUnit.SECONDS.toNanos(4));
+
+        // when
+        var rejected = send(to("/v2/apps").POST(BodyPublishers.ofString("{}")));
+
+        // then
+        assertThat(rejected.statusCode()).isEqualTo(503);
+        assertThat(rejected.body()).contains("this master was paused").doesNotContain(UNKNOWN);
+
+        // and when
+        for (int i = 0; i < 20; i++) {
+            nanos.addAndGet(PauseWatch.TICK.toNanos());
+            late.tick();
+        }
+        try (var unused = post("/later")) {
+            // then
+            assertThat(firstRequestAtTheLeader()).startsWith("POST /later");
+        }
+    }
+
+    @Test
+    void shouldForwardReadsRightAfterAPause() throws Exception {
+        nanos.addAndGet(TimeUnit.SECONDS.toNanos(4));
+
+        var unused = client.sendAsync(to("/v2/apps").build(), BodyHandlers.discarding());
+
+        assertThat(firstRequestAtTheLeader()).startsWith("GET /v2/apps");
+    }
+
+    @Test
+    void shouldDropOnlyTheAbandonedWritesOfAPausedLeader() throws Exception {
+        // given
+        leads = true;
+        nanos.addAndGet(TimeUnit.SECONDS.toNanos(4));
+
+        // when a client stops waiting, and the master closes that connection
+        try (var abandoned = post("/abandoned")) {
+            abandoned.shutdownOutput();
+            assertThat(abandoned.getInputStream().read()).isNegative();
+        }
+        send(to("/awaited").POST(BodyPublishers.ofString("{}")));
+
+        // then
+        assertThat(served).containsExactly("/awaited");
+    }
+
+    @Test
+    void shouldResetTheConnectionOfAForwardedWriteWhenItsClientGoes() throws Exception {
+        try (var caller = post("/v2/apps");
+                var connection = leader.accept()) {
+            connection.setSoTimeout(20_000);
+            assertThat(connection.getInputStream().read()).isNotNegative();
+
+            caller.shutdownOutput();
+
+            // Only a reset discards what the network has not delivered yet.
+            assertThatThrownBy(connection.getInputStream()::readAllBytes).hasMessageContaining("reset");
+        }
+    }
+
+    private Socket post(String path) throws IOException {
+        var socket = new Socket(InetAddress.getLoopbackAddress(), port);
+        socket.setSoTimeout(20_000);
+        socket.getOutputStream()
+                .write("POST %s HTTP/1.1\r\nHost: localhost\r\nContent-Length: 2\r\n\r\n{}"
+                        .formatted(path)
+                        .getBytes(StandardCharsets.US_ASCII));
+        return socket;
+    }
+
+    /** Skips the connections that the standby closed without a request. */
+    private String firstRequestAtTheLeader() throws IOException {
+        leader.setSoTimeout(20_000);
+        while (true) {
+            try (var connection = leader.accept()) {
+                var start = connection.getInputStream().readNBytes(20);
+                if (start.length > 0) {
+                    return new String(start, StandardCharsets.US_ASCII);
+                }
+            }
+        }
     }
 
     @Test

@@ -43,6 +43,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.IntFunction;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
@@ -405,6 +406,71 @@ class TaskHistoryTest {
     }
 
     @Test
+    void shouldPassRecordsThatItCannotWriteToAnotherMasterAndHandOverOnce() throws Exception {
+        // given
+        Files.writeString(directory.resolve("history"), "not a directory");
+        var handOvers = new AtomicInteger();
+        Runnable write = () -> assertThatThrownBy(() -> history.flushOr(handOvers::incrementAndGet))
+                .isInstanceOf(IOException.class);
+        var task = launch("t");
+        write.run();
+        report(task, TASK_FINISHED);
+        write.run();
+        assertThat(handOvers).as("before another master has the records").hasValue(0);
+        assertThat(history.unwritten().awaitCopied(Duration.ZERO)).isFalse();
+
+        try (var standby = new HistoryDatabase(directory.resolve("standby"))) {
+            // when
+            assertThat(List.of(copyUnwritten(standby), copyUnwritten(standby))).containsExactly(2, 0);
+            write.run();
+            write.run();
+
+            // then
+            assertThat(handOvers).hasValue(1);
+            assertThat(history.unwritten().awaitCopied(Duration.ZERO)).isTrue();
+        }
+        try (var successor = new TaskHistory(directory.resolve("standby"), HistoryConfig.DEFAULT, true, scene::now)) {
+            assertThat(successor.awaitingUpload(agent.id(), 10))
+                    .map(entry -> entry.run().id() + " " + entry.run().outcome())
+                    .containsExactly("t finished");
+        }
+    }
+
+    @Test
+    void shouldNotUndoTheSuccessorsUploadWhenTheDiskWorksAgain() throws IOException {
+        Files.writeString(directory.resolve("history"), "not a directory");
+        report(launch("t"), TASK_FINISHED);
+        var key = new TaskKey(framework.id(), new TaskId("t"));
+        var unwritten = history.find(key, Optional.of(agent.id())).orElseThrow();
+        scene.advance(Duration.ofSeconds(5));
+        Files.delete(directory.resolve("history"));
+
+        history.uploaded(Map.of(unwritten, UploadState.STORED));
+
+        assertThat(only().archive()).contains("stored");
+        assertThat(history.unwritten().all()).isEmpty();
+    }
+
+    @Test
+    void shouldLimitTheUnwrittenRecordsAndServeThemInPages() throws IOException {
+        Files.writeString(directory.resolve("history"), "not a directory");
+        var filler = new HistoryEntry.Cutoff("other", Scene.BEGIN);
+        for (int i = 0; i < UnwrittenRecords.RECORDS_MAX; i++) {
+            history.unwritten().add(new RecordStore.Key("", "", ""), filler, false);
+        }
+        launch("t");
+
+        assertThatThrownBy(history::flush).isInstanceOf(IOException.class);
+
+        assertThat(history.unwritten().all()).hasSize(UnwrittenRecords.RECORDS_MAX);
+        var page = history.unwritten().after(new HistoryChanges.Position(0, 0));
+        assertThat(page.changes()).hasSize(HistoryChanges.SIZE_MAX);
+        assertThat(page.more()).isTrue();
+        assertThat(history.recorder().drain().tasks()).hasSize(1);
+        history.unwritten().clear();
+    }
+
+    @Test
     void shouldSetADamagedFileAsideAndLeaveALaterFormatAlone() throws IOException {
         var file = Files.createDirectories(directory.resolve("history")).resolve("history.db");
         Files.writeString(file, "damaged".repeat(1_000));
@@ -500,6 +566,12 @@ class TaskHistoryTest {
     private static int copy(HistoryDatabase from, HistoryDatabase to) throws IOException {
         var known = to.read(db -> HistoryChanges.Position.of(db, "peer"));
         var changes = from.read(db -> HistoryChanges.read(db, from.id(), known, to.id()));
+        to.write(db -> changes.store(db, to.id(), "peer"));
+        return changes.changes().size();
+    }
+
+    private int copyUnwritten(HistoryDatabase to) throws IOException {
+        var changes = history.unwritten().after(to.read(db -> HistoryChanges.Position.of(db, "peer")));
         to.write(db -> changes.store(db, to.id(), "peer"));
         return changes.changes().size();
     }

@@ -31,6 +31,15 @@ public final class PeerApi {
             .or(404, "This master is alone.")
             .returns(media("application/cbor"));
 
+    public static final Operation<Empty, Void> GET_PEER_UNWRITTEN_HISTORY = Operation.get(
+                    "/peer/history/unwritten", MASTER, "Download the records that a master cannot write to its history")
+            .with(
+                    Parameter.integer("database", "The ID of this master's unwritten records, if known."),
+                    Parameter.integer("after", "The last position that the caller has stored of them."),
+                    Parameter.integer("receiver", "The ID of the caller's history."))
+            .or(404, "This master is alone.")
+            .returns(media("application/cbor"));
+
     public static final Operation<Empty, PeerPosition> GET_PEER_POSITION = Operation.get(
                     "/peer/position", MASTER, "Get the leader's position in its stream of changes")
             .needs(DECISIONS)
