@@ -64,7 +64,8 @@ final class DeploymentRunner {
         var known = Optional.ofNullable(tracked.get(id))
                 .filter(earlier -> earlier.deploymentId.equals(deployment.id()))
                 .orElseGet(() -> new Tracked(deployment.id(), findServing(step), Progress.NONE));
-        var plan = planner.map(app -> plan(app, deployment, step, known.serving))
+        var serving = known.serving.map(new FinishedInstances(state)::remaining);
+        var plan = planner.map(app -> plan(app, deployment, step, serving))
                 .orElseGet(() -> Plan.removal(state.instances(id)));
         int seconds = recovered && step.stage() == deployment.stage() && !deployment.halted()
                 ? rollout(id).progressDeadlineSeconds()

@@ -50,7 +50,7 @@ final class EveryAgentApps {
     int desired(App app) {
         var definition = app.definition();
         if (!definition.everyAgent()) {
-            return definition.instances();
+            return definition.instances() - new FinishedInstances(state).count(app);
         }
         long kept = state.instances(app.id()).stream()
                 .filter(one -> one.works() && !agents.active(one.agentId(), definition))

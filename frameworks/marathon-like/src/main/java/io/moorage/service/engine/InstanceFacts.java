@@ -154,7 +154,8 @@ final class InstanceFacts implements InstanceListener<Instance> {
                 && status.reason().equals(Optional.of(StatusReason.INVALID_OFFERS))) {
             return; // The offer was taken back before the launch, which is simply repeated.
         }
-        var history = state.history(instance.appId())
+        var finished = new FinishedInstances(state).after(instance, status);
+        var history = finished.orElseGet(() -> state.history(instance.appId()))
                 .with(new Exit(
                         status.taskId(),
                         instance.version(),
@@ -169,6 +170,7 @@ final class InstanceFacts implements InstanceListener<Instance> {
                         status.timestamp()));
         // A deployment that is on hold launches the previous version, which must back off too.
         if (delays(status)
+                && finished.isEmpty()
                 && (app.get().matches(instance)
                         || instance.stagedAt().isAfter(app.get().version()))) {
             history = history.with(Optional.of(LaunchDelay.afterFailure(

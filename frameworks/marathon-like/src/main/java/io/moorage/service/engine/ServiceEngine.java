@@ -228,6 +228,7 @@ public final class ServiceEngine {
                                 .count(),
                         state.history(app.id()),
                         now)
+                .plus(new FinishedInstances(state).explain(app))
                 .plus(planner.pause(app, now))
                 .plus(planner.spared(app))
                 .plus(resizeWait(app.id()).map(Resizes.Wait::sentence));

@@ -252,7 +252,7 @@ final class ServicePlanner implements EventDispatcher.Planner {
             return demands.everyAgent().planner(app, recoveredAt.orElse(now), now);
         }
         return new AppPlanner(
-                app,
+                new FinishedInstances(state).remaining(app),
                 state.instances(app.id()),
                 instance -> inactive(app, instance, now),
                 instance -> !app.definition().resident()

@@ -32,7 +32,8 @@ public final class AppJson {
         var json = definition(app);
         var instances = engine.state().instances(app.id());
         counts(json, instances);
-        if (app.definition().everyAgent()) {
+        if (app.definition().everyAgent()
+                || engine.desired(app) < app.definition().instances()) {
             json.put("tasksDesired", engine.desired(app));
         }
         deployments(json, app);

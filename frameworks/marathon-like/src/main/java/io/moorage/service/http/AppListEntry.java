@@ -1,6 +1,7 @@
 package io.moorage.service.http;
 
 import io.moorage.api.TaskState;
+import io.moorage.service.engine.FinishedInstances;
 import io.moorage.service.engine.ServiceEngine;
 import io.moorage.service.engine.stored.App;
 import io.moorage.service.engine.stored.Deployment;
@@ -91,7 +92,8 @@ record AppListEntry(ServiceEngine engine, App app, Instant now) {
                     : entry.status(Status.DEPLOYING, failures());
         }
         if (ready >= desired()) {
-            return entry.status(desired() == 0 ? Status.SUSPENDED : Status.READY, "");
+            var idle = new FinishedInstances(engine.state()).count(app) > 0 ? Status.SUCCEEDED : Status.SUSPENDED;
+            return entry.status(desired() == 0 ? idle : Status.READY, "");
         }
         if (engine.state().instances(app.id()).stream().anyMatch(Instance::unreachable)) {
             return entry.status(Status.UNHEALTHY, failures());
@@ -105,6 +107,8 @@ record AppListEntry(ServiceEngine engine, App app, Instant now) {
     private Optional<Exit> crash(int ready) {
         var exits = engine.state().history(app.id()).exits().stream()
                 .filter(exit -> !exit.version().isBefore(app.configVersion()) && !AGENT_LOSSES.contains(exit.state()))
+                .filter(exit ->
+                        exit.state() != TaskState.TASK_FINISHED || !FinishedInstances.staysFinished(app.definition()))
                 .toList();
         if (exits.size() < CRASH_LOOP_EXITS || desired() == 0) {
             return Optional.empty();

@@ -20,6 +20,11 @@ public record App(JsonNode json) {
                 .asInt(1);
     }
 
+    /** Returns how many instances have exited with code 0 and are not replaced. */
+    int finished() {
+        return json.path("everyAgent").asBoolean() ? 0 : json.path("instances").asInt(1) - instances();
+    }
+
     public int running() {
         return json.path("tasksRunning").asInt();
     }
@@ -63,7 +68,7 @@ public record App(JsonNode json) {
     /** One word for where it stands. */
     public String state() {
         if (instances() == 0 && running() + staged() == 0) {
-            return "suspended";
+            return finished() > 0 ? "finished" : "suspended";
         }
         if (unhealthy() > 0) {
             return "unhealthy";
@@ -116,6 +121,9 @@ public record App(JsonNode json) {
     }
 
     String runningLine() {
+        if (instances() == 0 && finished() > 0) {
+            return "%1$s has finished with exit code 0; 'moor restart %1$s' runs it again".formatted(id());
+        }
         return "%s is running: %d of %s".formatted(id(), running(), Words.count(instances(), "instance"));
     }
 

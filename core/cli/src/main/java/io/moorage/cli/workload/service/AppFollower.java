@@ -143,7 +143,7 @@ public final class AppFollower extends Follower<App> implements AutoCloseable {
         for (var exit : app.explanation().exits().reversed()) {
             if (knownExits.add(exit.taskId() + exit.at())) {
                 print(exit.sentence());
-                exitsSeen++;
+                exitsSeen += app.finished() > 0 && exit.how().equals("exit code 0") ? 0 : 1;
                 changed = true;
             }
         }

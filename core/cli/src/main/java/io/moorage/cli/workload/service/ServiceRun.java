@@ -191,7 +191,8 @@ final class ServiceRun implements AppSubmission {
             verb.say(app.onHold().get());
             return app.json();
         }
-        verb.say(app.runningLine() + (app.checked() ? ", healthy." : "."));
+        verb.say(app.runningLine()
+                + (app.checked() && (app.instances() > 0 || app.finished() == 0) ? ", healthy." : "."));
         routes().ifPresent(service -> ProxyRoutes.printUrls(service, verb::say));
         app.tasks().stream()
                 .filter(Task::running)

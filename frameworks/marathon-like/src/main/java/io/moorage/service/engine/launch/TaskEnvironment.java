@@ -22,6 +22,9 @@ public final class TaskEnvironment {
 
     private static final String BY_SERVICE_PORT = "MOORAGE_SERVICE_PORT_";
 
+    /** With the value false, an app keeps its image's HOST, PORT and PORTS. */
+    private static final String ADDRESS_LABEL = "MOORAGE_ADDRESS_VARIABLES";
+
     private TaskEnvironment() {}
 
     static SortedMap<String, String> of(App app, String taskId, String host, List<Integer> hostPorts) {
@@ -29,6 +32,9 @@ public final class TaskEnvironment {
         var env = common(app, definition, taskId, host);
         definition.spec().image().ifPresent(image -> env.put("MARATHON_APP_DOCKER_IMAGE", image));
         putPorts(env, definition, hostPorts);
+        if ("false".equals(definition.labels().get(ADDRESS_LABEL))) {
+            List.of("HOST", "PORT", "PORTS").forEach(env::remove);
+        }
         return env;
     }
 

@@ -12,16 +12,21 @@ import java.util.stream.Stream;
  * @param delay absent when the app may launch at once
  * @param exits the newest first, at most {@link #EXITS_MAX}
  * @param outcomes the newest version first
+ * @param finished the instances that are not replaced
  */
-public record AppHistory(Optional<LaunchDelay> delay, List<Exit> exits, List<Outcome> outcomes) {
+public record AppHistory(
+        Optional<LaunchDelay> delay, List<Exit> exits, List<Outcome> outcomes, Optional<Finished> finished) {
     /** The number of versions of an app that are kept. */
     public static final int VERSIONS_MAX = 50;
 
     public static final int EXITS_MAX = 10;
-    public static final AppHistory NONE = new AppHistory(Optional.empty(), List.of(), List.of());
+    public static final AppHistory NONE = new AppHistory(Optional.empty(), List.of(), List.of(), Optional.empty());
 
     /** The result of deploying a version. Without a failure, the version became healthy. */
     public record Outcome(Instant version, Optional<String> failure) {}
+
+    /** The number of a version's instances that exited with code 0. */
+    public record Finished(Instant version, int count) {}
 
     public AppHistory {
         exits = List.copyOf(exits);
@@ -32,11 +37,15 @@ public record AppHistory(Optional<LaunchDelay> delay, List<Exit> exits, List<Out
         var kept = new ArrayList<Exit>();
         kept.add(exit);
         exits.stream().limit(EXITS_MAX - 1).forEach(kept::add);
-        return new AppHistory(delay, kept, outcomes);
+        return new AppHistory(delay, kept, outcomes, finished);
     }
 
     public AppHistory with(Optional<LaunchDelay> changed) {
-        return new AppHistory(changed, exits, outcomes);
+        return new AppHistory(changed, exits, outcomes, finished);
+    }
+
+    public AppHistory with(Finished changed) {
+        return new AppHistory(delay, exits, outcomes, Optional.of(changed));
     }
 
     public AppHistory with(Outcome outcome) {
@@ -47,7 +56,7 @@ public record AppHistory(Optional<LaunchDelay> delay, List<Exit> exits, List<Out
                 kept.add(earlier);
             }
         }
-        return new AppHistory(delay, exits, kept);
+        return new AppHistory(delay, exits, kept, finished);
     }
 
     public Optional<Outcome> outcome(Instant version) {

@@ -215,6 +215,9 @@ public final class StateCodec {
             time(written, "version", outcome.version());
             outcome.failure().ifPresent(failure -> written.put("failure", failure));
         }
+        history.finished()
+                .ifPresent(finished ->
+                        time(json.putObject("finished").put("count", finished.count()), "version", finished.version()));
         return json;
     }
 
@@ -244,7 +247,10 @@ public final class StateCodec {
                 .map(outcome -> new AppHistory.Outcome(
                         time(outcome, "version"), outcome.optional("failure").map(JsonNode::asText)))
                 .toList();
-        return new AppHistory(delay, exits, outcomes);
+        var finished = json.optional("finished")
+                .map(at -> new AppHistory.Finished(
+                        time(at, "version"), at.path("count").intValue()));
+        return new AppHistory(delay, exits, outcomes, finished);
     }
 
     private static Exit readExit(JsonNode json) {
