@@ -5,7 +5,7 @@ import type { BatchDefinition } from '../schema';
 
 export const batchFacts = (job: BatchDefinition): Fact[] => [
   ['Role', job.role ?? '*'],
-  ['Command', code(job.command)],
+  ['Command', code(job.command ?? job.args?.join(' '))],
   ['Per task', describeResources(job)],
   ['Concurrency', job.concurrency],
   ['Attempts', job.retry?.attempts],

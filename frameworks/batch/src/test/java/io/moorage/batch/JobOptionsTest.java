@@ -51,6 +51,34 @@ class JobOptionsTest {
         assertThat(response.body().toUtf8()).contains(message);
     }
 
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            quoteCharacter = '"',
+            value = {"['-path','a b']|[-path, a b]", "[]|[]"})
+    void shouldPassArgumentsToTheEntrypointOfTheImage(String args, String passed) {
+        host.submit("{'id':'j','image':'img','args':%s}".formatted(args).replace('\'', '"'));
+        host.world().restart();
+        host.start();
+
+        var command = host.live().getFirst().info().command();
+        assertThat(command.shell()).isFalse();
+        assertThat(command.value()).isEmpty();
+        assertThat(command.arguments()).hasToString(passed);
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {"'cpus':1", "'image':'i','command':'c'", "'image':'i','tasks':['c']", "'image':'i','reuse':true"
+            })
+    void shouldRejectArgumentsWhereAShellCommandRuns(String fields) {
+        var response = host.request(
+                "POST", "", "{'id':'j','args':['a'],%s}".formatted(fields).replace('\'', '"'));
+
+        assertThat(response.status()).isEqualTo(422);
+        assertThat(response.body().toUtf8()).contains("Needs an image, and cannot be combined");
+    }
+
     @Test
     void shouldNotGiveASlotTheVariablesOfItsFirstIndex() {
         host.submit(job("'reuse':true"));

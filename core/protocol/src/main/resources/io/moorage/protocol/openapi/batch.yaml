@@ -375,6 +375,7 @@ components:
       type: object
       properties:
         command: {type: string}
+        args: {type: array, items: {type: string}, description: Arguments for the entry point of the image.}
         array: {type: [integer, string], description: A count or a range such as 10-100:5. One task by default.}
         tasks: {type: array, items: {type: string}}
         matrix: {type: object, additionalProperties: {type: array, items: {type: [string, number]}}}

@@ -79,8 +79,9 @@ final class Launches {
                         revocable && (slot.isPresent() || !job.prefersRevocable(ordinal)),
                         slot));
         var defaults = state.defaults().of(job);
+        var given = job.definition().spec().command();
         var task = builder.apply(variables(job, ordinal, taskId, defaults))
-                .command(TaskCommand.ofShell(command(job.definition(), ordinal, defaults)))
+                .command(given.shell() ? TaskCommand.ofShell(command(job.definition(), ordinal, defaults)) : given)
                 .submitted(
                         job.createdAt(),
                         job.definition()

@@ -27,9 +27,10 @@ record BatchListEntry(BatchEngine engine, List<Job> jobs, Instant now) {
         if (first.definition().step().isPresent()) {
             entry.column("type", "workflow").column("steps", jobs.size());
         } else {
-            entry.task(first.definition().spec())
-                    .column("type", "job")
-                    .column("command", first.definition().work().command(0));
+            entry.task(first.definition().spec()).column("type", "job");
+            if (first.definition().spec().command().shell()) {
+                entry.column("command", first.definition().work().command(0));
+            }
         }
         if (jobs.stream().anyMatch(job -> job.definition().claim().revocable())) {
             entry.revocable(sum(Job::evictions));

@@ -11,9 +11,12 @@ import java.util.EnumSet;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /** The reader of a batch job's task specification. */
 final class BatchSpecReader extends SpecReader {
+    private static final int ARGUMENTS_MAX = 1024;
+
     private final Set<String> parameters;
 
     /** Takes the names of the variables that each run of a stored definition will set. */
@@ -21,10 +24,19 @@ final class BatchSpecReader extends SpecReader {
         this.parameters = parameters;
     }
 
-    /** Returns a placeholder, because {@link JobDefinition.Work} has the command of each task. */
+    /** Returns a placeholder unless the job has {@code args}, because {@link JobDefinition.Work} has the shell commands. */
     @Override
     protected TaskCommand command(Cursor job) {
-        return TaskCommand.ofShell("");
+        if (!job.has("args")) {
+            return TaskCommand.ofShell("");
+        }
+        if (job.node().at("/container/docker/image").asText().isEmpty()
+                || job.node().path("reuse").asBoolean()
+                || Stream.of("command", "tasks", "executor").anyMatch(job::has)) {
+            job.invalidAt(
+                    "args", "Needs an image, and cannot be combined with 'command', 'tasks', 'executor' or 'reuse'.");
+        }
+        return new TaskCommand("", false, job.texts("args", ARGUMENTS_MAX, JobLimits.COMMAND_LENGTH_MAX));
     }
 
     @Override

@@ -169,7 +169,10 @@ public final class JobReader {
             }
             return readTasks(fields);
         }
-        var command = fields.requiredText("command", JobLimits.COMMAND_LENGTH_MAX);
+        if (step && fields.has("args")) {
+            fields.invalidAt("args", "A step of a workflow needs a 'command' instead.");
+        }
+        var command = fields.has("args") ? "" : fields.requiredText("command", JobLimits.COMMAND_LENGTH_MAX);
         if (fields.has("matrix")) {
             if (fields.has("array")) {
                 fields.invalidAt("array", "Cannot be combined with 'matrix'. Add a parameter instead.");

@@ -31,6 +31,10 @@ public final class JobWriter {
                 listed.commands().forEach(tasks::add);
             }
         }
+        if (!spec.command().shell()) {
+            json.remove("command");
+            spec.command().arguments().forEach(json.putArray("args")::add);
+        }
         json.put("concurrency", job.concurrency());
         json.put("cpus", spec.sizes().cpus());
         json.put("mem", spec.sizes().mem());
