@@ -135,7 +135,7 @@ public final class DockerEngine implements AutoCloseable {
     JsonNode info() throws EngineUnavailableException {
         var known = knownInfo;
         if (known == null || System.nanoTime() - known.atNanos() > INFO_KEPT.toNanos()) {
-            known = new KnownInfo(call(docker -> requestInfo()), System.nanoTime());
+            known = new KnownInfo(json("/info"), System.nanoTime());
             knownInfo = known;
         }
         return known.info();
@@ -146,8 +146,13 @@ public final class DockerEngine implements AutoCloseable {
         knownInfo = null;
     }
 
-    private JsonNode requestInfo() {
-        try (var response = get("/info")) {
+    /** Returns the response to a short GET request, or a missing node if its status is not 200. */
+    JsonNode json(String path) throws EngineUnavailableException {
+        return call(docker -> requestJson(path));
+    }
+
+    private JsonNode requestJson(String path) {
+        try (var response = get(path)) {
             return response.getStatusCode() == 200
                     ? JSON.readTree(response.getBody().readAllBytes())
                     : JSON.missingNode();

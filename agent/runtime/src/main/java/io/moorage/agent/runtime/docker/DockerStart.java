@@ -116,6 +116,7 @@ final class DockerStart {
             throws IOException, EngineUnavailableException {
         var info = container.task().container().orElseThrow();
         var create = engine.streams().createContainerCmd(info.image());
+        RequestedDirectories.createOnHost(container);
         creation.describe(container, isolation, LogDrivers.of(engine.info()), MesosImage.inspect(engine, info), create);
         if (info.mesosImage()) {
             ContainerUser.useHostAccount(create);
@@ -159,6 +160,7 @@ final class DockerStart {
         if (uid.isPresent() && uid.get() != 0) {
             SandboxAccess.grant(container, uid.get());
         }
+        RequestedDirectories.createInVolumes(container);
         if (!gate.pass()) {
             return new Outcome.Cancelled();
         }

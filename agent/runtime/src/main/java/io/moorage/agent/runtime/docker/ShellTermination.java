@@ -4,8 +4,10 @@ import com.github.dockerjava.api.command.CreateContainerCmd;
 import com.github.dockerjava.api.command.InspectContainerResponse;
 import com.github.dockerjava.api.exception.DockerException;
 import com.github.dockerjava.api.model.HostConfig;
+import io.moorage.api.DockerVariables;
 import java.util.Arrays;
 import java.util.Objects;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -37,12 +39,20 @@ final class ShellTermination {
         }
     }
 
-    /** Sends SIGTERM to every process. Returns false if the container has no handler or cannot run the second shell. */
+    /**
+     * Sends the container's own stop signal if its task asks for that, or else SIGTERM to every process. Returns false if the
+     * container has no handler or cannot run the second shell.
+     */
     static boolean signalAll(DockerEngine engine, String name) throws EngineUnavailableException {
         try {
             var container =
                     engine.call(docker -> docker.inspectContainerCmd(name).exec());
-            if (!installed(container)) {
+            var own = stopSignal(engine, container);
+            if (own.isPresent()) {
+                engine.call(docker ->
+                        docker.killContainerCmd(name).withSignal(own.get()).exec());
+                return true;
+            } else if (!installed(container)) {
                 return false;
             }
             // Docker's init would forward the signal, and the command would receive it twice.
@@ -56,6 +66,18 @@ final class ShellTermination {
             LOG.debug("Cannot signal all processes of container '{}': {}", name, e.getMessage());
             return false;
         }
+    }
+
+    /** The client library has no accessor for the signal. */
+    private static Optional<String> stopSignal(DockerEngine engine, InspectContainerResponse container)
+            throws EngineUnavailableException {
+        var env = container.getConfig().getEnv();
+        if (env == null || !Arrays.asList(env).contains(DockerVariables.USE_STOP_SIGNAL + "=true")) {
+            return Optional.empty();
+        }
+        var json = engine.json("/containers/" + container.getId() + "/json");
+        return Optional.of(json.at("/Config/StopSignal").asText())
+                .filter(signal -> !signal.matches("(?i)|15|(SIG)?TERM"));
     }
 
     /** Returns whether the container runs a shell command with the handler, in its own PID namespace. */

@@ -13,6 +13,7 @@ import io.moorage.api.ContainerInfo.Network;
 import io.moorage.api.ContainerInfo.Parameter;
 import io.moorage.api.ContainerInfo.PortMapping;
 import io.moorage.api.ContainerInfo.Volume;
+import io.moorage.api.DockerVariables;
 import io.moorage.api.ExecutorId;
 import io.moorage.api.ExecutorInfo;
 import io.moorage.api.ExitStatus;
@@ -46,6 +47,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What every runtime promises, by a real engine. */
@@ -503,6 +505,61 @@ class DockerContainerizerTest extends ContainerizerContract {
         assertThat(events.exited(task.containerId()).exit()).isEqualTo(new ExitStatus.Exited(0));
         assertThat(Files.readAllLines(Path.of(task.sandbox(), "stdout")))
                 .containsExactly("terminal", "0".repeat(40_000), "end");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "/data, false, 1234, true",
+        "/data, true, root, true",
+        "/data, true, 1234, false",
+        "/other, false, root, false"
+    })
+    void shouldCreateARequestedHostDirectoryUnlessAUserMayOnlyReadIt(
+            String requested, boolean readOnly, String user, boolean created) throws IOException {
+        var parent = Files.createDirectory(directory.resolve("host"));
+        if (Files.getAttribute(parent, "unix:uid").equals(0)) {
+            Files.setAttribute(parent, "unix:uid", 1234);
+        }
+        var source = parent.resolve("a/b");
+        info = new ContainerInfo(
+                TestEngine.IMAGE,
+                Network.NONE,
+                List.of(),
+                List.of(new Volume(source.toString(), "/data", readOnly)),
+                List.of(new Parameter("user", user.replace("root", "0"))),
+                false,
+                false);
+        var task = withVariable("true", DockerVariables.CREATE_DIRECTORIES, requested);
+
+        containerizer.launch(task);
+
+        if (created) {
+            assertThat(events.exited(task.containerId()).exit()).isEqualTo(new ExitStatus.Exited(0));
+            assertThat(Files.getOwner(source)).isEqualTo(Files.getOwner(parent));
+        } else {
+            assertThat(events.failed(task.containerId()).toString()).contains("create the directory first");
+            assertThat(parent).isEmptyDirectory();
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true, 7", "false, 143"})
+    void shouldSendTheStopSignalOnRequest(String requested, int exit) {
+        info = container(Network.NONE, List.of(IN_SANDBOX.getFirst(), new Parameter("stop-signal", "SIGUSR1")));
+        var task = withVariable(
+                "trap 'exit 7' USR1; touch ready; while :; do sleep 0.1; done",
+                DockerVariables.USE_STOP_SIGNAL,
+                requested);
+        containerizer.launch(task);
+        Await.until("the trap is set", () -> Files.exists(Path.of(task.sandbox(), "ready")));
+
+        containerizer.signal(task.containerId(), 15);
+
+        assertThat(events.exited(task.containerId()).exit()).isEqualTo(new ExitStatus.Exited(exit));
+    }
+
+    private ContainerConfig withVariable(String line, String name, String value) {
+        return config(CommandInfo.shell(line, Map.of(name, value)), path(), Resources.of(0.1, 64, 0));
     }
 
     @Test

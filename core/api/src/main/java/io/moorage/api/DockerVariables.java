@@ -1,0 +1,21 @@
+package io.moorage.api;
+
+/**
+ * The environment variables with which a task asks the Docker runtime to behave like Docker's own tools. Older agents
+ * ignore them.
+ *
+ * @since 0.5
+ */
+@Experimental(since = "0.5")
+public final class DockerVariables {
+    /**
+     * Paths in the container, separated by colons, whose directories are created if they are missing. Each is the mount point
+     * of a host path, or is in a persistent volume that is still empty.
+     */
+    public static final String CREATE_DIRECTORIES = "MOORAGE_CREATE_DIRECTORIES";
+
+    /** With the value {@code true}, the parameter {@code stop-signal} or the image's STOPSIGNAL replaces SIGTERM. */
+    public static final String USE_STOP_SIGNAL = "MOORAGE_USE_STOP_SIGNAL";
+
+    private DockerVariables() {}
+}
