@@ -72,8 +72,8 @@ class ComposeTest {
         assertThat(team.output(RUN + EXAMPLE)).contains("the role's user", "port 8080 of 'moor proxy'");
         team.await(VISIT, "Visit 1\n");
         assertThat(team.output(VISIT)).isEqualTo("Visit 2\n");
-        assertThat(team.output("moor exec /visits/web -- sh -c 'echo $HOST:$PORT'"))
-                .contains("0.0.0.0:8000");
+        assertThat(team.output("moor exec /visits/web -- sh -c 'echo ${HOST-unset}:${PORT-unset}'"))
+                .contains("unset:unset");
         var database = databaseTasks();
 
         assertThat(team.output("moor run --dry-run %s > printed.json; %s printed.json".formatted(EXAMPLE, RUN)))
@@ -106,11 +106,6 @@ class ComposeTest {
                     <<: *busybox
                     depends_on: {check: {condition: service_completed_successfully}}
                 """.formatted(MultiHostCluster.IMAGE));
-        // A batch job's command needs /bin/sh.
-        cluster.agents()
-                .forEach(agent -> agent.output(
-                        "printf 'FROM %1$s\\nRUN [\"/bin/busybox\", \"ln\", \"-s\", \"busybox\", \"/bin/sh\"]' | docker build -q -t %1$s -"
-                                .formatted(MultiHostCluster.IMAGE)));
 
         var output = team.output(RUN + "site/docker-compose.yml");
 

@@ -26,6 +26,7 @@ final class SoakCompose implements SoakActivity {
                   image: %s
                   entrypoint: [/bin/busybox, sh, -c]
                   mem_limit: 32m
+                  restart: always
                   stop_grace_period: 0s
                 services:
                   web:
@@ -35,6 +36,7 @@ final class SoakCompose implements SoakActivity {
                   reader:
                     <<: *busybox
                     volumes: ['%s:%s']
+                    x-moorage: {constraints: []} # All agents share the directory.
                     command: ['while busybox sleep 2; do page=$$(busybox timeout 5 busybox wget -qO- web:7000) && %s; done']
                 """.formatted(MultiHostCluster.IMAGE, cluster.shared(), cluster.shared(), command);
         Files.writeString(cluster.team().home().resolve("compose.yaml"), file);

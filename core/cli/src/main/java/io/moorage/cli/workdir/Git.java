@@ -1,8 +1,10 @@
 package io.moorage.cli.workdir;
 
+import java.io.File;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.text.Normalizer;
 import java.util.List;
@@ -16,7 +18,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The user's installation of git, which knows the tracked files and all settings. It changes no repository. */
-record Git(Map<String, String> environment, Consumer<String> warnings) {
+public record Git(Map<String, String> environment, Consumer<String> warnings) {
     static final String DIRECTORY = ".git";
 
     private static final String IGNORED = "!! ";
@@ -50,6 +52,26 @@ record Git(Map<String, String> environment, Consumer<String> warnings) {
     /** On macOS, git and the file system can spell an accented letter differently. */
     private static String composed(String path) {
         return Normalizer.normalize(path, Normalizer.Form.NFC);
+    }
+
+    /**
+     * Returns a name for a directory that is the same in every clone of its repository, such as
+     * {@code example.org/team/shop/docker}. It has no credentials. Without a remote, it is the directory's path.
+     */
+    public String origin(Path directory) throws IOException {
+        var real = directory.toRealPath();
+        for (var top = real; top != null; top = top.getParent()) {
+            if (Files.exists(top.resolve(DIRECTORY))) {
+                var inside = top.relativize(real).toString().replace(File.separatorChar, '/');
+                return run(top, top, "config --get remote.origin.url")
+                        .map(url -> url.strip()
+                                .replaceFirst("^(\\w+://)?(.*@)?([^/:]*)(:\\d+/|:/?|/)", "$3/")
+                                .replaceFirst("(\\.git)?/*(\\?.*)?$", ""))
+                        .map(repository -> inside.isEmpty() ? repository : repository + "/" + inside)
+                        .orElse(real.toString());
+            }
+        }
+        return real.toString();
     }
 
     /** Returns the file of the user's global excludes, which need not exist. */

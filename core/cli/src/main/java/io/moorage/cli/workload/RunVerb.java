@@ -64,6 +64,9 @@ public final class RunVerb extends AskingVerb {
     @Option(names = "--replace", description = "reset service fields that the file omits to their defaults")
     private boolean replace;
 
+    @Option(names = "--take-over", description = "let a Compose file replace services that come from another source")
+    private boolean takeOver;
+
     @Option(
             names = "--watch",
             paramLabel = "TIME",
@@ -77,7 +80,7 @@ public final class RunVerb extends AskingVerb {
     @Override
     protected ExitCode run() throws InterruptedException {
         var values = variables.values();
-        var compose = new ComposeRun(this, file, values.orElse(Map.of()));
+        var compose = new ComposeRun(this, file, values.orElse(Map.of()), takeOver);
         var definitions = UserFile.read(file, text -> DefinitionFile.parse(file, text, values, this::warn, compose));
         if (compose.translated()) {
             return runCompose(compose, definitions);

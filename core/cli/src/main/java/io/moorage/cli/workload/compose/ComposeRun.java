@@ -7,13 +7,14 @@ import io.moorage.api.tenancy.RoleUser;
 import io.moorage.cli.client.Answer;
 import io.moorage.cli.client.FailedException;
 import io.moorage.cli.client.Json;
-import io.moorage.cli.client.MasterClient;
 import io.moorage.cli.command.AskingVerb;
+import io.moorage.cli.workdir.Git;
 import io.moorage.cli.workdir.LocalBundle;
 import io.moorage.cli.workload.definition.Definition;
 import io.moorage.cli.workload.definition.DefinitionFile;
 import io.moorage.cli.workload.definition.Rejections;
 import io.moorage.codec.text.SourceMap;
+import java.io.IOException;
 import java.net.HttpURLConnection;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -32,11 +33,14 @@ public final class ComposeRun implements DefinitionFile.Translator {
     private final AskingVerb verb;
     private final String file;
     private final Map<String, String> environment;
+    private final boolean takeOver;
+    private final Updates updates = new Updates(definition -> dryRun(definition, false), this::warn);
     private final Set<String> warned = new HashSet<>();
     private Optional<Project> project = Optional.empty();
 
-    /** The {@code variables} override the environment. */
-    public ComposeRun(AskingVerb verb, String file, Map<String, String> variables) {
+    /** The {@code variables} override the environment. With {@code takeOver}, the file may replace services from another source. */
+    public ComposeRun(AskingVerb verb, String file, Map<String, String> variables, boolean takeOver) {
+        this.takeOver = takeOver;
         this.verb = verb;
         this.file = file;
         environment = new HashMap<>(verb.surroundings().environment());
@@ -45,7 +49,7 @@ public final class ComposeRun implements DefinitionFile.Translator {
 
     @Override
     public Optional<JsonNode> translate(List<JsonNode> documents, SourceMap source) {
-        if (!Project.isCompose(documents)) {
+        if (!Project.isCompose(documents, source)) {
             return Optional.empty();
         }
         var directory = Path.of(file).toAbsolutePath().resolveSibling(".").normalize();
@@ -55,9 +59,41 @@ public final class ComposeRun implements DefinitionFile.Translator {
                 .forEach(override -> warn("'%s' is not read. To apply it, run the output of 'docker compose config'."
                         .formatted(override)));
         var local = new LocalFiles(directory, verb.surroundings().home());
-        project = Optional.of(new Project(
-                documents.getFirst(), source, new Project.Inputs(file, local, environment, verb.now(), this::warn)));
+        var inputs = new Project.Inputs(
+                file, local, environment, verb.now(), group -> StoredProject.read(verb.master(), group), this::warn);
+        project = Optional.of(new Project(documents.getFirst(), source, inputs));
+        claimServices(directory);
+        if (documents.getFirst().at("/x-moorage/defaults").isMissingNode()
+                && project().services().stream()
+                        .anyMatch(service -> !service.composeDefaults()
+                                && !service.get("restart").present())) {
+            warn(
+                    "This project has the defaults of Moorage 0.4, so its services restart even after exit code 0. For Compose's defaults, add '%s' to the top of the file%s."
+                            .formatted(
+                                    StoredProject.OPT_IN,
+                                    project().stored().supportsComposeDefaults()
+                                            ? ""
+                                            : " once the masters are upgraded"));
+        }
         return Optional.of(json());
+    }
+
+    private void claimServices(Path directory) {
+        String origin;
+        try {
+            origin = new Git(verb.surroundings().environment(), this::warn).origin(directory);
+        } catch (IOException e) {
+            origin = directory.toString(); // A file such as /dev/fd/63 has no directory to look into.
+        }
+        for (var service : project().services()) {
+            if (!service.job()) {
+                StoredProject.checkVolumes(service);
+                if (!takeOver) {
+                    StoredProject.checkSource(service, origin, project().namedByDirectory(), this::warn);
+                }
+                service.correct("/labels/" + StoredProject.SOURCE_LABEL, origin);
+            }
+        }
     }
 
     /** Returns whether the file was a Compose file. Only then can the methods below be called. */
@@ -67,7 +103,7 @@ public final class ComposeRun implements DefinitionFile.Translator {
 
     /** Prints nothing but the definitions on standard output, and then has the master validate them. */
     public void preview(List<Definition> definitions) {
-        attachBundles(false);
+        complete(false);
         verb.say(Json.pretty(json()));
         if (!project().uploads().isEmpty()) {
             warn("A dry run uploads nothing, so the printed bundles exist only after the Compose file itself has run.");
@@ -88,7 +124,7 @@ public final class ComposeRun implements DefinitionFile.Translator {
                     "This command has to wait for the services with 'service_completed_successfully'.",
                     "Retry without --detach.");
         }
-        attachBundles(true);
+        complete(true);
         validate(definitions);
         return stages;
     }
@@ -114,6 +150,13 @@ public final class ComposeRun implements DefinitionFile.Translator {
                     .add(definitions.get(i));
         }
         return List.copyOf(stages.values());
+    }
+
+    private void complete(boolean upload) {
+        attachBundles(upload);
+        if (!takeOver) {
+            project().services().forEach(updates::keepUnchanged);
+        }
     }
 
     private void attachBundles(boolean upload) {
@@ -165,7 +208,8 @@ public final class ComposeRun implements DefinitionFile.Translator {
     }
 
     private void validate(List<Definition> definitions) {
-        for (var definition : definitions) {
+        for (int i = 0; i < definitions.size(); i++) {
+            var definition = definitions.get(i);
             var answer = dryRun(definition.json(), definition.kind() == Definition.Kind.BATCH);
             var what = "Cannot run '%s' from '%s'.".formatted(definition.id(), file);
             if (answer.status() == HttpURLConnection.HTTP_FORBIDDEN) {
@@ -176,6 +220,7 @@ public final class ComposeRun implements DefinitionFile.Translator {
                                 : "Remove the setting from the service, or ask an operator to allow it (docs/operate/teams.md).");
             }
             Rejections.check(answer, definition, what, "Fix the file and retry. --dry-run prints the definitions.");
+            updates.warnOfSameTag(project().services().get(i), answer);
             if (!definition.json().has("user")
                     && RoleUser.id(stored(answer).path("user").asText()).isPresent()) {
                 warn(
@@ -184,13 +229,8 @@ public final class ComposeRun implements DefinitionFile.Translator {
             }
         }
         var ids = definitions.stream().map(Definition::id).toList();
-        verb.master()
-                .get("/v2/apps?id=" + MasterClient.query(project().group() + "/"))
-                .json()
-                .path("apps")
-                .valueStream()
-                .map(app -> app.path("id").asText())
-                .filter(id -> id.startsWith(project().group() + "/") && !ids.contains(id))
+        project().stored().apps().keySet().stream()
+                .filter(id -> !ids.contains(id))
                 .forEach(id ->
                         warn("'%s' is not among the file's services and keeps running. Remove it with 'moor rm %s'."
                                 .formatted(id, id)));

@@ -86,8 +86,9 @@ final class ContainerSettings {
                             "needs an 'image', because Moorage builds nothing; add 'image: REGISTRY/NAME:TAG' and run 'docker compose build --push'")
                     : service.setting().invalid("needs an 'image'");
         } else if (build.present()) {
-            build.warn("is ignored, and agents pull '%s'; publish it with 'docker compose build --push'"
-                    .formatted(image.get()));
+            build.warn(
+                    "is ignored, and agents pull '%s'; publish each build under a new tag with 'docker compose build --push'"
+                            .formatted(image.get()));
         }
         service.json().putObject("container").put("type", "DOCKER");
         service.docker().put("image", image.get());
@@ -106,9 +107,10 @@ final class ContainerSettings {
         var words = new ArrayList<>(ShellWords.of(entrypoint));
         words.removeIf(word -> word.isEmpty() && entrypoint.list().size() == 1);
         words.addAll(ShellWords.of(command));
-        if (words.isEmpty() && (entrypoint.present() || service.job())) {
+        boolean shell = service.job() && !service.composeDefaults();
+        if (words.isEmpty() && (entrypoint.present() || shell)) {
             throw service.setting().invalid("needs a 'command', because it runs without the image's entrypoint");
-        } else if (service.job()) {
+        } else if (shell) {
             if (!entrypoint.present()) {
                 command.warn(
                         "runs once, as a batch job, without the image's entrypoint; repeat that in 'entrypoint' if the command needs it");
@@ -120,7 +122,9 @@ final class ContainerSettings {
         } else if (command.present() && words.isEmpty()) {
             command.warn("is empty, so the image's command runs; to run only the entrypoint, name it in 'entrypoint'");
         }
-        words.forEach(word -> service.json().withArrayProperty("args").add(word));
+        if (service.job() || !words.isEmpty()) {
+            words.forEach(service.json().putArray("args")::add);
+        }
         service.trace("args", command);
     }
 
@@ -243,13 +247,7 @@ final class ContainerSettings {
         } else {
             json.put("instances", replicas.orElse(1));
         }
-        if (!service.get("restart").optional().orElse("always").matches("always|unless-stopped")) {
-            service.get("restart")
-                    .warn("is ignored, because a service always restarts; run one-time work with 'moor batch run'");
-        }
-        service.get("stop_grace_period")
-                .seconds()
-                .ifPresent(seconds -> json.put("taskKillGracePeriodSeconds", seconds));
+        Lifecycle.translate(service);
         if (service.get("tty").flag(false)) {
             service.get("tty").warn("is ignored; use 'moor exec -it'");
         }

@@ -3,7 +3,6 @@ package io.moorage.cli.workload.compose;
 import io.moorage.codec.text.InvalidTextException;
 import java.util.LinkedHashMap;
 import java.util.Map;
-import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -22,8 +21,7 @@ final class EnvFile {
     /** Returns the variables. A value can refer to those of {@code outer}, and else to earlier ones, unless it is {@code raw}. */
     static Map<String, String> parse(String text, boolean raw, Interpolation outer) {
         var values = new LinkedHashMap<String, String>();
-        var interpolation = new Interpolation(
-                name -> outer.variables().apply(name).or(() -> Optional.ofNullable(values.get(name))), outer.unset());
+        var interpolation = outer.orElse(values);
         for (int at = match(SKIPPED, text, 0).end();
                 at < text.length();
                 at = match(SKIPPED, text, at).end()) {

@@ -1,5 +1,6 @@
 package io.moorage.cli.workload.compose;
 
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -10,12 +11,22 @@ import java.util.regex.Pattern;
  *
  * @param unset receives the name of each variable that has neither a value nor a default
  */
-record Interpolation(Function<String, Optional<String>> variables, Consumer<String> unset) {
+record Interpolation(Function<String, Optional<String>> variables, Consumer<String> unset, ExpansionLimit limit) {
     private static final int DEPTH_MAX = 32;
     private static final Pattern REFERENCE = Pattern.compile("\\$(?:\\$|\\{|([A-Za-z_]\\w*))");
     private static final Pattern BRACED = Pattern.compile("(?s)([A-Za-z_]\\w*)(?:(:?)([-+?])(.*))?");
 
-    /** Throws {@link IllegalArgumentException} if the text is malformed or a required variable has no value. */
+    Interpolation(Function<String, Optional<String>> variables, Consumer<String> unset) {
+        this(variables, unset, new ExpansionLimit());
+    }
+
+    /** Returns an interpolation that looks in {@code others} for the variables that this one lacks. */
+    Interpolation orElse(Map<String, String> others) {
+        return new Interpolation(
+                name -> variables.apply(name).or(() -> Optional.ofNullable(others.get(name))), unset, limit);
+    }
+
+    /** Throws {@link IllegalArgumentException} if the text is malformed or too long, or a required variable has no value. */
     String apply(String text) {
         return apply(text, 0);
     }
@@ -28,10 +39,10 @@ record Interpolation(Function<String, Optional<String>> variables, Consumer<Stri
             position = found.end();
             if (found.group().equals("${")) {
                 int end = closingBrace(text, position);
-                result.append(braced(text.substring(position, end), depth));
+                result.append(limit.add(braced(text.substring(position, end), depth)));
                 position = end + 1;
             } else {
-                result.append(found.group(1) == null ? "$" : plain(found.group(1)));
+                result.append(found.group(1) == null ? "$" : limit.add(plain(found.group(1))));
             }
         }
         return result.append(text, position, text.length()).toString();

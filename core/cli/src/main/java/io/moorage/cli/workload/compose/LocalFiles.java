@@ -12,14 +12,21 @@ import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** Reads the files that a Compose file refers to. Errors name the setting that has the reference. */
 record LocalFiles(Path directory, Path home) {
     private static final Set<String> PLACEHOLDERS = Set.of(".gitkeep", ".keep", ".gitignore", ".moorignore");
+
+    private static final Pattern NESTED_PLACEHOLDER =
+            Pattern.compile("(?s)(?:(.*)/)?\\.(?:gitkeep|keep|hgkeep|gitignore|moorignore|placeholder|empty)");
 
     Path resolve(Setting from, String path) {
         try {
@@ -32,8 +39,11 @@ record LocalFiles(Path directory, Path home) {
 
     static Map<String, String> variables(Setting from, Path file, boolean raw, Interpolation interpolation) {
         try {
-            return EnvFile.parse(UserText.read(file), raw, interpolation);
-        } catch (InvalidTextException e) {
+            if (Files.size(file) > ExpansionLimit.LENGTH_MAX) {
+                throw new IllegalArgumentException("It is larger than %d bytes".formatted(ExpansionLimit.LENGTH_MAX));
+            }
+            return EnvFile.parse(interpolation.limit().add(UserText.read(file)), raw, interpolation);
+        } catch (IllegalArgumentException e) {
             throw from.invalid("reads '%s', which is invalid. %s"
                     .formatted(file, String.valueOf(e.getMessage()).replaceFirst("\\.$", "")));
         } catch (IOException e) {
@@ -79,6 +89,23 @@ record LocalFiles(Path directory, Path home) {
                             "leaves out ignored files and links to the outside, such as '%s'; list '!NAME' in .moorignore to send a file"
                                     .formatted(name)));
             return texts.size() == names.size() ? Optional.of(texts) : Optional.empty();
+        } catch (IOException | UncheckedIOException | IllegalArgumentException e) {
+            throw unreadable(from, directory);
+        }
+    }
+
+    /** Returns the subdirectories that placeholders keep in git, unless the directory has other files to send. */
+    static Optional<List<String>> keptDirectories(Setting from, Path directory) {
+        try {
+            var names = LocalBundle.files(directory.toRealPath()).stream()
+                    .map(NESTED_PLACEHOLDER::matcher)
+                    .toList();
+            return names.stream().allMatch(Matcher::matches)
+                    ? Optional.of(names.stream()
+                            .flatMap(name -> Stream.ofNullable(name.group(1)))
+                            .distinct()
+                            .toList())
+                    : Optional.empty();
         } catch (IOException | UncheckedIOException | IllegalArgumentException e) {
             throw unreadable(from, directory);
         }

@@ -1,6 +1,7 @@
 package io.moorage.cli.workload.compose;
 
 import io.moorage.api.ConfigFile;
+import java.io.File;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -17,12 +18,17 @@ final class Mounts {
     /** A directory that is too large for the definition. It is extracted to {@code destPath} in the sandbox. */
     record Upload(Service service, Setting from, Path directory, String target, String destPath) {}
 
-    private record Mount(Setting from, String source, String target, boolean readOnly) {}
+    private record Mount(Setting from, String source, String target, boolean readOnly) {
+        String mountPoint() {
+            return target.replaceFirst("(?<=.)/+$", "");
+        }
+    }
 
     private final Setting root;
     private final LocalFiles local;
     private final Interpolation variables;
     private final Map<String, String> volumeOwners = new HashMap<>();
+    private final HostDirectories hosts = new HostDirectories();
     private final List<Upload> uploads = new ArrayList<>();
 
     Mounts(Setting root, LocalFiles local, Interpolation variables) {
@@ -42,11 +48,13 @@ final class Mounts {
         service.get("volumes").list().forEach(entry -> volume(service, entry, directories));
         // Single files come first, because only a directory can be uploaded if the definition is full.
         directories.forEach(mount -> directory(service, mount, local.resolve(mount.from(), mount.source())));
+        hosts.protect(service);
         service.trace("files", service.get("volumes"));
     }
 
-    /** As in Compose, a declaration that no service uses has no effect. */
-    void skipUnused() {
+    /** Ends the translation. As in Compose, a declaration that no service uses has no effect. */
+    void finish() {
+        hosts.warnOfSharing();
         Stream.of("volumes", "configs", "secrets")
                 .forEach(section -> root.get(section).entries().values().stream()
                         .filter(Setting::untouched)
@@ -104,7 +112,12 @@ final class Mounts {
 
     private void named(Service service, Mount mount) {
         var volume = declared(mount.from(), "volumes", mount.source());
-        volume.get("name").skip();
+        // 'docker compose config' writes out the default name, which starts with that of the project.
+        var name = volume.get("name")
+                .optional()
+                .filter(given -> !("/" + Service.label(given))
+                        .equals(service.id().replaceFirst("/[^/]*$", "-") + Service.label(mount.source())))
+                .orElse(mount.source());
         if (isExternal(volume)
                 || !volume.get("driver").optional().orElse("local").equals("local")
                 || volume.get("driver_opts").present()) {
@@ -115,10 +128,11 @@ final class Mounts {
                 service,
                 mount,
                 mount.source(),
+                name,
                 volume.get(Project.EXTENSION).get("size").mebibytes().orElse(VOLUME_MIB));
     }
 
-    private void persistent(Service service, Mount mount, String key, long mib) {
+    private void persistent(Service service, Mount mount, String key, String name, long mib) {
         var owner = volumeOwners.put(key, service.name());
         if (owner != null || service.job()) {
             throw mount.from()
@@ -134,10 +148,14 @@ final class Mounts {
         if (mount.readOnly()) {
             mount.from().warn("is writable, because nothing else could fill the volume");
         }
-        service.addVolume(mount.target().replaceFirst("(?<=.)/+$", ""))
+        service.addVolume(mount.mountPoint())
                 .put("mode", "RW")
                 .putObject("persistent")
                 .put("size", mib);
+        service.correct(
+                "/container/volumes/%d/persistent/name"
+                        .formatted(service.all("/container/volumes").size() - 1),
+                name);
     }
 
     private void bind(Service service, Mount mount, List<Mount> directories) {
@@ -149,26 +167,34 @@ final class Mounts {
             service.addVolume(mount.target())
                     .put("hostPath", mount.source())
                     .put("mode", mount.readOnly() ? "RO" : "RW");
+            hosts.mount(service, mount.from(), path, mount.target(), mount.readOnly());
         } else if (Files.isDirectory(path) || (!Files.exists(path) && !mount.readOnly())) {
             directories.add(mount);
         } else {
             file(service, mount.from(), mount.target(), LocalFiles.text(mount.from(), path));
-            warnOfCopy(mount, "read-only");
+            warnOfCopy(mount, "a read-only copy");
         }
     }
 
     private void directory(Service service, Mount mount, Path path) {
         var texts = Files.exists(path) ? LocalFiles.texts(mount.from(), path) : Optional.of(Map.<String, String>of());
-        if (texts.filter(Map::isEmpty).isPresent()) {
+        var kept = texts.filter(Map::isEmpty)
+                .map(none -> List.<String>of())
+                .or(() -> mount.readOnly() || service.job() ? Optional.empty() : keptDirectories(service, mount, path));
+        if (kept.isPresent()) {
             mount.from()
                     .warn(
                             "is empty or missing here, so it becomes a persistent volume; use a named volume to keep it that way when the directory gets files");
-            persistent(service, mount, path.toString(), VOLUME_MIB);
+            var name = path.startsWith(local.directory())
+                    ? "./" + local.directory().relativize(path).toString().replace(File.separatorChar, '/')
+                    : mount.source();
+            persistent(service, mount, path.toString(), name, VOLUME_MIB);
+            kept.get().forEach(directory -> service.createDirectory(mount.mountPoint() + "/" + directory));
         } else if (texts.isPresent() && fits(service, texts.get())) {
             texts.get()
                     .forEach((name, text) -> file(
                             service, mount.from(), mount.target().replaceFirst("/*$", "/") + name, Optional.of(text)));
-            warnOfCopy(mount, "read-only");
+            warnOfCopy(mount, "read-only copies, and new files beside them are lost at a restart");
         } else {
             uploads.add(new Upload(
                     service,
@@ -179,15 +205,29 @@ final class Mounts {
             service.addVolume(mount.target())
                     .put("hostPath", uploads.getLast().destPath())
                     .put("mode", mount.readOnly() ? "RO" : "RW");
-            warnOfCopy(mount, "temporary");
+            warnOfCopy(mount, "a temporary copy, whose changes are lost at a restart");
         }
+    }
+
+    /** Returns the subdirectories if the directory has only placeholders, and the service can have a volume for it. */
+    private static Optional<List<String>> keptDirectories(Service service, Mount mount, Path path) {
+        var kept = LocalFiles.keptDirectories(mount.from(), path);
+        if (kept.isPresent()
+                && !service.stored().isMissingNode()
+                && Service.persistent(service.stored(), mount.mountPoint()).isMissingNode()) {
+            mount.from()
+                    .warn(
+                            "loses its data at every restart, because an update cannot add a volume; save the data, run 'moor rm %s' and run the file again"
+                                    .formatted(service.id()));
+            return Optional.empty();
+        }
+        return kept;
     }
 
     private static void warnOfCopy(Mount mount, String kind) {
         if (!mount.readOnly()) {
             mount.from()
-                    .warn("becomes a %s copy; add ':ro', or use a named volume for data that must be kept"
-                            .formatted(kind));
+                    .warn("becomes %s; add ':ro', or use a named volume for data that must be kept".formatted(kind));
         }
     }
 

@@ -35,13 +35,16 @@ final class Networking {
             Ports.infer(service, own, services);
             if (!Ports.mappings(service).isEmpty()) {
                 own.forEach(name -> addAlias(aliases, name, service));
-                replaceMarathonVariables(service);
-            } else if (services.size() > 1) {
+            } else if (service.composeDefaults()) {
+                service.json().withObjectProperty("container").putArray("portMappings");
+            }
+            if (Ports.mappings(service).isEmpty() && services.size() > 1) {
                 service.setting()
                         .warn(
                                 "has no known port, so other services cannot reach it; if it listens, list its ports in 'expose'");
             }
         }
+        services.stream().filter(service -> !service.job()).forEach(Networking::replaceMarathonVariables);
         services.forEach(service -> giveNames(service, new TreeMap<>(aliases)));
     }
 
@@ -103,6 +106,10 @@ final class Networking {
 
     /** Marathon's HOST and PORT describe the agent, but many images take them as the address to listen on. */
     private static void replaceMarathonVariables(Service service) {
+        if (service.composeDefaults() || Ports.mappings(service).isEmpty()) {
+            service.correct("/labels/MOORAGE_ADDRESS_VARIABLES", "false");
+            return;
+        }
         var env = service.json().withObjectProperty("env");
         env.putIfAbsent("HOST", env.textNode("0.0.0.0"));
         env.putIfAbsent(

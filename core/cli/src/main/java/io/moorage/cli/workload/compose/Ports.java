@@ -124,8 +124,8 @@ final class Ports {
                 .replaceAll("@.*|.*/", "")
                 .replaceFirst(":.*", "");
         IMAGES.forEach((pattern, ports) -> found.addAll(image.matches(pattern) ? ports : List.of()));
-        find(service.json().path("healthChecks"), "localhost|127\\.0\\.0\\.1", found);
-        var host = String.join("|", names.stream().map(Pattern::quote).toList());
+        find(service.json().path("healthChecks"), address("localhost|127\\.0\\.0\\.1"), found);
+        var host = address(String.join("|", names.stream().map(Pattern::quote).toList()));
         for (var client : clients) {
             Stream.of("env", "args", "command", "files", "healthChecks")
                     .forEach(field -> find(client.json().path(field), host, found));
@@ -141,9 +141,11 @@ final class Ports {
         found.stream().filter(Ports::isPort).forEach(number -> expose(service, number, "tcp"));
     }
 
-    private static void find(JsonNode value, String host, Set<Integer> found) {
-        var address =
-                Pattern.compile("(?:(https?)://|(?<![\\w.-]))(?:%s)(?::(\\d{1,5}))?(?![\\w.:@-])".formatted(host));
+    private static Pattern address(String host) {
+        return Pattern.compile("(?:(https?)://|(?<![\\w.-]))(?:%s)(?::(\\d{1,5}))?(?![\\w.:@-])".formatted(host));
+    }
+
+    private static void find(JsonNode value, Pattern address, Set<Integer> found) {
         address.matcher(value.asText()).results().forEach(match -> {
             if (match.group(2) != null || match.group(1) != null) {
                 found.add(
@@ -152,7 +154,7 @@ final class Ports {
                                 : match.group(1).equals("http") ? 80 : 443);
             }
         });
-        value.forEach(child -> find(child, host, found));
+        value.forEach(child -> find(child, address, found));
     }
 
     /** Every port gets a service port, so the proxy must be told to leave this one closed. */
@@ -167,6 +169,11 @@ final class Ports {
     }
 
     private static void add(Service service, int number, String protocol, int servicePort) {
+        if (service.json().at("/container/portMappings").size() >= ServiceAddresses.PORTS_MAX) {
+            throw service.get(service.get("ports").present() ? "ports" : "expose")
+                    .invalid("gives the service more than %d ports; use 'network_mode: host' for that many"
+                            .formatted(ServiceAddresses.PORTS_MAX));
+        }
         service.json()
                 .withArray("/container/portMappings")
                 .addObject()

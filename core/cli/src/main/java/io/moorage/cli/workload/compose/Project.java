@@ -3,26 +3,31 @@ package io.moorage.cli.workload.compose;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.moorage.cli.client.Json;
+import io.moorage.codec.text.InvalidTextException;
 import io.moorage.codec.text.SourceMap;
 import java.nio.file.Files;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
-/** Translates a Compose file into definitions. It reads the local files that the file names, and needs no master. */
+/** Translates a Compose file into definitions. It reads the local files that the file names. */
 final class Project {
     /** The key for settings that Compose lacks. */
     static final String EXTENSION = "x-moorage";
 
     private static final String NAME_VARIABLE = "COMPOSE_PROJECT_NAME";
+    private static final int SERVICES_MAX = 500;
     private static final String COMPLETED = "service_completed_successfully";
 
     /** Every other file that 'moor run' accepts has one of these keys, and no Compose file does. */
@@ -47,9 +52,15 @@ final class Project {
      * What a translation depends on besides the file.
      *
      * @param now makes the IDs of batch jobs unique, because Compose runs such a service every time
+     * @param stored returns what the cluster has of the project with this group ID
      */
     record Inputs(
-            String file, LocalFiles local, Map<String, String> environment, Instant now, Consumer<String> warnings) {}
+            String file,
+            LocalFiles local,
+            Map<String, String> environment,
+            Instant now,
+            Function<String, StoredProject> stored,
+            Consumer<String> warnings) {}
 
     private final Map<String, String> variables = new HashMap<>();
     private final Map<String, Service> services = new LinkedHashMap<>();
@@ -59,8 +70,10 @@ final class Project {
     private final Setting root;
     private final Mounts mounts;
     private final String name;
+    private final StoredProject stored;
+    private boolean namedByDirectory;
 
-    /** Throws {@link io.moorage.codec.text.InvalidTextException} for what cannot be translated. */
+    /** Throws {@link InvalidTextException} for what cannot be translated. */
     Project(JsonNode document, SourceMap source, Inputs inputs) {
         this.inputs = inputs;
         interpolation = new Interpolation(
@@ -86,13 +99,14 @@ final class Project {
         name = readName();
         root.get("version").skip();
         rejectMerge(root.get("include"));
+        stored = inputs.stored().apply(group());
         selectServices(source);
         for (var service : services.values()) {
             ContainerSettings.translate(service);
             environment(service);
             mounts.translate(service);
         }
-        mounts.skipUnused();
+        mounts.finish();
         Networking.translate(root.get("networks"), services());
         for (var service : services.values()) {
             order(service, new ArrayList<>());
@@ -101,13 +115,48 @@ final class Project {
                     .matching("(?!)", "absent, because the ID follows from the names of the project and the service");
             merge(service.json(), service.get(EXTENSION).tree(), source);
         }
+        if (root.get(EXTENSION)
+                .json()
+                .propertyStream()
+                .anyMatch(key -> !key.getKey().equals("defaults"))) {
+            root.get(EXTENSION).skip();
+            root.get(EXTENSION).warn("takes only 'defaults' at the top level, and its other keys are ignored");
+        }
         UnusedKeys.report(root);
     }
 
-    static boolean isCompose(List<JsonNode> documents) {
-        return documents.size() == 1
-                && Stream.of("services", "include").anyMatch(documents.getFirst()::has)
-                && NATIVE_KEYS.stream().noneMatch(documents.getFirst()::has);
+    /** Throws {@link InvalidTextException} for a Compose file with several documents or a key in the wrong case. */
+    static boolean isCompose(List<JsonNode> documents, SourceMap source) {
+        for (var document : documents) {
+            var key = document.propertyStream()
+                    .map(Map.Entry::getKey)
+                    .filter(name -> name.matches("(?i)services|include"))
+                    .max(Comparator.naturalOrder()); // Lower case wins.
+            if (key.isEmpty() || NATIVE_KEYS.stream().anyMatch(document::has)) {
+                continue;
+            }
+            var right = key.get().toLowerCase(Locale.ROOT);
+            if (documents.size() > 1) {
+                throw new InvalidTextException(
+                        source.line(documents.get(1), ""),
+                        "a second YAML document starts here, but a Compose file can have only one; remove the '---', or run the output of 'docker compose config'");
+            } else if (!right.equals(key.get())) {
+                throw new InvalidTextException(
+                        source.line(document, key.get()),
+                        "the key '%s' is case-sensitive; correct it to '%s'".formatted(key.get(), right));
+            }
+            return true;
+        }
+        return false;
+    }
+
+    StoredProject stored() {
+        return stored;
+    }
+
+    /** Returns whether the name is only that of the file's directory. */
+    boolean namedByDirectory() {
+        return namedByDirectory;
     }
 
     /** Returns the ID of the group that has the services. */
@@ -130,12 +179,14 @@ final class Project {
 
     private String readName() {
         var given = root.get("name").optional();
-        var chosen = interpolation
+        var explicit = interpolation
                 .variables()
                 .apply(NAME_VARIABLE)
                 .filter(text -> !text.isEmpty())
-                .or(() -> given)
-                .orElse(Optional.ofNullable(inputs.local().directory().getFileName())
+                .or(() -> given);
+        namedByDirectory = explicit.isEmpty();
+        var chosen =
+                explicit.orElse(Optional.ofNullable(inputs.local().directory().getFileName())
                         .map(Object::toString)
                         .orElse(""));
         if (Service.label(chosen).isEmpty()) {
@@ -169,7 +220,14 @@ final class Project {
         });
         if (selected.isEmpty()) {
             throw root.get("services").invalid("has no service to run");
+        } else if (selected.size() > SERVICES_MAX) {
+            throw root.get("services").invalid("has more than %d services; split the project".formatted(SERVICES_MAX));
         }
+        boolean composeDefaults = stored.hasComposeDefaults(
+                root.get(EXTENSION).option("defaults"),
+                selected.keySet().stream()
+                        .map(key -> group() + "/" + Service.label(key))
+                        .toList());
         selected.forEach((key, setting) -> {
             var label = Service.label(key);
             if (label.isEmpty()
@@ -192,7 +250,18 @@ final class Project {
                 json.put("array", 1)
                         .put("forgetAfterSeconds", Duration.ofDays(1).toSeconds());
             }
-            var service = new Service(key, setting, job, json, source);
+            var service = new Service(
+                    key,
+                    setting,
+                    job,
+                    composeDefaults,
+                    stored.app(json.path("id").asText()),
+                    json,
+                    new ArrayList<>(),
+                    source);
+            if (composeDefaults && !job) {
+                json.withObjectProperty("labels").put(StoredProject.DEFAULTS_LABEL, "0.5");
+            }
             service.trace("id", setting);
             services.put(key, service);
         });
@@ -200,9 +269,10 @@ final class Project {
 
     private void environment(Service service) {
         var env = new TreeMap<String, String>();
-        var earlier = new Interpolation(
-                key -> interpolation.variables().apply(key).or(() -> Optional.ofNullable(env.get(key))),
-                interpolation.unset());
+        var given = service.get("environment").pairs();
+        var own = new HashMap<String, String>();
+        given.forEach((key, value) -> value.ifPresent(text -> own.put(key, text)));
+        var earlier = interpolation.orElse(own).orElse(env);
         for (var entry : service.get("env_file").list()) {
             var file = inputs.local().resolve(entry, entry.orKey("path").text());
             boolean raw = entry.option("format").matching("raw", "'raw'").isPresent();
@@ -210,13 +280,10 @@ final class Project {
                 env.putAll(LocalFiles.variables(entry, file, raw, earlier));
             }
         }
-        service.get("environment")
-                .pairs()
-                .forEach((key, value) -> env.compute(
-                        key,
-                        (same, overridden) -> value.or(
-                                        () -> interpolation.variables().apply(key))
-                                .orElse(null)));
+        given.forEach((key, value) -> env.compute(
+                key,
+                (same, overridden) ->
+                        value.or(() -> interpolation.variables().apply(key)).orElse(null)));
         env.forEach((key, value) -> service.json().withObjectProperty("env").put(key, value));
         service.trace("env", service.get("environment"));
     }

@@ -1,7 +1,10 @@
 package io.moorage.cli.workload.compose;
 
+import com.fasterxml.jackson.core.JsonPointer;
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.moorage.api.DockerVariables;
 import io.moorage.cli.client.Json;
 import io.moorage.codec.text.SourceMap;
 import java.util.List;
@@ -11,8 +14,19 @@ import java.util.Locale;
  * One service of a Compose file, and the definition that is being built for it.
  *
  * @param job whether another service waits for it to complete, so that it runs as a batch job
+ * @param composeDefaults whether omitted keys get Compose's values, and not those of release 0.4
+ * @param stored the definition on the master, or a missing node
+ * @param corrections the fields that release 0.4 did not write, and that alone are no reason to restart a stored service
  */
-record Service(String name, Setting setting, boolean job, ObjectNode json, SourceMap source) {
+record Service(
+        String name,
+        Setting setting,
+        boolean job,
+        boolean composeDefaults,
+        JsonNode stored,
+        ObjectNode json,
+        List<JsonPointer> corrections,
+        SourceMap source) {
     /** Returns a name in the form that IDs and host names allow. */
     static String label(String name) {
         return name.toLowerCase(Locale.ROOT).replaceAll("[^a-z0-9]+", "-").replaceAll("^-|-$", "");
@@ -36,6 +50,38 @@ record Service(String name, Setting setting, boolean job, ObjectNode json, Sourc
 
     ObjectNode addVolume(String target) {
         return json.withArray("/container/volumes").addObject().put("containerPath", target);
+    }
+
+    /** Sets a field and notes it among the corrections, unless the file sets it in {@code x-moorage}. */
+    void correct(String path, Object value) {
+        var pointer = JsonPointer.compile(path);
+        if (get(Project.EXTENSION).json().at(pointer).isMissingNode()) {
+            json.withObject(pointer.head())
+                    .set(
+                            pointer.last().getMatchingProperty(),
+                            value instanceof Number number
+                                    ? json.numberNode(number.doubleValue())
+                                    : json.textNode(value.toString()));
+            corrections.add(pointer);
+        }
+    }
+
+    /** Asks the agent to create the directory behind a path of the container. */
+    void createDirectory(String target) {
+        var env = json.withObjectProperty("env");
+        var earlier = env.optional(DockerVariables.CREATE_DIRECTORIES).map(paths -> paths.asText() + ":");
+        env.put(DockerVariables.CREATE_DIRECTORIES, earlier.orElse("") + target);
+    }
+
+    /** Returns the persistent volume at a path of a definition, or a missing node. */
+    static JsonNode persistent(JsonNode definition, String target) {
+        return definition
+                .at("/container/volumes")
+                .valueStream()
+                .filter(volume -> volume.path("containerPath").asText().equals(target))
+                .map(volume -> volume.path("persistent"))
+                .findFirst()
+                .orElse(MissingNode.getInstance());
     }
 
     int instances() {

@@ -21,7 +21,7 @@ final class UnusedKeys {
             if (!read.contains(key) && !key.startsWith("x-")) {
                 report(parent.get(key), key, read);
             } else if (!read.contains(key) && key.equals(Project.EXTENSION)) {
-                parent.get(key).warn("is ignored; it applies only to a service and to a top-level volume");
+                parent.get(key).warn("is ignored; it applies only to the file, a service and a top-level volume");
             }
         }));
     }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.moorage.api.scheduler.ClusterDefaults;
 import io.moorage.cli.client.Json;
 import io.moorage.cli.workload.definition.Definition;
 import io.moorage.cli.workload.definition.DefinitionFile;
@@ -16,12 +17,15 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
+/** Uses the defaults of 0.4, which stored projects keep. {@link ComposeDefaultsTest} has the differences. */
 class ProjectTest {
     private final List<String> warnings = new ArrayList<>();
 
@@ -166,6 +170,8 @@ class ProjectTest {
             depends_on: [web]                  | cycle web -> web
             depends_on: [db]                   | which is not a service
             extends: other                     | docker compose config
+            pre_start: [{command: a}]          | run the hook from the image
+            ports: ["1-60", "101-160"]         | more than 100 ports
             volumes_from: [db]                 | in one pod
             user: "${NAME:?who}"               | needs the variable 'NAME' (who)
             """)
@@ -192,6 +198,45 @@ class ProjectTest {
         assertThat(warnings).singleElement().asString().startsWith("compose.yaml, line 3: 'services.web.");
     }
 
+    @Test
+    void shouldLetAnEnvironmentFileReferToTheEnvironment() throws IOException {
+        write("a.env", "USER=file\nEARLY=early\nURL=${USER}.${EARLY}.${SHELL_VALUE}");
+
+        var web = web("env_file: a.env, environment: {USER: app, SHELL_VALUE: own}");
+
+        assertThat(web.at("/env/URL").asText()).isEqualTo("app.early.shell");
+        assertThat(warnings).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            Services: {a: {image: a}}                            | Line 1: | correct it to 'services'
+            name: p~SERVICES: {a: {image: a}}                    | Line 2: | correct it to 'services'
+            services: {a: {image: a}}~---~services: {b: {image: b}} | Line 3: | a second YAML document
+            name: p~---~services: {b: {image: b}}                | Line 3: | a second YAML document
+            """)
+    void shouldNameWhatKeepsAFileFromBeingCompose(String text, String line, String cause) {
+        assertThatThrownBy(() -> translate(text.replace('~', '\n'))).hasMessageContainingAll(line, cause);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"40, 1", "16, 100"})
+    void shouldLimitWhatVariablesExpandTo(int doublings, int uses) throws IOException {
+        write(".env", "A=xxxxxxxxxx\n" + "A=$A$A\n".repeat(doublings));
+
+        assertThatThrownBy(() -> web("command: [%s]".formatted("$A,".repeat(uses))))
+                .isInstanceOf(InvalidTextException.class)
+                .hasMessageContaining("expand to more than 16777216 characters");
+    }
+
+    @Test
+    void shouldLimitTheNumberOfServices() {
+        var services = IntStream.rangeClosed(0, 500).mapToObj(" s%d: {image: a}\n"::formatted);
+
+        assertThatThrownBy(() -> translate(services.collect(Collectors.joining("", "services:\n", ""))))
+                .hasMessageContaining("more than 500 services");
+    }
+
     @ParameterizedTest
     @ValueSource(
             strings = {
@@ -215,9 +260,10 @@ class ProjectTest {
                 new LocalFiles(directory, directory),
                 Map.of("SHELL_VALUE", "shell"),
                 Instant.EPOCH,
+                group -> new StoredProject(Map.of(), new ClusterDefaults(4, false), true),
                 warnings::add);
         DefinitionFile.Translator translator = (documents, source) -> {
-            if (!Project.isCompose(documents)) {
+            if (!Project.isCompose(documents, source)) {
                 return Optional.empty();
             }
             project = new Project(documents.getFirst(), source, inputs);

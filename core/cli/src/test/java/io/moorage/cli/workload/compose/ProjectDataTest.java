@@ -1,0 +1,225 @@
+package io.moorage.cli.workload.compose;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.moorage.cli.client.Answer;
+import io.moorage.cli.client.FailedException;
+import io.moorage.cli.client.Json;
+import io.moorage.cli.workdir.Git;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Running a Compose file must not lose data, or hand it to another project. */
+class ProjectDataTest {
+    private static final String VOLUMES = "volumes: {a: , b: , renamed: {name: a}, c: {name: p_c}, p_c: {name: c}}";
+
+    @TempDir
+    private Path directory;
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+            5 | volumes: ['/srv/db:/d']                               | true  | true  | on its first agent
+            5 | volumes: ['/srv/db:/d'], scale: 2                     | true  | true  | on its first agent
+            5 | volumes: ['/srv/db:/d'], deploy: {update_config: {order: start-first}} | true | true | on its first agent
+            5 | volumes: ['/srv/db:/d'], x-moorage: {constraints: []} | true  | false | of the agent
+            4 | volumes: ['/srv/db:/d']                               | true  | false | leaves its data behind
+            4 | volumes: ['/srv/db:/d:ro']                            | false | false | of the agent
+            4 | volumes: ['/var/run/docker.sock:/d']                  | false | false | of the agent
+            5 | volumes: ['/srv/db:/d'], deploy: {mode: global}, restart: always | false | false | of the agent
+            """)
+    void shouldNeitherDoubleNorMoveAServiceThatWritesToItsAgent(
+            int release, String settings, boolean stopsFirst, boolean stays, String warning) {
+        var translation = new Translation(directory, release);
+
+        var json = translation.web(settings).json();
+
+        assertThat(json.at("/upgradeStrategy/minimumHealthCapacity").asDouble(1))
+                .isEqualTo(stopsFirst ? 0 : 1);
+        assertThat(json.at("/upgradeStrategy/maximumOverCapacity").asDouble(1)).isEqualTo(stopsFirst ? 0 : 1);
+        assertThat(json.findValues("persistent")).hasSize(stays ? 1 : 0);
+        assertThat(translation.warnings.getLast()).contains(warning);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+            volumes: ['/srv/db:/d'] | init: false             | 1
+            init: false             | volumes: ['/srv/db:/d'] | 0
+            """)
+    void shouldNotAddOrRemoveAVolumeWhenAHostDirectoryComesOrGoes(String before, String after, int volumes) {
+        var translation = new Translation(directory, 5);
+        translation.store(translation.web(before));
+
+        assertThat(translation.web(after).json().findValues("persistent")).hasSize(volumes);
+    }
+
+    @Test
+    void shouldWarnOfAHostDirectoryThatTwoServicesUse() {
+        var translation = new Translation(directory, 5);
+
+        translation.web("volumes: ['/srv/a/b:/d:ro']", "  writer: {image: w, volumes: ['/srv/a:/d']}");
+
+        assertThat(translation.warnings).anyMatch(warning -> warning.contains("is written by 'writer'"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "a, b, true",
+        "a, a, false",
+        "a, renamed, false",
+        "p_c, c, false",
+        "./x, a, false",
+        "./x, ./y/../x, false",
+        "./x, ./y, true",
+        "a, ./x, true"
+    })
+    void shouldNeverGiveAVolumeTheDataOfAnother(String before, String after, boolean rejected) {
+        var translation = new Translation(directory, 4);
+        translation.store(translation.web("volumes: ['%s:/d']".formatted(before), VOLUMES));
+        var next = translation.web("volumes: ['%s:/d/']".formatted(after), VOLUMES);
+
+        assertThat(catchThrowable(() -> StoredProject.checkVolumes(next)) instanceof FailedException)
+                .isEqualTo(rejected);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "5, false, init: false, true",
+        "4, true, volumes: [a:/d], true",
+        "4, false, volumes: [a:/d], false",
+        "4, true, init: false, false"
+    })
+    void shouldRejectOrReportAFileFromAnotherSource(
+            int release, boolean byDirectory, String settings, boolean rejected) {
+        var translation = new Translation(directory, release);
+        var first = translation.web(settings, VOLUMES);
+        first.correct("/labels/" + StoredProject.SOURCE_LABEL, "/a/docker");
+        translation.store(first);
+        var next = translation.web(settings, VOLUMES);
+
+        StoredProject.checkSource(next, "/a/docker", byDirectory, translation.warnings::add);
+        var failure = catchThrowable(
+                () -> StoredProject.checkSource(next, "/b/docker", byDirectory, translation.warnings::add));
+
+        assertThat(failure instanceof FailedException).isEqualTo(rejected);
+        assertThat(translation.warnings).hasSize(rejected ? 0 : 1);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"a_db, false", "b_db, true"})
+    void shouldTellProjectsOfRelease04ApartByTheirContainerNames(String name, boolean rejected) {
+        var settings = "container_name: %s, expose: [5432], volumes: [a:/d]";
+        var translation = new Translation(directory, 4);
+        translation.store(translation.web(settings.formatted("a_db"), VOLUMES));
+        var next = translation.web(settings.formatted(name), VOLUMES);
+
+        var failure = catchThrowable(() -> StoredProject.checkSource(next, "/b", true, translation.warnings::add));
+
+        assertThat(failure instanceof FailedException).isEqualTo(rejected);
+    }
+
+    @Test
+    void shouldNotReplaceAServiceThatIsNotFromCompose() {
+        var translation = new Translation(directory, 5);
+        translation.stored.put("/p/web", Json.object().put("cmd", "serve"));
+        var web = translation.web("init: false");
+
+        assertThatThrownBy(() -> StoredProject.checkSource(web, "/a", false, translation.warnings::add))
+                .isInstanceOf(FailedException.class);
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "https://example.org/team/shop.git",
+                "https://ci:sesame@example.org/team/shop",
+                "git@example.org:team/shop.git",
+                "ssh://git@example.org:2222/team/shop.git/"
+            })
+    void shouldGiveAllClonesOneSourceWithoutCredentials(String url) throws IOException {
+        write(".git/HEAD", "ref: refs/heads/main\n");
+        write(".git/objects/.keep", "");
+        write(".git/refs/.keep", "");
+        write(".git/config", "[remote \"origin\"]\nurl = " + url);
+        write("docker/compose.yaml", "");
+
+        assertThat(new Git(Map.of(), warning -> {}).origin(directory.resolve("docker")))
+                .isEqualTo("example.org/team/shop/docker");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"db/.gitkeep, /data/db", "a/b/.gitignore, /data/a/b", ".placeholder, ''"})
+    void shouldGiveAVolumeToADirectoryWithOnlyPlaceholders(String file, String created) throws IOException {
+        write("data/" + file, "");
+
+        var json =
+                new Translation(directory, 4).web("volumes: ['./data:/data']").json();
+
+        assertThat(json.findValues("persistent")).hasSize(1);
+        assertThat(json.has("files")).isFalse();
+        assertThat(json.at("/env/MOORAGE_CREATE_DIRECTORIES").asText()).isEqualTo(created);
+    }
+
+    @Test
+    void shouldWarnIfAStoredServiceCannotGetThatVolume() throws IOException {
+        write("data/db/.gitkeep", "");
+        var translation = new Translation(directory, 5);
+        translation.store(translation.web("init: false"));
+
+        assertThat(translation.web("volumes: ['./data:/data']").json().findValues("persistent"))
+                .isEmpty();
+        assertThat(translation.warnings.getFirst()).contains("loses its data", "moor rm /p/web");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void shouldCorrectAServiceOfRelease04OnlyWhenItChanges(boolean changed) {
+        var translation = new Translation(directory, 4);
+        translation.store(translation.web("init: false"));
+        var web = translation.web("volumes: ['/srv/db:/d']");
+
+        new Updates(definition -> plan(changed), translation.warnings::add).keepUnchanged(web);
+
+        assertThat(web.json().path("upgradeStrategy").size()).isEqualTo(changed ? 2 : 0);
+        assertThat(web.json().path("labels").size()).isEqualTo(changed ? 1 : 0);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "'image: app:1, build: .', false, true",
+        "'image: app:1, pull_policy: always', false, true",
+        "image: app:latest, false, true",
+        "image: host:5000/app, false, true",
+        "image: app:latest, true, false",
+        "image: host:5000/app:1, false, false",
+        "'image: app@sha256:1, build: .', false, false"
+    })
+    void shouldSayThatARebuiltTagIsNotDeployed(String settings, boolean changed, boolean warned) {
+        var translation = new Translation(directory, 5);
+        var web = translation.web(settings);
+
+        new Updates(definition -> plan(changed), translation.warnings::add).warnOfSameTag(web, plan(changed));
+
+        assertThat(translation.warnings.stream().filter(warning -> warning.contains("change the tag")))
+                .hasSize(warned ? 1 : 0);
+    }
+
+    private static Answer plan(boolean changed) {
+        JsonNode json = Json.read("{\"before\":{\"mem\":1},\"after\":{\"mem\":%d}}".formatted(changed ? 2 : 1));
+        return new Answer("POST", 200, json, "");
+    }
+
+    private void write(String path, String text) throws IOException {
+        Files.createDirectories(directory.resolve(path).getParent());
+        Files.writeString(directory.resolve(path), text);
+    }
+}
