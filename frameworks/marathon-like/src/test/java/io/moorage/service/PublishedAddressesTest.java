@@ -8,6 +8,9 @@ import io.moorage.api.TaskState;
 import io.moorage.api.discovery.ServiceAddresses;
 import io.moorage.api.scheduler.SchedulerCall;
 import io.moorage.api.scheduler.SchedulerCall.PublishAddresses;
+import io.moorage.api.tenancy.LaunchPolicy;
+import io.moorage.api.tenancy.Requester;
+import io.moorage.api.tenancy.ServiceProtection;
 import io.moorage.testkit.SchedulerHost;
 import java.time.Duration;
 import java.util.List;
@@ -101,6 +104,33 @@ class PublishedAddressesTest {
                         "MOORAGE_SERVICE_PORT_10002 PORT4",
                         "");
         assertThat(service("/pod").ports().getFirst().ingressVariables()).startsWith("EP_HOST_SQL");
+    }
+
+    @Test
+    void shouldShowWhichServicesAreProtectedAndWhoMayScrapeThem() {
+        var app = "{'cmd':'run','role':'%s','visibleTo':[%s],'portDefinitions':[{'name':'http'},{'name':'metrics'}]}";
+        put("/v2/apps/closed", app.formatted("shop", ""));
+        put("/v2/apps/public", app.formatted("shop", "'*'"));
+        put("/v2/apps/edge", app.formatted("edge", ""));
+        host.live()
+                .forEach(task ->
+                        host.update(task.info().taskId(), TaskState.TASK_RUNNING, Optional.empty(), Optional.empty()));
+        assertThat(host.get("/v2/discovery/apps/closed").has("protection")).isFalse();
+        var setting =
+                new ServiceProtection(List.of(new Role("edge")), List.of(), List.of(new Role("watch")), List.of());
+
+        host.actAs(Requester.of(
+                List.of(),
+                new LaunchPolicy(Map.of(), Optional.empty(), false, List.of(), Map.of(), Optional.of(setting))));
+
+        assertThat(host.get("/v2/discovery/apps/closed").path("protection"))
+                .hasToString(
+                        "{\"metricsPorts\":[\"metrics\"],\"monitoringRoles\":[\"watch\"],\"monitoringAddresses\":[]}");
+        assertThat(host.get("/v2/discovery/prometheus?port=metrics").findValues("labels"))
+                .hasSize(3)
+                .filteredOn(labels -> labels.has("__meta_marathon_protected"))
+                .map(labels -> labels.path("__meta_marathon_app").asText())
+                .containsExactly("/closed");
     }
 
     @Test

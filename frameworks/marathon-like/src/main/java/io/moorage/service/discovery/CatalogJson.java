@@ -28,6 +28,7 @@ final class CatalogJson {
             ServiceState state, App app, Requester caller, List<Proxies.Frontend> frontends, boolean addressLists) {
         var json = write(state, app, addressLists);
         writePublished(json.putObject("published"), AppAddresses.of(state, app));
+        ProtectionJson.write(json, app.definition(), caller.policy());
         if (HostRoutes.ignoresPaths(app)) {
             json.put("pathLabelsIgnored", true);
         }
