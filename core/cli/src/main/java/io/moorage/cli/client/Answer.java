@@ -47,6 +47,14 @@ public record Answer(String request, int status, JsonNode json, String text) {
         if (forbidden()) {
             throw FailedException.denied(what, reason(), remedy);
         }
+        if (unavailable() && json.has("agentState")) {
+            // An agent that has only just disconnected is probably restarting.
+            throw new FailedException(
+                    json.path("agentState").asText().equals("unreachable") ? ExitCode.REFUSED : ExitCode.UNREACHABLE,
+                    what,
+                    reason(),
+                    "Check the host, and retry when 'moor agents' shows it as connected.");
+        }
         if (unavailable()) {
             throw new FailedException(
                     ExitCode.UNREACHABLE,
