@@ -179,16 +179,24 @@ class ServiceSafetyTest {
     }
 
     @Test
-    void shouldShowAJobsMountToTheHostAlthoughAServiceExists() throws Exception {
+    void shouldShowAJobsMountToTheHostOnlyWithoutServiceNames() throws Exception {
         var point = Files.createDirectory(home.resolve("point"));
         run("{\"id\": \"/any\", \"cmd\": \"true\", \"instances\": 0}");
+        var job = """
+                {"kind": "batch", "id": "%s", "env": {%s}, "command": "mount -t tmpfs none %s && mkdir %3$s/inside"}""";
 
-        run("{\"kind\": \"batch\", \"id\": \"m\", \"array\": 1, \"command\": \"mount -t tmpfs none %s\"}"
-                .formatted(point));
-
+        run(job.formatted("private", "", point));
         cluster.await(
-                "the host has the mount",
-                () -> Files.readString(Path.of("/proc/self/mounts")).contains(point.toString()));
+                "the job has succeeded",
+                () -> cluster.api()
+                        .get("/moorage/v1/batch/private")
+                        .path("state")
+                        .asText()
+                        .equals("succeeded"));
+        assertThat(point).isEmptyDirectory();
+        run(job.formatted("shared", "\"MOORAGE_SERVICE_NAMES\": \"false\"", point));
+
+        cluster.await("the host sees the job's file", () -> Files.exists(point.resolve("inside")));
         assertThat(new ProcessBuilder("umount", point.toString()).start().waitFor())
                 .isZero();
     }
