@@ -92,9 +92,9 @@ public final class SlotScript {
 
     /** Returns the program. Without {@code ownGroups} or without setsid, the indexes share the slot's process group. */
     public static String program(JobDefinition job, boolean ownGroups) {
-        var limit =
-                job.timeoutSeconds().map(seconds -> (ownGroups ? RECORD_GROUP : "") + TIME_LIMIT.formatted(seconds));
-        return SETUP + (ownGroups ? OWN_GROUPS : "") + limit.orElse("") + LOOP;
+        var limit = job.timeoutSeconds().map(TIME_LIMIT::formatted);
+        var groups = OWN_GROUPS + (limit.isPresent() ? RECORD_GROUP : "");
+        return SETUP + (ownGroups ? groups : "") + limit.orElse("") + LOOP;
     }
 
     /** Returns the path of an index's files, without {@code stdout}, {@code stderr} or {@code result} at its end. */
