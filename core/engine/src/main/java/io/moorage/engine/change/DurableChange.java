@@ -116,10 +116,17 @@ public sealed interface DurableChange extends Change {
             Instant at,
 
             @Compatible("An older master treats every gone agent as marked gone.")
-            Optional<GoneCause> cause)
+            Optional<GoneCause> cause,
+
+            @Compatible("Only shown in events.") Optional<Integer> lostVolumes)
             implements DurableChange {
         public AgentMarkedGone {
             cause = cause == null ? Optional.empty() : cause;
+            lostVolumes = lostVolumes == null ? Optional.empty() : lostVolumes;
+        }
+
+        public AgentMarkedGone(AgentId agentId, Instant at, Optional<GoneCause> cause) {
+            this(agentId, at, cause, Optional.empty());
         }
 
         public AgentMarkedGone(AgentId agentId, Instant at, GoneCause cause) {

@@ -56,7 +56,14 @@ public record ChangeText(Function<AgentId, String> hostname, Function<FrameworkI
                         false,
                         "is draining: its tasks are being " + (c.moveUntil().isPresent() ? "moved" : "killed"));
             case DurableChange.AgentDrained c -> agent(c.agentId(), false, "is drained");
-            case DurableChange.AgentMarkedGone c -> agent(c.agentId(), false, "was marked gone");
+            case DurableChange.AgentMarkedGone c ->
+                agent(
+                        c.agentId(),
+                        c.lostVolumes().isPresent(),
+                        c.lostVolumes()
+                                .map(count -> "was marked gone, and the data of its %d persistent volume%s is lost"
+                                        .formatted(count, count == 1 ? "" : "s"))
+                                .orElse("was marked gone"));
             case DurableChange.AgentReactivated c -> agent(c.agentId(), false, "was reactivated");
             case DurableChange.AgentTakenDown c -> agent(c.agentId(), false, "went down for maintenance");
             case DurableChange.ResourcesConverted c ->

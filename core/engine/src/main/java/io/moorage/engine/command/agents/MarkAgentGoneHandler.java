@@ -16,6 +16,7 @@ import io.moorage.engine.state.AdmittedAgent;
 import io.moorage.link.ToAgent;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * Takes an operator's word that an agent never comes back, whether it is here or not: its tasks are over, what was reserved and created
@@ -45,8 +46,16 @@ public final class MarkAgentGoneHandler implements Handler<MarkAgentGone> {
                 "Agent '%s' %s.".formatted(host, cause.description()),
                 StatusReason.AGENT_REMOVED_BY_OPERATOR,
                 AgentFate.GONE);
-        draft.change(new AgentMarkedGone(id, now, cause));
+        draft.change(change(view, id, cause, now));
         Departures.leave(view, draft, id, farewell, now);
+    }
+
+    static AgentMarkedGone change(View view, AgentId id, GoneCause cause, Instant now) {
+        var lostVolumes = view.decided()
+                .agent(id)
+                .map(agent -> agent.converted().persistentVolumes().special().size())
+                .filter(count -> count > 0);
+        return new AgentMarkedGone(id, now, Optional.of(cause), lostVolumes);
     }
 
     static String sentence(AgentId id) {

@@ -2,7 +2,6 @@ package io.moorage.engine.command.agents;
 
 import io.moorage.api.StatusReason;
 import io.moorage.api.scheduler.AgentFate;
-import io.moorage.engine.change.DurableChange.AgentMarkedGone;
 import io.moorage.engine.change.GoneCause;
 import io.moorage.engine.command.Command;
 import io.moorage.engine.command.Handler;
@@ -23,7 +22,7 @@ public final class UnregisterAgentHandler implements Handler<Command.UnregisterA
         }
         var message = "Agent '%s' unregistered.".formatted(id.value());
         var draft = new Result.Draft();
-        draft.change(new AgentMarkedGone(id, now, GoneCause.UNREGISTERED));
+        draft.change(MarkAgentGoneHandler.change(view, id, GoneCause.UNREGISTERED, now));
         var farewell = new Departures.Farewell(
                 List.of(new ToAgent.MarkedGone(message)), message, message, StatusReason.AGENT_REMOVED, AgentFate.GONE);
         Departures.leave(view, draft, id, farewell, now);

@@ -19,10 +19,13 @@ import io.moorage.engine.command.Command;
 import io.moorage.engine.effect.Effect;
 import io.moorage.engine.effect.RefusalCode;
 import io.moorage.engine.effect.Ticket;
+import io.moorage.engine.notice.ChangeText;
+import io.moorage.engine.notice.Notice;
 import io.moorage.engine.scene.FakeAgent;
 import io.moorage.engine.scene.FakeFramework;
 import io.moorage.engine.scene.NewTask;
 import io.moorage.engine.scene.Scene;
+import io.moorage.engine.turn.Turn;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -70,6 +73,23 @@ class ConvertResourcesTest {
 
         // then
         assertThat(scene.live(agent.id()).info().resources()).isEqualTo(builtIn.plus(seat.reserve(OF_WEB)));
+    }
+
+    @Test
+    void shouldCountTheLostVolumesOfAGoneAgent() {
+        // given
+        convert(new Reserve(RESERVED));
+        convert(new Create(volume("data")));
+
+        // when
+        scene.submit(new Command.MarkAgentGone(TICKET, agent.id()));
+
+        // then
+        assertThat(scene.turns())
+                .flatMap(Turn::changes)
+                .flatMap(ChangeText.of(scene.state().decided())::describe)
+                .map(Notice::message)
+                .contains("Agent 'host1' was marked gone, and the data of its 1 persistent volume is lost.");
     }
 
     @Test
