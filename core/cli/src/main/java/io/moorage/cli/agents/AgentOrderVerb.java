@@ -7,6 +7,7 @@ import io.moorage.protocol.Empty;
 import io.moorage.protocol.Operation;
 import io.moorage.protocol.api.AgentApi;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
 /** Decides something of an agent that needs no more words. */
@@ -24,11 +25,15 @@ public abstract class AgentOrderVerb extends AskingVerb {
     /** What is so now. */
     abstract String done(String name);
 
+    /** Runs before the request, and may reject it. */
+    void check(String id, String name) {}
+
     @Override
     protected ExitCode run() {
         var agents = new Agents(master());
         String id = agents.find(agent);
         var name = agents.names().apply(id);
+        check(id, name);
         answer(agents.decide(id, operation, new Empty()).json());
         say(done(name));
         return ExitCode.OK;
@@ -63,8 +68,16 @@ public abstract class AgentOrderVerb extends AskingVerb {
             description = "Permanently remove an agent with its tasks, reservations and volumes.",
             footer = {"", "This cannot be undone. If the agent reconnects, it kills its tasks and exits."})
     public static final class MarkGone extends AgentOrderVerb {
+        @Mixin
+        private VolumeLossWarning volumes = new VolumeLossWarning();
+
         public MarkGone(Surroundings surroundings) {
             super(surroundings, AgentApi.MARK_AGENT_GONE);
+        }
+
+        @Override
+        void check(String id, String name) {
+            volumes.confirm(this, master(), id, name);
         }
 
         @Override

@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -50,6 +51,9 @@ public final class DrainVerb extends AskingVerb {
     @Option(names = "--mark-gone", description = "permanently mark the agent as gone once it is drained")
     private boolean markGone;
 
+    @Mixin
+    private VolumeLossWarning volumes = new VolumeLossWarning();
+
     @Option(names = "--detach", description = "do not wait for the drain to finish")
     private boolean detach;
 
@@ -73,6 +77,9 @@ public final class DrainVerb extends AskingVerb {
         var agents = new Agents(master());
         String id = agents.find(agent);
         var name = agents.names().apply(id);
+        if (markGone) {
+            volumes.confirm(this, master(), id, name);
+        }
         var stranded = Json.elements(agents.one(id).path("tasksWithVolumes"));
         var capacity = detach ? new ServiceCapacity(List.of()) : ServiceCapacity.read(master());
         long timeoutSeconds = timeout.map(Long::valueOf)
