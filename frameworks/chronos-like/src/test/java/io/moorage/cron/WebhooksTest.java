@@ -160,11 +160,11 @@ class WebhooksTest extends CronScenario {
 
     @ParameterizedTest
     @CsvSource({
-        "'',https://other.example,403",
-        "https://hooks.example:443,https://other.example,204",
-        "'',https://hooks.example,204"
+        "'',https://other.example,true",
+        "https://hooks.example:443,https://other.example,false",
+        "'',https://hooks.example,false"
     })
-    void shouldAcceptOnlyAWebhookThatTheMasterWillSend(String allowHttp, String granted, int status) {
+    void shouldAcceptAndReportAWebhookThatTheMasterWillNotSend(String allowHttp, String granted, boolean blocked) {
         var factory = new CronSchedulerFactory();
         var master = new SchedulerHost(
                 new SchedulerFactory() {
@@ -188,7 +188,11 @@ class WebhooksTest extends CronScenario {
 
         assertThat(master.request("POST", "/v1/scheduler/iso8601", body("a", MANUAL))
                         .status())
-                .isEqualTo(status);
+                .isEqualTo(204);
+        assertThat(master.get("/v1/scheduler/job/a?embed=moorage.explain")
+                        .toString()
+                        .contains("The webhook at https://hooks.example is blocked"))
+                .isEqualTo(blocked);
     }
 
     @Test

@@ -176,9 +176,19 @@ public final class CronState {
         allowedHttp = Optional.of(destinations);
     }
 
+    /** Returns a warning if the master will not call the job's webhook. An older master does not report that. */
+    public Optional<String> blockedWebhook(Requester caller, JobDefinition job) {
+        return job.policy()
+                .webhook()
+                .flatMap(webhook -> allowedHttp.flatMap(allowed -> webhook.blocked(caller, job.role(), allowed)));
+    }
+
     /** Returns an error message if the caller may not set the job's webhook, or the master would not send it. */
     public Optional<String> webhookViolation(Requester caller, JobDefinition job) {
-        return job.policy().webhook().flatMap(webhook -> webhook.violation(caller, job.role(), allowedHttp));
+        return job.policy()
+                .webhook()
+                .flatMap(webhook -> webhook.violation(caller, job.role()))
+                .or(() -> blockedWebhook(caller, job));
     }
 
     /** Returns the cause of the webhook's last failure, unless a delivery has succeeded since. */

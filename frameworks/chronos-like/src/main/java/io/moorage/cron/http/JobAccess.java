@@ -53,7 +53,9 @@ record JobAccess(CronState state, Requester caller) {
                         state.job(job.name()).map(old -> old.definition().spec()))
                 .filter(violation -> !turn.fromForeignClient())
                 .ifPresent(JobAccess::forbid);
-        state.webhookViolation(caller, job)
+        job.policy()
+                .webhook()
+                .flatMap(webhook -> webhook.violation(caller, job.role()))
                 .filter(violation -> !keepsWebhook(job))
                 .ifPresent(JobAccess::forbid);
         return job;

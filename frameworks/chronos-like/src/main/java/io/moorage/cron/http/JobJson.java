@@ -10,8 +10,8 @@ import io.moorage.cron.engine.Job;
 import io.moorage.cron.model.JobWriter;
 import io.moorage.framework.model.ExitStatusJson;
 import io.moorage.framework.model.Timestamps;
+import io.moorage.workload.Turn;
 import io.moorage.workload.json.JsonText;
-import java.time.Instant;
 
 /** A job with exactly Chronos' fields, or with what we know beyond them in a field of its own. */
 final class JobJson {
@@ -33,12 +33,14 @@ final class JobJson {
                 .put("to", Timestamps.print(backfill.until()));
     }
 
-    static ObjectNode explained(Job job, CronEngine engine, Instant now) {
+    static ObjectNode explained(Job job, CronEngine engine, Turn turn) {
+        var now = turn.now();
         var json = write(job);
         var ours = json.putObject(EXPLAIN);
         engine.frameworkId().ifPresent(id -> ours.put("frameworkId", id.value()));
         var sentences = ours.putArray("sentences");
         engine.explain(job, now).forEach(sentences::add);
+        engine.state().blockedWebhook(turn.caller(), job.definition()).ifPresent(sentences::add);
         ours.put("finished", job.finished());
         if (job.definition().claim().revocable()) {
             ours.put("revocable", true).put("evictions", engine.state().evictions(job.name()));

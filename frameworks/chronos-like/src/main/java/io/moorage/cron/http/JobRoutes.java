@@ -17,7 +17,6 @@ import io.moorage.workload.http.Answer;
 import io.moorage.workload.http.Call;
 import io.moorage.workload.json.JsonText;
 import io.moorage.workload.json.LazyJson;
-import java.time.Instant;
 import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -119,7 +118,7 @@ final class JobRoutes {
             throw unknownEndpoint();
         }
         return switch (call.method()) {
-            case "GET" -> Answer.json(200, job(call, access.job(path.get(0)), turn.now()));
+            case "GET" -> Answer.json(200, job(call, access.job(path.get(0)), turn));
             case "PUT" ->
                 runs.start(
                         turn,
@@ -134,8 +133,8 @@ final class JobRoutes {
         };
     }
 
-    private JsonNode job(Call call, Job job, Instant now) {
-        return explained(call) ? JobJson.explained(job, engine, now) : JobJson.write(job);
+    private JsonNode job(Call call, Job job, Turn turn) {
+        return explained(call) ? JobJson.explained(job, engine, turn) : JobJson.write(job);
     }
 
     private static boolean explained(Call call) {

@@ -25,7 +25,7 @@ record StatusRoute(CronEngine engine) {
     }
 
     private ObjectNode status(Turn turn, Job job) {
-        var json = JobJson.explained(job, engine, turn.now()).withObjectProperty(JobJson.EXPLAIN);
+        var json = JobJson.explained(job, engine, turn).withObjectProperty(JobJson.EXPLAIN);
         truncate(json, "sentences", SENTENCES_MAX);
         truncate(json, "running", RUNNING_MAX);
         job.progress().counters().write(json);

@@ -63,22 +63,33 @@ public record Webhook(String url, Set<Event> events, Duration lateAfter) {
         return events;
     }
 
+    /** Returns an error message unless the rule {@code webhooks} or the rule {@code notify} grants the URL. */
+    public Optional<String> violation(Requester caller, Role role) {
+        return caller.rules(role)
+                .filter(rules -> !rules.allows(RULE, url)
+                        && rules.lists().getOrDefault(RULE, List.of()).stream().noneMatch(this::isBelow)
+                        && !grantedByNotify(caller, role))
+                .map(rules ->
+                        "Launch policy rule '%s' of role '%s' does not allow this webhook URL. Remove the setting, or ask an operator to grant it."
+                                .formatted(RULE, role.value()));
+    }
+
     /**
-     * Returns an error message unless the rule {@code notify} grants the URL, or both the rule {@code webhooks} and the
-     * masters' flag do.
+     * Returns a warning if the master will not call the URL.
      *
-     * @param allowedHttp the destinations of {@code --allow-http}; empty if the master does not report them
+     * @param allowedHttp the destinations of {@code --allow-http}
      */
-    public Optional<String> violation(Requester caller, Role role, Optional<List<UrlPattern>> allowedHttp) {
+    public Optional<String> blocked(Requester caller, Role role, List<UrlPattern> allowedHttp) {
         var parsed = UrlPattern.parseUrl(url).orElseThrow();
-        boolean granted = caller.rules(role)
-                .map(rules -> rules.allows(RULE, url)
-                        || rules.lists().getOrDefault(RULE, List.of()).stream().anyMatch(this::isBelow))
-                .orElse(true);
-        boolean sent = allowedHttp
-                .map(patterns -> patterns.stream().anyMatch(pattern -> pattern.allows(parsed)))
-                .orElse(true);
-        return granted && sent ? Optional.empty() : caller.policy().notifyViolation(role, Optional.of(parsed));
+        return grantedByNotify(caller, role) || allowedHttp.stream().anyMatch(pattern -> pattern.allows(parsed))
+                ? Optional.empty()
+                : Optional.of(
+                        "The webhook at %s://%s is blocked. Ask an operator to allow it in the launch policy's 'notify', or with '--allow-http cron=URL' on the masters."
+                                .formatted(parsed.getScheme(), parsed.getRawAuthority()));
+    }
+
+    private boolean grantedByNotify(Requester caller, Role role) {
+        return caller.policy().notifyViolation(role, UrlPattern.parseUrl(url)).isEmpty();
     }
 
     private boolean isBelow(String granted) {
