@@ -19,7 +19,7 @@ import { BatchFailure, BatchTasks, BatchTimeline } from './tasks';
 export function BatchPage({ id }: { id: string }) {
   const result = useData<BatchStatus>(`${batchPath(id)}/status`);
   const job = result.data?.job;
-  const { blocked, lines, undelivered } = useCauses('batch', id);
+  const { blocked, lines, notes } = useCauses('batch', id);
   return (
     <>
       <PageHeader
@@ -49,7 +49,7 @@ export function BatchPage({ id }: { id: string }) {
             <Card title="Progress">
               <Progress job={status.job} />
             </Card>
-            <Reasons tone="warn" sentences={undelivered} />
+            <Reasons tone="warn" sentences={notes} />
             <Reasons tone={status.job.live > 0 ? 'info' : 'warn'} sentences={blocked ? lines : status.why}>
               <Explain plugin="batch" id={id} />
             </Reasons>

@@ -32,7 +32,7 @@ interface JobDefinition extends Requested {
 
 export function JobPage({ name }: { name: string }) {
   const result = useData<CronJob>(jobPath('status', name));
-  const { blocked, lines, undelivered } = useCauses('cron', name);
+  const { blocked, lines, notes } = useCauses('cron', name);
   // The revision in the path makes it load again after a change.
   const definitionPath = result.data && withQuery(jobPath('definition', name), { revision: result.data.revision });
   const definition = useData<Stored<JobDefinition>>(definitionPath, { intervalMillis: Infinity, keepPrevious: true }).data?.definition;
@@ -53,7 +53,7 @@ export function JobPage({ name }: { name: string }) {
       <Loaded result={result}>
         {(job) => (
           <>
-            <Reasons tone="warn" sentences={undelivered} />
+            <Reasons tone="warn" sentences={notes} />
             <Reasons tone={blocked || job.queued > 0 ? 'warn' : 'info'} sentences={blocked ? lines : job.sentences.slice(job.nextSlots.length > 0 ? 1 : 0)}>
               <ActivityControls job={job} />
             </Reasons>

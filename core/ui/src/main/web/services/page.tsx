@@ -70,7 +70,7 @@ const NEXT_ATTEMPT = /^(The next attempt is) in [^,]+,/;
 
 function Problems({ service }: { service: Service }) {
   const { id, kind, waiting, nextTryAt, sentences, failedDeployment: failure, deployment } = service;
-  const { lines, undelivered } = useCauses(kind, id);
+  const { lines, notes } = useCauses(kind, id);
   const now = useNow();
   const crash = currentCrash(service);
   const retry = nextTryAt
@@ -83,7 +83,7 @@ function Problems({ service }: { service: Service }) {
   return (
     <>
       {failure && <Reasons tone="bad" sentences={[`The deployment of version ${failure.version} failed: ${failure.message}`]} />}
-      <Reasons tone="warn" sentences={undelivered} />
+      <Reasons tone="warn" sentences={notes} />
       <Reasons tone="warn" sentences={[...causes, ...retry]}>
         {nextTryAt && (
           <MayChange kind={kind}>

@@ -51,7 +51,7 @@ function Details({ workload, path }: { workload: WorkloadDetail; path: string })
   const { frameworkId, plugin } = useCatalog().data?.kinds.find(({ name }) => name === kind) ?? {};
   const tasks = frameworkId ? workload.tasks.map((task) => ({ ...task, frameworkId })) : [];
   const repeated = workload.waiting.some((work) => work.waiting > 0 && work.sentences.includes(workload.message));
-  const { blocked, lines, undelivered } = useCauses(kind, id);
+  const { blocked, lines, notes } = useCauses(kind, id);
   const { changesKind, may } = useRights();
   const overview = () => (
     <>
@@ -70,7 +70,7 @@ function Details({ workload, path }: { workload: WorkloadDetail; path: string })
   if (definition) tabs.push({ id: 'definition', title: 'Definition', render: () => <CodeView label="Current definition" value={definition} /> });
   return (
     <>
-      <Reasons tone="warn" sentences={undelivered} />
+      <Reasons tone="warn" sentences={notes} />
       {blocked && <Reasons tone="warn" sentences={lines} />}
       {workload.message && !repeated && !blocked && <Notice tone={workload.state === 'FAILED' ? 'bad' : 'neutral'}>{workload.message}</Notice>}
       {workload.notes?.map((note) => <Notice key={note} tone="neutral">{note}</Notice>)}

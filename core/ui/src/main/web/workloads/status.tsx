@@ -13,13 +13,14 @@ export function WorkloadStatus({ kind, id }: { kind: string; id: string }) {
 }
 
 /** The master's explanation of a workload, as the CLI prints it. It is blocked if its tasks cannot be placed or reached. */
-export function useCauses(kind: string, id: string): { blocked: boolean; lines: string[]; undelivered: string[] } {
+export function useCauses(kind: string, id: string): { blocked: boolean; lines: string[]; notes: string[] } {
   const all = useData<WorkloadExplanation>(apiPath('explain', 'workloads', kind, ...id.split('/').filter(Boolean))).data?.causes ?? [];
-  const causes = all.filter(({ type }) => type !== 'notification');
+  const isNote = ({ type }: { type: string }) => type === 'notification' || type === 'volume';
+  const causes = all.filter((cause) => !isNote(cause));
   return {
     blocked: causes.some(({ type }) => type !== 'status'),
     lines: causes.map(({ message, fix }) => `${message} ${fix}`.trim()),
-    undelivered: all.filter(({ type }) => type === 'notification').map(({ message }) => message),
+    notes: all.filter(isNote).map(({ message }) => message),
   };
 }
 

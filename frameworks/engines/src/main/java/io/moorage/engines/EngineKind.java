@@ -18,14 +18,17 @@ import io.moorage.workload.json.Dialect;
 import io.moorage.workload.json.JsonText;
 import io.moorage.workload.json.Problems;
 import io.moorage.workload.kind.Change;
+import io.moorage.workload.kind.ListEntry;
 import io.moorage.workload.kind.RejectedException;
 import io.moorage.workload.kind.Workload;
 import io.moorage.workload.kind.WorkloadKind;
 import io.moorage.workload.launch.RoleUse;
 import io.moorage.workload.notify.Notifier;
+import io.moorage.workload.notify.Observation;
 import io.moorage.workload.spec.Admission;
 import io.moorage.workload.spec.ParameterProblem;
 import io.moorage.workload.volume.PersistentVolumes;
+import io.moorage.workload.volume.VolumeBinding;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.Map;
@@ -49,6 +52,27 @@ record EngineKind(Clusters clusters, Controller controller, Notifier notifier) i
     @Override
     public Optional<Workload> find(Turn turn, String id) {
         return clusters.find(id).map(cluster -> new ClusterReport(clusters, controller, cluster, turn.now()).build());
+    }
+
+    @Override
+    public Optional<ListEntry> listEntry(Turn turn, String id) {
+        return WorkloadKind.super
+                .listEntry(turn, id)
+                .map(row -> clusters.losses().addTo(row, id, turn.now()));
+    }
+
+    /** Describes a cluster to the notifier. Offers do not show why the agent of a volume is missing. */
+    Optional<Observation> observe(Turn turn, String id) {
+        return listEntry(turn, id)
+                .map(ListEntry::observation)
+                .map(seen -> seen.condition() != Observation.Condition.WAITING
+                        ? seen
+                        : clusters.volumes().withPrefix(id + "/").stream()
+                                .filter(binding -> binding.state() != VolumeBinding.State.KEPT)
+                                .flatMap(binding -> clusters.volumes().obstacle(binding).stream())
+                                .findFirst()
+                                .map(seen::withMessage)
+                                .orElse(seen));
     }
 
     @Override

@@ -14,7 +14,6 @@ import io.moorage.framework.BundledScheduler;
 import io.moorage.workload.Turn;
 import io.moorage.workload.http.Answer;
 import io.moorage.workload.kind.KindRoutes;
-import io.moorage.workload.kind.ListEntry;
 import io.moorage.workload.notify.Notifier;
 import io.moorage.workload.spec.HomeRegion;
 import io.moorage.workload.spec.TaskSpec;
@@ -26,6 +25,8 @@ import java.util.stream.Stream;
 /** Connects the master's events and requests to the clusters. */
 final class EnginesScheduler extends BundledScheduler {
     private static final String TEMPLATES_PATH = EnginesSchedulerFactory.PATH + "/templates/";
+    private static final String AFTER_VOLUME_LOSS =
+            "A scalable component starts elsewhere with an empty volume; any other is held.";
 
     private final Clusters clusters;
     private final Controller controller;
@@ -36,12 +37,12 @@ final class EnginesScheduler extends BundledScheduler {
         clusters = new Clusters(correctedState(start, Clusters.TIMES));
         controller = new Controller(clusters, framework, HomeRegion.of(start), ReleaseDefaults.of(start));
         kind = new EngineKind(clusters, controller, new Notifier());
-        addParticipant(kind.notifier()
-                .start(start, (turn, id) -> kind.listEntry(turn, id).map(ListEntry::observation)));
+        addParticipant(kind.notifier().start(start, kind::observe));
     }
 
     @Override
     protected void on(Turn turn, SchedulerEvent event) {
+        clusters.losses().on(turn, event, clusters, kind.notifier(), id -> AFTER_VOLUME_LOSS);
         controller.on(turn, event);
     }
 

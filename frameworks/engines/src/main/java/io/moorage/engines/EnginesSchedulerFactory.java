@@ -3,6 +3,7 @@ package io.moorage.engines;
 import io.moorage.api.Devices;
 import io.moorage.api.FrameworkCapability;
 import io.moorage.api.machine.MachineLabels;
+import io.moorage.api.scheduler.ClusterAgent;
 import io.moorage.api.scheduler.Scheduler;
 import io.moorage.api.scheduler.SchedulerDescription;
 import io.moorage.api.scheduler.SchedulerFactory;
@@ -24,6 +25,7 @@ public final class EnginesSchedulerFactory implements SchedulerFactory {
                         List.of(PATH),
                         Set.of(FrameworkCapability.GPU_RESOURCES, FrameworkCapability.REGION_AWARE))
                 .withKinds("engine")
+                .withLabel(ClusterAgent.LABEL, "true")
                 .withLabel(Devices.LABEL, "true")
                 .withLabel(MachineLabels.INTERRUPTIBLE, "true")
                 .withTenancy();

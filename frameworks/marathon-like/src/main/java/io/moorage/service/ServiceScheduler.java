@@ -15,12 +15,14 @@ import io.moorage.service.autoscale.Autoscaler;
 import io.moorage.service.discovery.AddressPublisher;
 import io.moorage.service.discovery.Discovery;
 import io.moorage.service.engine.AddressPolicy;
+import io.moorage.service.engine.BlockingAgents;
 import io.moorage.service.engine.HistoryTrimmer;
 import io.moorage.service.engine.ServiceDefaults;
 import io.moorage.service.engine.ServiceEngine;
 import io.moorage.service.engine.StateLoader;
 import io.moorage.service.events.EventBus;
 import io.moorage.service.http.Api;
+import io.moorage.service.http.AppObservation;
 import io.moorage.service.http.DefaultNetwork;
 import io.moorage.service.http.PodKind;
 import io.moorage.service.http.ReducingRequests;
@@ -29,7 +31,6 @@ import io.moorage.service.model.AppId;
 import io.moorage.workload.Turn;
 import io.moorage.workload.http.Call;
 import io.moorage.workload.kind.KindRoutes;
-import io.moorage.workload.kind.ListEntry;
 import io.moorage.workload.spec.TaskSpec;
 import java.time.Duration;
 import java.time.Instant;
@@ -77,11 +78,7 @@ final class ServiceScheduler extends BundledScheduler {
         pods = new PodKind(engine, routes);
         addParticipant(engine.state()
                 .notifier()
-                .start(
-                        start,
-                        (turn, id) -> api.listEntry(turn, id)
-                                .or(() -> pods.listEntry(turn, id))
-                                .map(ListEntry::observation)));
+                .start(start, (turn, id) -> new AppObservation(engine, turn.now()).of(id)));
         events = new EventBus(engine, start);
         logUnreadable(
                 engine.state().quarantine(),
@@ -102,6 +99,7 @@ final class ServiceScheduler extends BundledScheduler {
                 && timer.name().equals(AddressPublisher.TIMER)) {
             addresses.timerFired();
         } else {
+            new BlockingAgents(engine.state()).on(turn, event);
             engine.on(turn, event);
         }
     }

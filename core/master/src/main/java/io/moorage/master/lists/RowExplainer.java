@@ -53,12 +53,14 @@ final class RowExplainer {
                         new WorkloadCause(cause.type().name().toLowerCase(Locale.ROOT), cause.message(), cause.fix()));
         var undelivered = row.notifyError()
                 .map(error -> new WorkloadCause("notification", "The last notification failed: " + error, ""));
+        var lost = row.dataLoss().map(cause -> new WorkloadCause("volume", cause, ""));
         return RecordWriter.write(new WorkloadExplanation(
                 row.kind(),
                 row.id(),
                 row.role().value(),
                 row.status(),
-                Stream.concat(all, undelivered.stream()).toList()));
+                Stream.concat(all, Stream.concat(lost.stream(), undelivered.stream()))
+                        .toList()));
     }
 
     private List<Cause> of(WorkloadRow row) {

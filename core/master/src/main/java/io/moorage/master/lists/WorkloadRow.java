@@ -103,6 +103,10 @@ public record WorkloadRow(
         return Optional.ofNullable(details.path("notifyError").textValue());
     }
 
+    Optional<String> dataLoss() {
+        return Optional.ofNullable(details.path("dataLoss").textValue());
+    }
+
     public Optional<Instant> changedAt() {
         return events.stream().map(Event::at).max(Comparator.naturalOrder());
     }

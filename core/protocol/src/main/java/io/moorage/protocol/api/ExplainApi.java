@@ -93,7 +93,7 @@ public final class ExplainApi {
             List<WorkloadCause> causes) {}
 
     public record WorkloadCause(
-            @Field(oneOf = {"quota", "agent", "sharing", "offers", "status", "notification"})
+            @Field(oneOf = {"quota", "agent", "sharing", "offers", "status", "notification", "volume"})
             String type,
 
             String message,

@@ -9,6 +9,7 @@ import io.moorage.workload.json.JsonText;
 import io.moorage.workload.launch.Evictions;
 import io.moorage.workload.notify.Observation;
 import io.moorage.workload.notify.Observation.Condition;
+import io.moorage.workload.notify.Observation.Outage;
 import io.moorage.workload.offer.OfferLedger;
 import io.moorage.workload.offer.Sizes;
 import io.moorage.workload.offer.Verdict;
@@ -18,6 +19,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /** A builder for a workload's row in the lists of workloads, problems and recent changes. */
 @Experimental(since = "0.2")
@@ -61,6 +63,7 @@ public final class ListEntry {
     private final Role role;
     private final ObjectNode json = JsonText.object();
     private Optional<TaskId> failedTask = Optional.empty();
+    private Supplier<Optional<Observation>> stall = Optional::empty;
 
     /** Starts a row with the status READY. */
     public ListEntry(String id, Role role, long ready, long desired) {
@@ -213,12 +216,23 @@ public final class ListEntry {
     }
 
     /**
+     * Reports a loss of data, which the master shows whatever the status.
+     *
+     * @since 0.5
+     */
+    public ListEntry lostData(String cause) {
+        json.withObjectProperty("details").put("dataLoss", shorten(cause, MESSAGE_LENGTH_MAX));
+        return this;
+    }
+
+    /**
      * Returns what the row means for notifications.
      *
      * @since 0.4
      */
     public Observation observation() {
-        var condition = switch (Status.valueOf(json.path("status").asText().toUpperCase(Locale.ROOT))) {
+        var status = Status.valueOf(json.path("status").asText().toUpperCase(Locale.ROOT));
+        var condition = switch (status) {
             case CRASHING -> Condition.CRASHING;
             case STUCK, FAILED -> Condition.FAILED;
             case UNSCHEDULABLE, WAITING -> Condition.WAITING;
@@ -227,18 +241,41 @@ public final class ListEntry {
             case SUCCEEDED -> Condition.SUCCEEDED;
             case UNHEALTHY, PAUSED, DEPLOYING, STARTING, STOPPING, SCHEDULED, SUSPENDED -> Condition.OTHER;
         };
-        return new Observation(condition, json.path("message").asText(), failedTask);
+        return new Observation(condition, json.path("message").asText(), failedTask, outage(status));
+    }
+
+    private Optional<Outage> outage(Status status) {
+        long ready = json.path("ready").asLong();
+        long desired = json.path("desired").asLong();
+        boolean shouldBeReady = switch (status) {
+            case CRASHING, STUCK, UNSCHEDULABLE, UNHEALTHY, WAITING, PAUSED, DEPLOYING, STARTING -> true;
+            case FAILED, STOPPING, RUNNING, READY, SCHEDULED, SUSPENDED, SUCCEEDED -> false;
+        };
+        long progress = status == Status.STARTING || status == Status.DEPLOYING ? ready : 0;
+        return shouldBeReady && ready < desired
+                ? Optional.of(new Outage(ready == 0, "%d of %d ready.".formatted(ready, desired), progress))
+                : Optional.empty();
     }
 
     /**
-     * Returns only whether the workload is unschedulable, for a scheduler that reports results with {@code Notifier.finished}.
+     * Sets a check for {@link Observation#stalled stalled} jobs. It runs only for notifications, not for lists.
+     *
+     * @since 0.5
+     */
+    public ListEntry stall(Supplier<Optional<Observation>> check) {
+        stall = check;
+        return this;
+    }
+
+    /**
+     * Returns only whether the workload is unschedulable or stalled, for a scheduler that reports results with {@code Notifier.finished}.
      *
      * @since 0.4
      */
     public Observation placementObservation() {
         return json.path("status").asText().equals(Status.UNSCHEDULABLE.label())
-                ? observation()
-                : Observation.of(Condition.OTHER);
+                ? new Observation(Condition.WAITING, json.path("message").asText(), failedTask)
+                : stall.get().orElse(Observation.of(Condition.OTHER));
     }
 
     /** Sets the column that the master shows as a problem. It is longer than others, so that the advice in it stays whole. */

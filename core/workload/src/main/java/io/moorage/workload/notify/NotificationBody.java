@@ -1,5 +1,6 @@
 package io.moorage.workload.notify;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.moorage.api.Role;
 import io.moorage.workload.Turn;
 import io.moorage.workload.json.JsonText;
@@ -12,44 +13,64 @@ record NotificationBody(String kind, String workload, Role role) {
     static final int CAUSE_LENGTH_MAX = 1000;
 
     /** Returns a body with a new ID. */
-    String write(Turn turn, Format format, Event event, Observation seen) {
-        var id = turn.entropy().uuid();
-        var headline = "The %s workload '%s' %s.".formatted(kind, workload, describe(event));
-        var cause = seen.message()
-                .codePoints()
-                .limit(CAUSE_LENGTH_MAX)
-                .collect(StringBuilder::new, StringBuilder::appendCodePoint, StringBuilder::append)
-                .toString();
-        var task = seen.failedTask().filter(any -> event == Event.FAILURE || event == Event.CRASHLOOP);
-        var details = (cause
-                        + task.map(failed -> "\nRead its log: moor logs " + failed.value())
-                                .orElse(""))
-                .strip();
-        var json = JsonText.object().put("id", id);
-        if (format == Format.SLACK) {
-            var text = "The %s workload `%s` %s.".formatted(escape(kind), escape(workload), describe(event))
-                    + (details.isEmpty() ? "" : "\n```\n" + escape(details) + "\n```");
-            return JsonText.print(
-                    json.put("text", text).put("unfurl_links", false).put("unfurl_media", false));
-        }
-        json.put("event", event.label())
-                .put("kind", kind)
-                .put("workload", workload)
-                .put("role", role.value())
-                .put("time", turn.now().toString())
-                .put("message", (headline + " " + details).strip());
-        task.ifPresent(failed -> json.put("taskId", failed.value()));
-        return JsonText.print(json);
+    String write(Turn turn, Format format, Alert alert) {
+        var json = JsonText.object().put("id", turn.entropy().uuid());
+        var headline = "The %s workload '%s' %s.".formatted(kind, workload, alert.headline());
+        var details = details(alert);
+        return JsonText.print(
+                switch (format) {
+                    case SLACK -> slack(json, alert, details);
+                    case TEAMS -> teams(json, (headline + "\n" + details).strip());
+                    case JSON -> {
+                        json.put("event", alert.event().label())
+                                .put("kind", kind)
+                                .put("workload", workload)
+                                .put("role", role.value())
+                                .put("time", turn.now().toString())
+                                .put("message", (headline + " " + details).strip());
+                        alert.task().ifPresent(failed -> json.put("taskId", failed.value()));
+                        yield json;
+                    }
+                });
     }
 
-    private static String describe(Event event) {
-        return switch (event) {
-            case FAILURE -> "failed";
-            case SUCCESS -> "succeeded";
-            case CRASHLOOP -> "is in a crash loop";
-            case WAITING -> "has waited too long";
-            case RECOVERY -> "has recovered";
-        };
+    private String details(Alert alert) {
+        var cause = alert.cause()
+                .codePoints()
+                .limit(CAUSE_LENGTH_MAX)
+                .collect(StringBuilder::new, StringBuilder::appendCodePoint, StringBuilder::append);
+        alert.task()
+                .ifPresent(failed -> cause.append("\nRead its log: moor logs ").append(failed.value()));
+        if (alert.event() == Event.WAITING) {
+            cause.append("\nFor all causes, run: moor explain ").append(workload);
+        }
+        return cause.toString().strip();
+    }
+
+    private ObjectNode slack(ObjectNode json, Alert alert, String details) {
+        var text = "The %s workload `%s` %s.".formatted(escape(kind), escape(workload), alert.headline())
+                + (details.isEmpty() ? "" : "\n```\n" + escape(details) + "\n```");
+        return json.put("text", text).put("unfurl_links", false).put("unfurl_media", false);
+    }
+
+    /** A Teams workflow posts only Adaptive Cards. Unlike a TextBlock, a TextRun is not read as Markdown. */
+    private static ObjectNode teams(ObjectNode json, String text) {
+        var blocks = json.put("type", "message")
+                .putArray("attachments")
+                .addObject()
+                .put("contentType", "application/vnd.microsoft.card.adaptive")
+                .putObject("content")
+                .put("type", "AdaptiveCard")
+                .put("version", "1.2")
+                .putArray("body");
+        text.lines()
+                .forEach(line -> blocks.addObject()
+                        .put("type", "RichTextBlock")
+                        .putArray("inlines")
+                        .addObject()
+                        .put("type", "TextRun")
+                        .put("text", line));
+        return json;
     }
 
     /**

@@ -101,7 +101,20 @@ public final class Notifier implements TurnParticipant {
 
     /** Reports that a run or deployment has just failed or succeeded, which polling could miss. */
     public void finished(Turn turn, String id, Observation result) {
-        update(turn, id, result, watch -> watch.finished(result, turn.now()));
+        update(turn, id, watch -> watch.finished(result, turn.now()));
+    }
+
+    /**
+     * Reports that a workload has just lost data, as the event {@code failure}.
+     *
+     * @param consequence a sentence on what happens to the workload next
+     * @since 0.5
+     */
+    public void lostData(Turn turn, String id, String cause, String consequence) {
+        update(turn, id, watch -> {
+            watch.dataLoss = Optional.of(cause);
+            return List.of(new Alert(Event.FAILURE, "has lost data", cause + " " + consequence, Optional.empty()));
+        });
     }
 
     /** Returns the settings of a workload that has some. */
@@ -148,29 +161,29 @@ public final class Notifier implements TurnParticipant {
     private void poll(Turn turn, String id, boolean resubmitted) {
         observer.apply(turn, id)
                 .ifPresentOrElse(
-                        seen -> update(turn, id, seen, watch -> {
+                        seen -> update(turn, id, watch -> {
                             if (resubmitted) {
-                                watch.resubmitted(seen.condition());
+                                watch.resubmitted(seen);
                             }
                             return watch.observe(seen, turn.now());
                         }),
                         () -> forget(id));
     }
 
-    private void update(Turn turn, String id, Observation seen, Function<Watch, List<Event>> step) {
+    private void update(Turn turn, String id, Function<Watch, List<Alert>> step) {
         var watch = watches.get(id);
         if (watch == null) {
             return;
         }
         var before = watch.write();
         var spec = watch.spec;
-        for (var event : step.apply(watch)) {
-            if (spec.includes(event)) {
+        for (var alert : step.apply(watch)) {
+            if (spec.includes(alert.event())) {
                 outbox.add(
                         source(watch, id),
                         Optional.of(new WebhookOutbox.Destination(
                                 spec.url(), new WebhookGrant(watch.role, spec.secret(), false))),
-                        new NotificationBody(watch.kind, id, watch.role).write(turn, spec.format(), event, seen),
+                        new NotificationBody(watch.kind, id, watch.role).write(turn, spec.format(), alert),
                         turn.now());
             }
         }

@@ -9,9 +9,10 @@ import java.util.Optional;
  *
  * @param message the cause; may be empty
  * @param failedTask the task whose log explains a failure
+ * @param outage present while the workload does less than it should, whatever its condition; since 0.5
  */
 @Experimental(since = "0.4")
-public record Observation(Condition condition, String message, Optional<TaskId> failedTask) {
+public record Observation(Condition condition, String message, Optional<TaskId> failedTask, Optional<Outage> outage) {
 
     /** What a {@link Notifier} distinguishes. */
     public enum Condition {
@@ -27,7 +28,41 @@ public record Observation(Condition condition, String message, Optional<TaskId> 
         OTHER
     }
 
+    /**
+     * A shortfall that is reported as the event {@code waiting} if it lasts.
+     *
+     * @param total whether a service has nothing ready
+     * @param summary a sentence on its extent; may be empty
+     * @param progress a number whose growth restarts the wait, unless the outage is total
+     * @since 0.5
+     */
+    @Experimental(since = "0.5")
+    public record Outage(boolean total, String summary, long progress) {}
+
+    public Observation(Condition condition, String message, Optional<TaskId> failedTask) {
+        this(condition, message, failedTask, Optional.empty());
+    }
+
     public static Observation of(Condition condition) {
         return new Observation(condition, "", Optional.empty());
+    }
+
+    /**
+     * Describes a job that should run but gets nowhere.
+     *
+     * @param progress see {@link Outage}
+     * @since 0.5
+     */
+    public static Observation stalled(String cause, long progress) {
+        return new Observation(Condition.OTHER, cause, Optional.empty(), Optional.of(new Outage(false, "", progress)));
+    }
+
+    /**
+     * Returns a copy with a more precise cause.
+     *
+     * @since 0.5
+     */
+    public Observation withMessage(String cause) {
+        return new Observation(condition, cause, failedTask, outage);
     }
 }

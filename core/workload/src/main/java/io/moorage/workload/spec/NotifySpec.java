@@ -22,7 +22,7 @@ import java.util.stream.Stream;
  *
  * @param url empty if {@code secret} holds it
  * @param events empty for the default of the workload's kind
- * @param waiting how long the workload may wait for resources before that is reported
+ * @param waiting how long the workload may be down or wait before that is reported
  */
 @Experimental(since = "0.4")
 public record NotifySpec(String url, Optional<String> secret, Format format, Set<Event> events, Duration waiting) {
@@ -37,7 +37,13 @@ public record NotifySpec(String url, Optional<String> secret, Format format, Set
     /** The form of a request's body. */
     public enum Format {
         JSON,
-        SLACK
+        SLACK,
+        /**
+         * An Adaptive Card for a workflow of Microsoft Teams.
+         *
+         * @since 0.5
+         */
+        TEAMS
     }
 
     /** The cause of a notification. */
@@ -94,14 +100,19 @@ public record NotifySpec(String url, Optional<String> secret, Format format, Set
     }
 
     private static Set<Event> readEvents(Cursor fields) {
-        var names = Set.copyOf(fields.texts("events", EVENTS_MAX, Cursor.NAME_LENGTH_MAX));
-        var events = EnumSet.allOf(Event.class);
-        events.removeIf(event -> !names.contains(event.label()));
-        if (fields.has("events") && (events.isEmpty() || events.size() < names.size())) {
-            fields.invalidAt(
-                    "events",
-                    "Must list one or more of %s.",
-                    Stream.of(Event.values()).map(Event::label).toList());
+        var known = Stream.of(Event.values()).map(Event::label).toList();
+        var names = fields.texts("events", EVENTS_MAX, Cursor.NAME_LENGTH_MAX);
+        var events = EnumSet.noneOf(Event.class);
+        for (var name : names) {
+            int index = known.indexOf(name.toLowerCase(Locale.ROOT));
+            if (index < 0) {
+                fields.invalidAt("events", "Unknown event '%s'. List one or more of %s.", Cursor.shorten(name), known);
+            } else {
+                events.add(Event.values()[index]);
+            }
+        }
+        if (fields.has("events") && names.isEmpty()) {
+            fields.invalidAt("events", "Must list one or more of %s.", known);
         }
         return events;
     }

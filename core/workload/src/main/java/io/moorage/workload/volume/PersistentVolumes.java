@@ -57,6 +57,7 @@ public final class PersistentVolumes {
     private final Reservations reservations;
     private final DetachedVolumes detached;
     private final ExtraReservations extra;
+    private final AgentStates agents = new AgentStates();
 
     /**
      * Loads the bindings.
@@ -164,6 +165,8 @@ public final class PersistentVolumes {
         } else if (event instanceof SchedulerEvent.AgentRecovered agent && agent.fate() == AgentFate.GONE) {
             // TASK_GONE_BY_OPERATOR does not prove this: maintenance causes it too, and keeps the volumes.
             bindings.agentGone(agent.agentId());
+        } else if (event instanceof SchedulerEvent.AgentsChanged changed) {
+            agents.update(changed);
         }
     }
 
@@ -319,14 +322,28 @@ public final class PersistentVolumes {
         return reservations.reservedFor(binding.id()::equals, resources).flattened();
     }
 
-    private static String unavailable(VolumeBinding binding) {
+    /**
+     * Returns why no task can start on the volumes, if their agent is known to be gone or out of service.
+     *
+     * @since 0.5
+     */
+    public Optional<String> obstacle(VolumeBinding binding) {
+        return binding.state() == State.LOST
+                        || agents.outOfService(binding.agentId()).isPresent()
+                ? Optional.of("T" + unavailable(binding).substring(1) + ".")
+                : Optional.empty();
+    }
+
+    private String unavailable(VolumeBinding binding) {
+        var state = agents.outOfService(binding.agentId())
+                .orElse(agents.isActive(binding.agentId()) ? "busy" : "drained, deactivated, disconnected or busy");
         return "the volumes of '%s' are on agent %s, which %s"
                 .formatted(
                         binding.key(),
                         AgentLabel.of(binding.agentId(), binding.host()),
                         binding.state() == State.LOST
                                 ? "was marked gone; delete the instance's data to start it elsewhere"
-                                : "is drained, deactivated, disconnected or busy");
+                                : "is " + state);
     }
 
     /** Returns a copy of the offer with what the task can use: its own reservation, but not the disk of new volumes. */

@@ -35,8 +35,7 @@ class NotificationTextTest {
                     .write(
                             new Turn(Instant.EPOCH, seed),
                             NotifySpec.Format.SLACK,
-                            NotifySpec.Event.FAILURE,
-                            new Observation(Observation.Condition.FAILED, cause, Optional.of(new TaskId("t.1"))));
+                            new Alert(NotifySpec.Event.FAILURE, "failed", cause, Optional.of(new TaskId("t.1"))));
 
             assertThat(((Parsed.Document) JsonText.parse(body))
                             .node()
@@ -50,12 +49,27 @@ class NotificationTextTest {
     }
 
     @Test
+    void shouldSendTeamsACardWithPlainText() {
+        var body = new NotificationBody("cron", "a", Role.DEFAULT)
+                .write(
+                        new Turn(Instant.EPOCH, 1),
+                        NotifySpec.Format.TEAMS,
+                        new Alert(NotifySpec.Event.FAILURE, "failed", "[x](http://y)", Optional.empty()));
+
+        var card = ((Parsed.Document) JsonText.parse(body)).node().at("/attachments/0");
+        assertThat(card.get("contentType").asText()).isEqualTo("application/vnd.microsoft.card.adaptive");
+        assertThat(card.get("content").findValuesAsText("type"))
+                .containsExactly("AdaptiveCard", "RichTextBlock", "TextRun", "RichTextBlock", "TextRun");
+        assertThat(card.findValuesAsText("text")).containsExactly("The cron workload 'a' failed.", "[x](http://y)");
+    }
+
+    @Test
     void shouldRejectAFieldOrReadBackWhatItWrites() {
         var values = Map.of(
                 "url", List.of("'https://a.example/x?y'", "'http://u@a/'", "7", "null"),
                 "secret", List.of("'hook'", "'../x'", "null", "null"),
                 "format", List.of("'slack'", "'JSON'", "'xml'", "null"),
-                "events", List.of("['waiting','failure']", "[]", "null", "null"),
+                "events", List.of("['waiting','Failure']", "[]", "null", "null"),
                 "waitingSeconds", List.of("1", "600", "0", "null"));
         int accepted = 0;
         for (int seed = 0; seed < 1000; seed++) {

@@ -50,7 +50,11 @@ public final class BatchKind extends ForwardingKind {
     @Override
     public Optional<ListEntry> listEntry(Turn turn, String id) {
         var jobs = engine.state().members(id);
-        return jobs.isEmpty() ? Optional.empty() : Optional.of(new BatchListEntry(engine, jobs, turn.now()).build(id));
+        return jobs.isEmpty()
+                ? Optional.empty()
+                : Optional.of(new BatchListEntry(engine, jobs, turn.now())
+                        .build(id)
+                        .stall(new BatchStall(engine, jobs)::find));
     }
 
     @Override

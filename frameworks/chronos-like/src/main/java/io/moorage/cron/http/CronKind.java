@@ -54,7 +54,8 @@ public final class CronKind extends ForwardingKind {
 
     @Override
     public Optional<ListEntry> listEntry(Turn turn, String id) {
-        return job(id).map(job -> new JobListEntry(engine, job, turn.now()).build());
+        return job(id).map(job ->
+                new JobListEntry(engine, job, turn.now()).build().stall(new CronStall(engine, job, turn.now())::find));
     }
 
     @Override

@@ -7,6 +7,7 @@ import io.moorage.engines.model.ClusterSpec;
 import io.moorage.engines.model.Component;
 import io.moorage.engines.model.DemandCodes;
 import io.moorage.engines.template.Supervisor;
+import io.moorage.framework.state.VolumeLosses;
 import io.moorage.workload.Turn;
 import io.moorage.workload.clock.StoredTime;
 import io.moorage.workload.json.Dialect;
@@ -44,6 +45,7 @@ public final class Clusters implements VolumeOwner {
     private final StateTable<HandOverHistory> handOvers;
     private final StateTable<ClusterRegions.Region> regions;
     private final PersistentVolumes volumes;
+    private final VolumeLosses losses;
     private final WorkerEvictions evictions;
     private final RoleUse roles = new RoleUse();
     private final InstanceTracker<String, Instance> tracker =
@@ -69,6 +71,7 @@ public final class Clusters implements VolumeOwner {
             }
         }
         volumes = new PersistentVolumes("engines", store, roles);
+        losses = new VolumeLosses(store, volumes);
         evictions = new WorkerEvictions(store.table("evictions", WorkerEvictions.Count.class));
         all().values().forEach(cluster -> roles.add(claim(cluster)));
         tasks.all().values().forEach(tracker::put);
@@ -77,6 +80,10 @@ public final class Clusters implements VolumeOwner {
 
     public Map<String, Cluster> all() {
         return clusters.all();
+    }
+
+    public VolumeLosses losses() {
+        return losses;
     }
 
     public Optional<Cluster> find(String id) {
@@ -114,6 +121,7 @@ public final class Clusters implements VolumeOwner {
     void delete(Cluster cluster) {
         clusters.remove(cluster.id());
         regions.remove(cluster.id());
+        losses.forget(cluster.id());
         roles.remove(claim(cluster));
         evictions.resetExcept(cluster, Set.of());
         specs.remove(cluster.id());

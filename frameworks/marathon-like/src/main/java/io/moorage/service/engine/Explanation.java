@@ -110,7 +110,7 @@ public record Explanation(
         return new Explanation(waiting, nextTryAt, all, agents, exits);
     }
 
-    private static String unreachable(Instance instance) {
+    static String unreachable(Instance instance) {
         return "Agent %s is unreachable. If the host will not return, run 'moor mark-gone %s'%s."
                 .formatted(
                         AgentLabel.of(instance.agentId(), instance.place().host()),

@@ -120,9 +120,10 @@ final class ResidentVolumes {
         return bindings.stream().map(VolumeBinding::location);
     }
 
-    /** Releases the reservations that scaling down left behind. As in Marathon, volumes on a gone agent are replaced. */
+    /** Releases the reservations that scaling down left behind. As in Marathon, volumes on a gone agent are replaced by default. */
     void release() {
-        destroyIdle(binding -> binding.state() == VolumeBinding.State.LOST);
+        destroyIdle(binding ->
+                binding.state() == VolumeBinding.State.LOST && !app.options().holdOnVolumeLoss());
         idle.subList(wanted.size(), idle.size()).forEach(binding -> volumes.keep(binding.key()));
     }
 

@@ -5,6 +5,7 @@ import io.moorage.api.Role;
 import io.moorage.api.TaskId;
 import io.moorage.api.TaskStatus;
 import io.moorage.framework.state.Quarantine;
+import io.moorage.framework.state.VolumeLosses;
 import io.moorage.service.engine.stored.App;
 import io.moorage.service.engine.stored.AppHistory;
 import io.moorage.service.engine.stored.Deployment;
@@ -68,6 +69,7 @@ public final class ServiceState {
 
     private final StateStore volumeStore;
     private final PersistentVolumes volumes;
+    private final VolumeLosses losses;
 
     private ServiceDefaults defaults = ServiceDefaults.LATEST;
 
@@ -76,6 +78,7 @@ public final class ServiceState {
     ServiceState(StateStore volumeStore) {
         this.volumeStore = volumeStore;
         volumes = new PersistentVolumes("marathon", volumeStore, roles);
+        losses = new VolumeLosses(volumeStore, volumes);
     }
 
     public void use(ServiceDefaults chosen) {
@@ -93,6 +96,10 @@ public final class ServiceState {
 
     public RouteOwners routes() {
         return routes;
+    }
+
+    public VolumeLosses losses() {
+        return losses;
     }
 
     public Notifier notifier() {
@@ -304,6 +311,7 @@ public final class ServiceState {
             listeners.forEach(listener -> listener.appChanged(Optional.of(app), Optional.empty()));
         });
         notifier.forget(id.value());
+        losses.forget(id.value());
         notifyIfTerminated(id);
         quarantine.delete(StateKey.APP.of(id));
         versions.remove(id);

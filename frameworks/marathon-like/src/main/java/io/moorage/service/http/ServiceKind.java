@@ -60,7 +60,12 @@ public sealed class ServiceKind extends ForwardingKind permits PodKind {
 
     @Override
     public Optional<ListEntry> listEntry(Turn turn, String id) {
-        return app(id).map(app -> new AppListEntry(engine, app, turn.now()).build());
+        return app(id).map(app -> engine.state()
+                .losses()
+                .addTo(
+                        new AppListEntry(engine, app, turn.now()).build(),
+                        app.id().value(),
+                        turn.now()));
     }
 
     @Override

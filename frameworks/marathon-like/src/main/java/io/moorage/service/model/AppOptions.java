@@ -16,6 +16,7 @@ import java.util.stream.Stream;
  *
  * @param pod present if the definition is a pod, whose specification then has the total resources of an instance
  * @param volumeNames the {@code persistent.name} of volumes by their path; only shown
+ * @param holdOnVolumeLoss whether an instance whose volumes are lost stays down, instead of starting with empty ones
  */
 public record AppOptions(
         Optional<PodDefinition> pod,
@@ -25,7 +26,11 @@ public record AppOptions(
         List<VolumeSpec> persistentVolumes,
         boolean everyAgent,
         List<Role> visibleTo,
-        Map<String, String> volumeNames) {
+        Map<String, String> volumeNames,
+        boolean holdOnVolumeLoss) {
+    static final String ON_VOLUME_LOSS = "onVolumeLoss";
+    private static final String HOLD = "hold";
+
     public AppOptions {
         volumeNames = Map.copyOf(volumeNames);
         visibleTo = List.copyOf(visibleTo);
@@ -44,16 +49,25 @@ public record AppOptions(
                 PersistentVolumeJson.readAll(app, spec.image().isPresent()),
                 EveryAgent.isSet(app),
                 VisibleTo.read(app),
-                PersistentVolumeJson.readNames(app));
+                PersistentVolumeJson.readNames(app),
+                app.get(ON_VOLUME_LOSS).asText().equalsIgnoreCase(HOLD));
     }
 
     void write(ObjectNode json) {
         check.ifPresent(given -> CheckJson.write(json.putObject("check"), given));
         process.write(json);
-        VisibleTo.write(json, visibleTo);
+        writeShared(json);
         PersistentVolumeJson.write(json, persistentVolumes, volumeNames);
         externalVolumes.forEach(
                 volume -> volume.write(json.withArray("/container/volumes").addObject()));
+    }
+
+    /** Writes the fields that apps and pods have in the same form. */
+    void writeShared(ObjectNode json) {
+        VisibleTo.write(json, visibleTo);
+        if (holdOnVolumeLoss) {
+            json.put(ON_VOLUME_LOSS, HOLD);
+        }
     }
 
     AppOptions withPod(PodDefinition definition) {
@@ -65,12 +79,14 @@ public record AppOptions(
                 persistentVolumes,
                 everyAgent,
                 visibleTo,
-                volumeNames);
+                volumeNames,
+                holdOnVolumeLoss);
     }
 
     /** Drops the settings whose change restarts no instance. */
     AppOptions withoutDescriptions() {
-        return new AppOptions(pod, check, process, externalVolumes, persistentVolumes, everyAgent, List.of(), Map.of());
+        return new AppOptions(
+                pod, check, process, externalVolumes, persistentVolumes, everyAgent, List.of(), Map.of(), false);
     }
 
     /** Adds the settings that agents receive as Docker parameters. */

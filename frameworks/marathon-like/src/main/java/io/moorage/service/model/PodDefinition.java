@@ -49,7 +49,7 @@ public record PodDefinition(ObjectNode json, List<Container> containers, Sizes e
         if (!pod.everyAgent()) {
             written.putObject("scaling").put("kind", "fixed").put("instances", pod.instances());
         }
-        VisibleTo.write(written, pod.options().visibleTo());
+        pod.options().writeShared(written);
         SpecWriter.options(written, pod.spec().options(), Dialect.MARATHON);
         pod.roles().given().ifPresent(role -> written.put("role", role.value()));
         pod.spec().user().ifPresent(user -> written.put("user", user));

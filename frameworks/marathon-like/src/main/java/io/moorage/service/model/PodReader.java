@@ -75,7 +75,8 @@ public final class PodReader {
     private ObjectNode storedJson(AppDefinition whole) {
         var json = ((ObjectNode) pod.node())
                 .deepCopy()
-                .remove(List.of("id", "scaling", "role", "user", VisibleTo.FIELD, NotifySpec.FIELD));
+                .remove(List.of(
+                        "id", "scaling", "role", "user", VisibleTo.FIELD, AppOptions.ON_VOLUME_LOSS, NotifySpec.FIELD));
         var app = AppWriter.write(whole);
         json.withObjectProperty("scheduling").set("upgrade", app.get("upgradeStrategy"));
         json.withObjectProperty("scheduling").set("unreachableStrategy", app.get("unreachableStrategy"));
@@ -108,6 +109,7 @@ public final class PodReader {
                 "networks",
                 EveryAgent.FIELD,
                 VisibleTo.FIELD,
+                AppOptions.ON_VOLUME_LOSS,
                 NotifySpec.FIELD,
                 MachineChoice.INTERRUPTIBLE);
         app.copy(pod.object("scaling").orElseThrow(), "", "instances");

@@ -45,7 +45,7 @@ final class PodSchema {
                "upgrade": null, "killSelection": "YOUNGEST_FIRST", "unreachableStrategy": null},
              "executorResources!": {"cpus": 0.1, "mem": 32, "disk": 10},
              "linuxInfo": null, "legacySharedCgroups": null, "everyAgent": null, "visibleTo": null,
-             "interruptible": null, "notify": null}
+             "interruptible": null, "notify": null, "onVolumeLoss": null}
             """.formatted(CHECK))).node();
 
     private PodSchema() {}

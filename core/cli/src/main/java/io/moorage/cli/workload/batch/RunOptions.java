@@ -75,7 +75,7 @@ final class RunOptions {
                     "send a webhook when the command exits or waits too long; secret:NAME reads the URL from a secret")
     private Optional<String> notifyUrl = Optional.empty();
 
-    @Option(names = "--notify-format", paramLabel = "FORMAT", description = "json (default) or slack")
+    @Option(names = "--notify-format", paramLabel = "FORMAT", description = "json (default), slack or teams")
     private Optional<String> notifyFormat = Optional.empty();
 
     @Option(names = "--nodes", paramLabel = "N", description = "run N copies as a gang, with the variables of torchrun")

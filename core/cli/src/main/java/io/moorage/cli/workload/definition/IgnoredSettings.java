@@ -1,8 +1,10 @@
 package io.moorage.cli.workload.definition;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.moorage.api.SecretRules;
-import java.time.Duration;
+import io.moorage.workload.json.Cursor;
+import io.moorage.workload.json.Dialect;
+import io.moorage.workload.json.Problems;
+import io.moorage.workload.spec.NotifySpec;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -17,10 +19,7 @@ final class IgnoredSettings {
     /** Definitions from before release 0.3 can have these fields for another purpose, so another type is no error. */
     private static final Map<String, Shape> SHAPES = new TreeMap<>(Map.of(
             "files", new Shape("an object with the content of each path", JsonNode::isObject),
-            "notify",
-                    new Shape(
-                            "an object with 'url' or 'secret', and at most 'format', 'events' and 'waitingSeconds', all valid",
-                            IgnoredSettings::isNotify),
+            "onVolumeLoss", new Shape("hold or replace", value -> value.asText().matches("(?i)hold|replace")),
             "everyAgent", new Shape("true or false", value -> value.asText().matches("true|false|0|1")),
             "visibleTo",
                     new Shape(
@@ -70,6 +69,7 @@ final class IgnoredSettings {
                         "'%s' is ignored, because it is not %s.".formatted(field, shape.name()));
             }
         });
+        reportNotify(definition, warnings);
         reportSharedFields(definition, warnings);
         if (definition.kind() != Definition.Kind.CRON) {
             return;
@@ -137,28 +137,17 @@ final class IgnoredSettings {
                 });
     }
 
-    private static boolean isNotify(JsonNode value) {
-        return value.hasNonNull("url") != value.hasNonNull("secret")
-                && value.propertyStream().allMatch(field -> isNotifySetting(field.getKey(), field.getValue()));
-    }
-
-    private static boolean isNotifySetting(String key, JsonNode value) {
-        return switch (key) {
-            case "url" -> value.asText().matches("(?i)https?://[^\\s/@#]+(/[^\\s#]*)?");
-            case "secret" ->
-                value.isTextual() && SecretRules.nameProblem(value.asText()).isEmpty();
-            case "format" -> value.asText().matches("(?i)json|slack");
-            case "events" ->
-                !value.isEmpty()
-                        && value.valueStream()
-                                .allMatch(
-                                        event -> event.asText().matches("failure|success|crashloop|waiting|recovery"));
-            case "waitingSeconds" ->
-                value.isInt()
-                        && value.asInt() >= 1
-                        && value.asInt() <= Duration.ofDays(30).toSeconds();
-            default -> false;
-        };
+    /** Uses the master's own reader, so that the warning and the master cannot disagree. */
+    private static void reportNotify(Definition definition, BiConsumer<Integer, String> warnings) {
+        var problems = new Problems(Dialect.NATIVE);
+        if (definition.kind() != Definition.Kind.OTHER) {
+            NotifySpec.read(new Cursor(definition.json(), problems));
+        }
+        problems.all()
+                .forEach(problem -> warnings.accept(
+                        definition.source().line(definition.json(), NotifySpec.FIELD),
+                        "'notify' is ignored, because '%s' is not valid. %s"
+                                .formatted(problem.path().substring(1).replace('/', '.'), problem.message())));
     }
 
     private static boolean hasUnnamedNetwork(JsonNode container) {

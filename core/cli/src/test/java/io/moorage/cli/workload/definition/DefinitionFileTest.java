@@ -200,11 +200,22 @@ class DefinitionFileTest {
             {id: a, containers: [{name: b, workdir: .}]} @ Add 'kind: pod'.
             {name: a, schedule: s, env: {A: b}}          @ 'env' is ignored, because the definition has no 'kind'. Add 'kind: cron'.
             {kind: service, id: a, command: x, args: [y]} @ 'command' is ignored, because 'args' is set.
+            {id: a, cmd: x, notify: {secret: s, events: [Failed]}} @ because 'notify.events' is not valid. Unknown event 'Failed'.
+            {id: a, cmd: x, notify: {secret: s, waitingSeconds: 0}} @ because 'notify.waitingSeconds' is not valid.
+            {id: a, cmd: x, notify: ops}                 @ 'notify' is ignored, because 'notify' is not valid.
             """)
     void shouldWarnAboutASharedFieldThatIsIgnored(String text, String warning) {
         parse("---\n" + text);
 
         assertThat(warnings).singleElement().asString().contains(warning);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"cmd: x", "kind: cron\nschedule: s\ncommand: x", "kind: batch\ncommand: x"})
+    void shouldNotWarnAboutAValidNotify(String kind) {
+        parse(kind + "\nid: a\nnotify: {url: 'http://h/', waitingSeconds: 20, events: [Failure], format: Teams}");
+
+        assertThat(warnings).isEmpty();
     }
 
     @ParameterizedTest

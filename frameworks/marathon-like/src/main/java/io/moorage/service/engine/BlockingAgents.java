@@ -1,0 +1,46 @@
+package io.moorage.service.engine;
+
+import io.moorage.api.scheduler.SchedulerEvent;
+import io.moorage.service.engine.stored.App;
+import io.moorage.service.engine.stored.Instance;
+import io.moorage.service.model.AppId;
+import io.moorage.workload.Turn;
+import io.moorage.workload.volume.VolumeBinding;
+import java.util.Optional;
+
+/** Reports the agents that are out of service or gone and have an instance or a needed volume of an app. */
+public record BlockingAgents(ServiceState state) {
+    private static final String RELEASE = "To start it with an empty volume, set 'onVolumeLoss: replace'.";
+
+    /** Reports the volumes that an event loses. Call it before the engine gets the event. */
+    public void on(Turn turn, SchedulerEvent event) {
+        state.losses().on(turn, event, new KeptVolumes(state), state.notifier(), this::afterLoss);
+    }
+
+    public Optional<String> explain(App app) {
+        return state.instances(app.id()).stream()
+                .filter(Instance::unreachable)
+                .findFirst()
+                .map(Explanation::unreachable)
+                .or(() -> app.definition().resident() ? volumes(app) : Optional.empty());
+    }
+
+    private Optional<String> volumes(App app) {
+        var needed = new ResidentVolumes(state, app.definition()).active();
+        return needed.stream().anyMatch(binding -> binding.state() == VolumeBinding.State.LOST)
+                ? Optional.of("An instance is held because its volume is lost. " + RELEASE)
+                : needed.stream()
+                        .flatMap(binding -> state.volumes().obstacle(binding).stream())
+                        .findFirst();
+    }
+
+    private String afterLoss(String id) {
+        return AppId.parse(id)
+                        .flatMap(state::app)
+                        .filter(app -> app.definition().options().holdOnVolumeLoss())
+                        .isPresent()
+                ? "The instance is held. " + RELEASE
+                : "Its replacement starts with an empty volume. To stop it until you can restore the data, run 'moor scale %s 0'."
+                        .formatted(id);
+    }
+}
