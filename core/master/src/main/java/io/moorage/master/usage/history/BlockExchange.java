@@ -19,6 +19,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -31,9 +32,11 @@ final class BlockExchange implements Feature {
 
     private final Peers peers;
     private final UsageStore store;
+    private final UnwrittenBlocks unwritten;
     private final PeerClient client;
 
-    BlockExchange(Vertx vertx, Peers peers, UsageStore store) {
+    BlockExchange(Vertx vertx, Peers peers, UsageStore store, UnwrittenBlocks unwritten) {
+        this.unwritten = unwritten;
         this.peers = peers;
         this.store = store;
         client = new PeerClient(vertx, peers.clientOptions().setIdleTimeout(TRANSFER_SECONDS_MAX));
@@ -46,7 +49,12 @@ final class BlockExchange implements Feature {
 
     private void serve(RoutingContext request) {
         // Without a cluster secret this route is open, so a single master offers nothing.
-        var offered = peers.others().isEmpty() ? List.<Block>of() : store.blocks();
+        var inMemory = unwritten.all();
+        var offered = peers.others().isEmpty()
+                ? List.<Block>of()
+                : Stream.concat(inMemory.keySet().stream(), store.blocks().stream())
+                        .distinct()
+                        .toList();
         var name = request.request().getParam("block");
         if (name == null) {
             request.response()
@@ -56,7 +64,9 @@ final class BlockExchange implements Feature {
         }
         Block.parse(name)
                 .filter(offered::contains)
-                .map(block -> request.response().sendFile(store.file(block).toString()))
+                .map(block -> inMemory.containsKey(block)
+                        ? request.response().end(Buffer.buffer(inMemory.get(block)))
+                        : request.response().sendFile(store.file(block).toString()))
                 .orElseGet(() -> Future.failedFuture("Block not found."))
                 .onFailure(error -> {
                     if (!request.response().headWritten()) {

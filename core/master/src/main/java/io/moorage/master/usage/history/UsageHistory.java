@@ -22,6 +22,7 @@ public final class UsageHistory implements AutoCloseable {
     private final InstantSource clock;
     private final UsageStore store;
     private final UsageRecorder recorder;
+    private final UnwrittenBlocks unwritten = new UnwrittenBlocks();
     private final List<Thread> threads = new CopyOnWriteArrayList<>();
 
     private interface Step {
@@ -46,7 +47,7 @@ public final class UsageHistory implements AutoCloseable {
     public Feature start(Vertx vertx, Peers peers, BooleanSupplier postponed) throws IOException {
         store.open();
         recorder.postponeWhile(postponed);
-        var exchange = new BlockExchange(vertx, peers, store);
+        var exchange = new BlockExchange(vertx, peers, store, unwritten);
         repeat("write", WRITE_OFFSET_MILLIS, () -> {
             if (!postponed.getAsBoolean()) {
                 flush();
@@ -75,8 +76,9 @@ public final class UsageHistory implements AutoCloseable {
 
     private void flush() throws IOException {
         for (var recorded : recorder.drain()) {
-            store.write(recorded.block(), recorded.sums());
+            unwritten.add(recorded.block(), recorded.sums());
         }
+        unwritten.writeTo(store, clock.millis());
     }
 
     /** Runs the step shortly after the end of each interval, and logs the first of consecutive failures. */

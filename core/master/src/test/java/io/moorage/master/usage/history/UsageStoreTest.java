@@ -2,6 +2,7 @@ package io.moorage.master.usage.history;
 
 import static io.moorage.master.usage.UsageFixture.MIDNIGHT;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.moorage.master.usage.Quantities;
 import io.moorage.master.usage.UsageFixture;
@@ -47,6 +48,24 @@ class UsageStoreTest {
 
         store.compact(millis(402 * DAY));
         assertThat(directory).isEmptyDirectory();
+    }
+
+    @Test
+    void shouldKeepRecentBlocksInMemoryUntilTheDiskWorksAgain() throws IOException {
+        var obstacle = Files.createDirectory(directory.resolve("block.tmp"));
+        var unwritten = new UnwrittenBlocks();
+        var expired = new Block(Resolution.TEN_SECONDS, millis(0), millis(10), 10_000);
+        var recent = new Block(Resolution.TEN_SECONDS, millis(3_600), millis(3_610), 10_000);
+        unwritten.add(expired, new UsageSums());
+        unwritten.add(recent, new UsageSums());
+
+        assertThatThrownBy(() -> unwritten.writeTo(store, millis(3_610))).isInstanceOf(IOException.class);
+        assertThat(unwritten.all()).containsOnlyKeys(recent);
+
+        Files.delete(obstacle);
+        unwritten.writeTo(store, millis(3_620));
+        assertThat(store.blocks()).containsExactly(recent);
+        assertThat(unwritten.all()).isEmpty();
     }
 
     @Test
