@@ -2,9 +2,8 @@ package io.moorage.plugin.s3;
 
 import java.io.IOException;
 import java.io.InterruptedIOException;
-import java.util.Objects;
 import java.util.Set;
-import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import software.amazon.awssdk.awscore.retry.AwsRetryStrategy;
 import software.amazon.awssdk.core.SdkPlugin;
 import software.amazon.awssdk.core.exception.SdkServiceException;
@@ -36,10 +35,10 @@ final class Retries {
         if (failure instanceof SdkServiceException response) {
             return TRANSIENT_STATUSES.contains(response.statusCode());
         }
-        var causes = Stream.iterate(failure, Objects::nonNull, Throwable::getCause)
-                .limit(16)
-                .toList();
-        return causes.stream().anyMatch(IOException.class::isInstance)
-                && causes.stream().noneMatch(InterruptedIOException.class::isInstance);
+        return isCausedBy(failure, IOException.class) && !isCausedBy(failure, InterruptedIOException.class);
+    }
+
+    private static boolean isCausedBy(@Nullable Throwable failure, Class<?> type) {
+        return failure != null && (type.isInstance(failure) || isCausedBy(failure.getCause(), type));
     }
 }
