@@ -37,6 +37,29 @@ class ChangingVerbsTest {
     }
 
     @Test
+    void shouldListAnAppWithAnUnreachableInstanceAsUnhealthy() {
+        master.answerNow("GET /v2/apps", 200, """
+                {"apps":[{"id":"/db","moorage.explain":{"unreachableTasks":["db.1"]}},{"id":"/new"}]}""");
+
+        assertThat(terminal.run("ps").output())
+                .containsPattern("/db +unhealthy")
+                .containsPattern("/new +waiting");
+    }
+
+    @Test
+    void shouldReportAnAppThatIsScaledToZeroAsSuspended() throws IOException {
+        var app = "{\"id\":\"/new\",\"version\":\"v\",\"instances\":0,\"autoscale\":{\"minInstances\":2}}";
+        master.answer("GET /v2/apps/new", 404, "{}")
+                .answer("GET /v2/apps/new", 404, "{}")
+                .answer("POST /v2/apps", 201, app)
+                .answer("GET /v2/apps/new", 200, "{\"app\":" + app + "}");
+
+        assertThat(terminal.run("run", file(NEW)).output())
+                .contains("/new is suspended", "pauses autoscaling", "'moor scale /new 2'")
+                .doesNotContain("is running");
+    }
+
+    @Test
     void shouldShowPlacementAndStartAndEndWithTheAddress() throws IOException {
         // given
         master.answer("GET /v2/apps/new", 404, "{}")

@@ -36,7 +36,8 @@ record AppDescription(Verb verb, Services services, App app) {
         if (!explanation.unreadyTasks().isEmpty()) {
             health += ", %d not ready".formatted(explanation.unreadyTasks().size());
         }
-        verb.say("%s: %s, %d of %d running%s".formatted(app.id(), app.state(), app.running(), app.instances(), health));
+        verb.say("%s: %s, %d of %d running%s"
+                .formatted(app.id(), explanation.shown(app.state()), app.running(), app.instances(), health));
         definition();
         explanation.deployment().ifPresent(open -> field("deployment", open.summary()));
         explanation

@@ -71,7 +71,7 @@ record AppWorkload(Services services, App found) implements Deployable {
         App app = current();
         var json = Json.object().put("id", id()).put("state", app.state());
         json.set("explain", app.explanation().json());
-        verb.say("%s: %s".formatted(id(), app.state()));
+        verb.say("%s: %s".formatted(id(), app.explanation().shown(app.state())));
         var causes = printer.causes(kind(), id(), json);
         printer.sentences(app.explanation().sentencesBeside(causes));
         var works = printer.work(kind(), id());

@@ -110,6 +110,11 @@ public record Explanation(JsonNode json) {
         return Json.texts(json.path("unreadyTasks"));
     }
 
+    /** Returns a state as the console shows it: an app is unhealthy while it waits for an unreachable instance. */
+    String shown(String state) {
+        return state.equals("waiting") && !json.path("unreachableTasks").isEmpty() ? "unhealthy" : state;
+    }
+
     public boolean outdated(Task task) {
         return Json.texts(json.path("outdatedTasks")).contains(task.id());
     }

@@ -17,6 +17,7 @@ import io.moorage.cli.workload.kind.ChangeOptions;
 import io.moorage.cli.workload.kind.Cluster;
 import io.moorage.cli.workload.kind.FieldDiff;
 import io.moorage.cli.workload.kind.RunRequest;
+import io.moorage.cli.workload.kind.Suspension;
 import io.moorage.workload.spec.LoadBalancerLabels;
 import java.util.List;
 import java.util.Optional;
@@ -187,8 +188,9 @@ final class ServiceRun implements AppSubmission {
             return services.app(id).map(App::json).orElse(response);
         }
         App app = follower.awaitVersion(response.path("version").asText(), request.watch());
-        if (app.onHold().isPresent()) {
-            verb.say(app.onHold().get());
+        var notRunning = app.onHold().or(() -> Suspension.notice(app.id(), app.json()));
+        if (notRunning.isPresent()) {
+            verb.say(notRunning.get());
             return app.json();
         }
         verb.say(app.runningLine()

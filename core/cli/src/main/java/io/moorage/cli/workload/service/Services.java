@@ -44,7 +44,7 @@ public record Services(MasterClient master) implements BundledKind {
         for (App app : apps) {
             table.row(
                     app.id(),
-                    app.state(),
+                    app.explanation().shown(app.state()),
                     "%d/%d".formatted(app.running(), app.instances()),
                     app.checked() ? "%d/%d".formatted(app.healthy(), app.instances()) : "-",
                     Words.number(app.json().path("cpus").asDouble()),
