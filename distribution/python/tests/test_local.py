@@ -131,6 +131,13 @@ class LocalTest(unittest.TestCase):
         with self.assertRaisesRegex(moorage.MoorageError, "in the way"):
             self.save(("out/x", file, "x"), overwrite=True)
 
+    def test_hard_links_expand_only_to_a_limit(self):
+        links = [(f"out/{name}", tarfile.LNKTYPE, "out/a") for name in "bc"]
+        with mock.patch.object(_outputs, "EXPANDED_BYTES_MAX", 5):
+            self.save(("out/a", tarfile.REGTYPE, "abc"), links[0])
+            with self.assertRaisesRegex(moorage.MoorageError, "exceed the limit"):
+                self.save(("out/a", tarfile.REGTYPE, "abc"), *links)
+
     def test_outputs_replace_files_only_on_request(self):
         self.save(("out/a", tarfile.REGTYPE, "old"))
         self.save(("out/a", tarfile.REGTYPE, "old"))

@@ -16,6 +16,7 @@ from typing import IO
 from ._errors import MoorageError
 
 ENTRIES_MAX = 1_000_000
+EXPANDED_BYTES_MAX = 64 << 30  # Hard links and sparse files take almost no room in an archive.
 _PREFIX = "moor-outputs-"
 _CREATE = os.O_WRONLY | os.O_CREAT | os.O_EXCL | getattr(os, "O_BINARY", 0)
 
@@ -79,6 +80,15 @@ def _extract(archive: IO[bytes], declared: list[str], staging: Path) -> list[str
             raise MoorageError(f"Cannot save the outputs: {name!r} is not inside a declared output.")
         return path
 
+    expanded = 0
+
+    def expand(size: int) -> None:
+        nonlocal expanded
+        expanded += max(0, size)
+        if expanded > EXPANDED_BYTES_MAX:
+            limit = f"the limit of {EXPANDED_BYTES_MAX >> 30} GiB"
+            raise MoorageError(f"Cannot save the outputs: their hard links and sparse files exceed {limit}.")
+
     paths: dict[str, None] = {}
     with tarfile.open(fileobj=archive, mode="r|", encoding="utf-8") as tar:
         for count, member in enumerate(tar):
@@ -94,11 +104,13 @@ def _extract(archive: IO[bytes], declared: list[str], staging: Path) -> list[str
             if member.isdir():
                 file.mkdir()
             elif member.isreg() and (content := tar.extractfile(member)):
+                expand(member.size if member.issparse() else 0)
                 with open(os.open(file, _CREATE, 0o777 if member.mode & 0o100 else 0o666), "wb") as out:
                     shutil.copyfileobj(content, out)
             elif member.islnk() and (original := staging / checked(member.linkname)).is_file():
                 if original.is_symlink():
                     raise MoorageError(f"Cannot save the output {path!r}: it is a hard link to a link.")
+                expand(original.stat().st_size)
                 shutil.copy(original, file)
             elif not (member.issym() and _link(file, path, member.linkname)):
                 warnings.warn(f"Skipped {path!r}: it is a special file, or a link that is not safe here.", stacklevel=1)

@@ -38,6 +38,9 @@ public record OutputCopy(Path directory, List<String> outputs, boolean overwrite
 
     private static final int ENTRIES_MAX = 1_000_000;
 
+    /** Hard links and sparse files take almost no room in an archive, but are written in full. */
+    private static final long EXPANDED_BYTES_MAX = 64L << 30;
+
     /** Fails if the outputs would collide with local files, so that the user learns it before the job runs. */
     public void checkFree() {
         for (var output : outputs) {
@@ -63,6 +66,10 @@ public record OutputCopy(Path directory, List<String> outputs, boolean overwrite
      * and the other versions stay in a new directory. Returns the outputs that the archives contained.
      */
     public List<String> copy(SortedMap<Integer, Supplier<InputStream>> archives) throws IOException {
+        return copy(archives, EXPANDED_BYTES_MAX);
+    }
+
+    List<String> copy(SortedMap<Integer, Supplier<InputStream>> archives, long expandedMax) throws IOException {
         var staging = newDirectory();
         var versions = newDirectory();
         var paths = new LinkedHashSet<String>();
@@ -73,7 +80,7 @@ public record OutputCopy(Path directory, List<String> outputs, boolean overwrite
                         Files.createDirectory(versions.resolve(archive.getKey().toString()));
                 List<String> extracted;
                 try (var content = archive.getValue().get()) {
-                    extracted = extract(content, own);
+                    extracted = extract(content, own, expandedMax);
                 }
                 var different = merge(own, extracted, staging);
                 extracted.stream().filter(path -> !different.contains(path)).forEach(paths::add);
@@ -139,7 +146,7 @@ public record OutputCopy(Path directory, List<String> outputs, boolean overwrite
         }
     }
 
-    private List<String> extract(InputStream archive, Path staging) throws IOException {
+    private List<String> extract(InputStream archive, Path staging, long expandedMax) throws IOException {
         var paths = new LinkedHashSet<String>();
         var tar = new TarArchiveInputStream(new BufferedInputStream(archive), StandardCharsets.UTF_8.name()) {
             // The library takes a missing header for the end, which would drop the remaining outputs silently.
@@ -149,6 +156,7 @@ public record OutputCopy(Path directory, List<String> outputs, boolean overwrite
                         .orElseThrow(() -> new EOFException("the archive is truncated"));
             }
         };
+        long room = expandedMax;
         for (var entry = tar.getNextEntry(); entry != null; entry = tar.getNextEntry()) {
             var path = entry.getName().replaceAll("^(\\./)+|/+$", "");
             if (paths.size() == ENTRIES_MAX) {
@@ -157,6 +165,14 @@ public record OutputCopy(Path directory, List<String> outputs, boolean overwrite
             if (!isDeclared(path) || !hasPlainParents(staging, path)) {
                 throw new IOException(
                         "the archive contains '%s', which is not inside a declared output".formatted(path));
+            }
+            long expanded = entry.isLink() && !paths.contains(path)
+                    ? Files.size(original(entry, staging, path))
+                    : entry.isSparse() ? Math.max(0, entry.getRealSize()) : 0;
+            room -= expanded;
+            if (room < 0) {
+                throw new IOException("their hard links and sparse files expand to more than the limit of %d GiB"
+                        .formatted(expandedMax >> 30));
             }
             // One output can be inside another.
             if (!paths.contains(path) && write(entry, tar, staging, path)) {
@@ -176,13 +192,7 @@ public record OutputCopy(Path directory, List<String> outputs, boolean overwrite
                 && !entry.getLinkName().startsWith("/")) {
             return link(file, path, entry.getLinkName());
         } else if (entry.isLink()) {
-            var original = entry.getLinkName().replaceFirst("^(\\./)+", "");
-            if (!isDeclared(original)
-                    || !hasPlainParents(staging, original)
-                    || !Files.isRegularFile(staging.resolve(original), LinkOption.NOFOLLOW_LINKS)) {
-                throw new IOException("'%s' is a hard link to a file that is not an output".formatted(path));
-            }
-            Files.copy(staging.resolve(original), file);
+            Files.copy(original(entry, staging, path), file);
         } else if (entry.isSymbolicLink() || entry.isFIFO() || entry.isBlockDevice() || entry.isCharacterDevice()) {
             warnings.accept(
                     "Skipped '%s': it is a special file, or a link that leads out of the directory.".formatted(path));
@@ -192,6 +202,17 @@ public record OutputCopy(Path directory, List<String> outputs, boolean overwrite
             var unused = (entry.getMode() & 0100) != 0 && file.toFile().setExecutable(true, false);
         }
         return true;
+    }
+
+    /** Returns the file that a hard link names. */
+    private Path original(TarArchiveEntry link, Path staging, String path) throws IOException {
+        var original = link.getLinkName().replaceFirst("^(\\./)+", "");
+        if (!isDeclared(original)
+                || !hasPlainParents(staging, original)
+                || !Files.isRegularFile(staging.resolve(original), LinkOption.NOFOLLOW_LINKS)) {
+            throw new IOException("'%s' is a hard link to a file that is not an output".formatted(path));
+        }
+        return staging.resolve(original);
     }
 
     private boolean link(Path file, String path, String target) {

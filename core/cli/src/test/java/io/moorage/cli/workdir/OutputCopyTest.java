@@ -153,6 +153,17 @@ class OutputCopyTest {
         return new OutputCopy(directory, List.of("out", "model"), overwrite, warnings::add);
     }
 
+    @Test
+    void shouldLimitWhatHardLinksExpandTo() throws IOException {
+        var archive = tar("out/a, out/b => out/a, out/c => out/a");
+        var archives = new TreeMap<Integer, Supplier<InputStream>>();
+        archives.put(0, () -> new ByteArrayInputStream(archive));
+
+        assertThatThrownBy(() -> outputs(false).copy(archives, 5)).hasMessageContaining("more than the limit");
+        assertThat(directory).isEmptyDirectory();
+        assertThat(outputs(false).copy(archives, 6)).containsExactly("out");
+    }
+
     private List<String> copy(boolean overwrite, byte[]... archives) throws IOException {
         var byTask = new TreeMap<Integer, Supplier<InputStream>>();
         for (var archive : archives) {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Named;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -23,8 +24,6 @@ class OversizedFilesTest {
                 Arguments.of(
                         Named.of("long YAML", "id: a\ncmd: " + longValue), "Line 2: a value is longer than 8388608"),
                 Arguments.of(Named.of("long JSON", "{cmd: '" + longValue + "'}"), "a value is longer than 8388608"),
-                Arguments.of(Named.of("many in YAML", "a: [" + "a,".repeat(4_000_000) + "]"), "more than 4000000"),
-                Arguments.of(Named.of("many in JSON", "[" + "null,".repeat(15_000_000) + "]"), "more than 15000000"),
                 Arguments.of(Named.of("group", "apps: []\nid: " + "g".repeat(5000)), "ID is longer than 4096"));
     }
 
@@ -32,5 +31,15 @@ class OversizedFilesTest {
     @MethodSource("oversized")
     void shouldNameTheLimitThatAFileExceeds(String text, String limit) {
         assertThatThrownBy(() -> DefinitionFile.parse("f", text, warning -> {})).hasMessageContaining(limit);
+    }
+
+    @Test
+    @Tag("full")
+    @Tag("simulation")
+    void shouldLimitTheNumberOfValues() {
+        assertThatThrownBy(() -> DefinitionFile.parse("f", "a: [" + "a,".repeat(4_000_000) + "]", warning -> {}))
+                .hasMessageContaining("more than 4000000");
+        assertThatThrownBy(() -> DefinitionFile.parse("f", "[" + "null,".repeat(15_000_000) + "]", warning -> {}))
+                .hasMessageContaining("more than 15000000");
     }
 }
