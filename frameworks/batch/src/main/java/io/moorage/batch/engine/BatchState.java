@@ -520,11 +520,16 @@ public final class BatchState {
     }
 
     public void use(ClusterDefaults current) {
-        boolean earlierGangs = stored.hasEarlierGangs()
-                || jobs.values().stream()
-                        .anyMatch(job -> job.definition().gang()
-                                && job.recordedDefaults().isEmpty());
-        defaults.use(current, earlierGangs, writer);
+        defaults.use(current);
+        defaults.forEarlierGangs().ifPresent(earlier -> {
+            stored.recordInEarlierGangs(earlier);
+            for (var job : jobs.values()) {
+                if (job.definition().gang() && job.recordedDefaults().isEmpty()) {
+                    job.recordDefaults(earlier);
+                    changedCourses.add(job.id());
+                }
+            }
+        });
     }
 
     JobDefaults defaults() {

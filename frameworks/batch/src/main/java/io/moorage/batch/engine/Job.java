@@ -43,7 +43,7 @@ public final class Job {
 
     private final String tag;
     private final Instant createdAt;
-    private final Optional<ClusterDefaults> recordedDefaults;
+    private Optional<ClusterDefaults> recordedDefaults;
     private final NavigableMap<Integer, String> laterTags = new TreeMap<>();
     private final @Nullable OutcomeChunk[] chunks;
     private final BitSet waiting = new BitSet();
@@ -123,6 +123,10 @@ public final class Job {
     /** See {@link JobDefaults}. */
     Optional<ClusterDefaults> recordedDefaults() {
         return recordedDefaults;
+    }
+
+    void recordDefaults(ClusterDefaults defaults) {
+        recordedDefaults = Optional.of(defaults);
     }
 
     /** Returns whether an index of a job with {@code reuse} has written {@code $MOORAGE_RESULT}. */

@@ -3,33 +3,28 @@ package io.moorage.batch.engine;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.moorage.api.scheduler.ClusterDefaults;
-import io.moorage.workload.state.StateWriter;
-import io.moorage.workload.state.StoredJson;
 import java.util.Optional;
 
 /**
  * Decides which release's behavior a job has. Jobs and stored definitions record the cluster's defaults when they are
  * created, and keep them when the operator adopts newer ones. Those from before 0.5 have no such record.
+ * It is a field of their own records, because earlier releases report a record of another kind as unreadable.
  */
 final class JobDefaults {
     private static final String FIELD = "defaults";
 
     private ClusterDefaults cluster = ClusterDefaults.LATEST;
 
-    /** Whether the jobs without a record are from 0.3 or earlier. This is stored, because later defaults do not show it. */
-    private boolean before04;
-
-    void restore() {
-        before04 = true;
+    void use(ClusterDefaults current) {
+        cluster = current;
     }
 
-    /** Sets the cluster's defaults. Gangs are the only jobs for which 0.3 and 0.4 differ. */
-    void use(ClusterDefaults current, boolean hasEarlierGangs, StateWriter writer) {
-        cluster = current;
-        if (!before04 && hasEarlierGangs && !current.hasBehaviorOf04()) {
-            before04 = true;
-            writer.put(StateKey.BEFORE_04.of(""), StoredJson.begin(StateCodec.VERSION));
-        }
+    /**
+     * Returns what a gang without a record must record now, because later defaults would not show that it is from 0.3 or
+     * earlier. Gangs are the only jobs for which 0.3 and 0.4 differ.
+     */
+    Optional<ClusterDefaults> forEarlierGangs() {
+        return Optional.of(new ClusterDefaults(3, false)).filter(any -> !cluster.hasBehaviorOf04());
     }
 
     /** Returns what a new job or stored definition records. */
@@ -38,8 +33,7 @@ final class JobDefaults {
     }
 
     ClusterDefaults of(Job job) {
-        return job.recordedDefaults()
-                .orElseGet(() -> new ClusterDefaults(before04 || !cluster.hasBehaviorOf04() ? 3 : 4, false));
+        return job.recordedDefaults().or(this::forEarlierGangs).orElseGet(() -> new ClusterDefaults(4, false));
     }
 
     static Optional<ClusterDefaults> read(JsonNode record) {

@@ -29,11 +29,19 @@ import java.util.Optional;
 final class StateCodec {
     static final int VERSION = 1;
 
+    /**
+     * The fields that {@code moor batch run --nodes} sets by itself. They are stored beside the definition, where release
+     * 0.4 ignores them after a rollback instead of rejecting the job.
+     */
+    private static final List<String> IMPLIED_FIELDS = List.of("torchVariables", "partialOutputs");
+
     private StateCodec() {}
 
     static ObjectNode writeJob(Job job) {
         var json = begin(VERSION);
-        json.set("definition", JobWriter.write(job.definition()));
+        var definition = JobWriter.write(job.definition());
+        IMPLIED_FIELDS.stream().filter(definition::has).forEach(field -> json.set(field, definition.remove(field)));
+        json.set("definition", definition);
         job.definition()
                 .step()
                 .ifPresent(step -> json.set(
@@ -49,11 +57,12 @@ final class StateCodec {
                         text(stored, "workflow"),
                         number(stored, "position"),
                         new Cursor(stored, new Problems(Dialect.NATIVE))));
+        var definition = json.path("definition");
+        if (definition instanceof ObjectNode fields) {
+            IMPLIED_FIELDS.stream().filter(json::has).forEach(field -> fields.set(field, json.get(field)));
+        }
         return new Job(
-                readDefinition(json.path("definition"), step),
-                text(json, "tag"),
-                time(json, "createdAt"),
-                JobDefaults.read(json));
+                readDefinition(definition, step), text(json, "tag"), time(json, "createdAt"), JobDefaults.read(json));
     }
 
     private static JobDefinition readDefinition(JsonNode json, Optional<Step> step) {
@@ -78,6 +87,10 @@ final class StateCodec {
         if (job.hasResultFiles()) {
             json.put("resultFiles", true);
         }
+        if (job.definition().gang()) {
+            // One from before 0.5 gets its defaults later, and its own record stays as its release wrote it.
+            JobDefaults.write(json, job.recordedDefaults());
+        }
         job.preemptions().write(json, "preemptions");
         job.laterEvictions().write(json, "laterEvictions");
         var agents = json.putArray("agents");
@@ -94,6 +107,7 @@ final class StateCodec {
                 .forEach((launch, tag) -> into.laterTags().put(Integer.valueOf(launch), tag));
         into.slotsLaunched(json.path("slots").asInt());
         into.hasResultFiles(json.path("resultFiles").asBoolean());
+        JobDefaults.read(json).ifPresent(into::recordDefaults);
         into.preemptions().read(json.path("preemptions"));
         into.laterEvictions().read(json.path("laterEvictions"));
         into.start(optionalTime(json, "startedAt"));

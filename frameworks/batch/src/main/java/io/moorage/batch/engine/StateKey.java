@@ -13,9 +13,6 @@ final class StateKey {
     /** The underscore keeps {@link #jobOf} from taking this for a record of the job with the same ID. */
     static final RecordKey<String> STORED = RecordKey.ofText("stored:_");
 
-    /** At most one record, which {@link JobDefaults} writes. */
-    static final RecordKey<String> BEFORE_04 = RecordKey.ofText("defaults:_before04");
-
     private StateKey() {}
 
     static String chunk(String id, int number) {

@@ -35,7 +35,6 @@ public final class StateLoader {
                 .bytes(StateKey.CHUNK, (id, value) -> restoreChunk(state, StateKey.CHUNK.of(id), value))
                 .json(StateKey.TASK, (id, json) -> restoreTask(state, new TaskId(id), json))
                 .json(StateKey.STORED, state.stored()::restore)
-                .json(StateKey.BEFORE_04, (none, json) -> state.defaults().restore())
                 .skip(RecordKey.ofText(Notifier.KEY_PREFIX))
                 .others()
                 .forEach((key, value) -> quarantine.add(key, RecordLoader.UNKNOWN_KEY));

@@ -84,10 +84,8 @@ public final class StoredDefinitions {
                     if (keep) {
                         quarantine.discard(key);
                         byId.put(id, stored);
-                        var record = JobDefaults.write(
-                                StoredJson.begin(StateCodec.VERSION),
-                                recordedDefaults.computeIfAbsent(id, first -> defaults.current()));
-                        writer.put(key, record.<JsonNode>set("definition", stored.toJson()));
+                        recordedDefaults.putIfAbsent(id, defaults.current());
+                        write(stored);
                     }
                     return stored;
                 });
@@ -117,11 +115,20 @@ public final class StoredDefinitions {
         return recordedDefaults.getOrDefault(id, Optional.empty());
     }
 
-    /** Returns whether a definition from before 0.5 has a gang. */
-    boolean hasEarlierGangs() {
-        return byId.values().stream()
-                .filter(stored -> recordedDefaults(stored.id()).isEmpty())
-                .anyMatch(stored -> stored.jobs().stream().anyMatch(JobDefinition::gang));
+    /** Gives these defaults to the definitions from before 0.5 that have a gang. */
+    void recordInEarlierGangs(ClusterDefaults earlier) {
+        for (var stored : byId.values()) {
+            if (recordedDefaults(stored.id()).isEmpty()
+                    && stored.jobs().stream().anyMatch(JobDefinition::gang)) {
+                recordedDefaults.put(stored.id(), Optional.of(earlier));
+                write(stored);
+            }
+        }
+    }
+
+    private void write(StoredDefinition stored) {
+        var record = JobDefaults.write(StoredJson.begin(StateCodec.VERSION), recordedDefaults(stored.id()));
+        writer.put(StateKey.STORED.of(stored.id()), record.<JsonNode>set("definition", stored.toJson()));
     }
 
     private boolean hasRoom(Requester caller, Role role) {
