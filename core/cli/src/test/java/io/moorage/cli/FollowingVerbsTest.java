@@ -71,6 +71,28 @@ class FollowingVerbsTest {
     }
 
     @Test
+    void shouldStopFollowingAServiceThatStaysFinished() throws IOException {
+        // given a service that is suspended at first
+        service();
+        var rows = "GET /moorage/v1/workloads/service";
+        var row = "{\"workloads\":[{\"id\":\"/web\",\"status\":\"%s\"}]}";
+        master.answer(HISTORY, 200, page(run(FIRST, ""))).answer(HISTORY, 200, page(run(FIRST, "finished")));
+        master.answer(file(FIRST), 200, "done\n").answer(REPORT, 200, "{\"id\":\"/web\",\"state\":\"READY\"}");
+        master.answer(rows, 200, row.formatted("suspended")).answer(rows, 200, row.formatted("succeeded"));
+
+        // when
+        var result = terminal.run("logs", "/web", "-f");
+
+        // then
+        assertThat(result.output()).isEqualTo("done\n");
+        assertThat(result.errors()).contains("'/web' has finished.");
+        assertThat(master.requests())
+                .filteredOn(one -> one.startsWith(rows + "?view=rows"))
+                .hasSize(3);
+        assertThat(result.exitCode()).isZero();
+    }
+
+    @Test
     void shouldRepeatAndDropNothingWhileAnAgentIsAwayOnAMasterWithoutHistory() throws IOException {
         // given
         service();

@@ -24,10 +24,14 @@ public record FollowedWorkload(MasterClient master, Workload target) {
         if (report.isEmpty()) {
             return Optional.of("'%s' was removed.".formatted(target.id()));
         }
-        // A service whose deployment has failed still restarts its instances.
+        if (target.plugin().equals("service")) {
+            // One whose deployment has failed still restarts its instances, and one that has finished is reported as
+            // ready.
+            return report.filter(one -> one.client().listedStatus(target.id()).equals("succeeded"))
+                    .map(finished -> "'%s' has finished.".formatted(target.id()));
+        }
         return report.map(WorkloadReport::state)
-                .filter(state ->
-                        state.matches("succeeded|failed") && !target.plugin().equals("service"))
+                .filter(state -> state.matches("succeeded|failed"))
                 .map(state -> "'%s' has %s.".formatted(target.id(), state));
     }
 

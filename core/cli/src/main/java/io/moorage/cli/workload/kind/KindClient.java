@@ -83,6 +83,14 @@ public record KindClient(MasterClient master, String name, String plugin, String
                 .map(answer -> new WorkloadReport(this, answer.json()));
     }
 
+    /** Returns the status in a workload's row of the list; an empty string if the master does not tell. */
+    String listedStatus(String id) {
+        return master.get(path("") + "?view=rows&id=" + MasterClient.query(id))
+                .json()
+                .at("/workloads/0/status")
+                .asText();
+    }
+
     public WorkloadReport get(String id) {
         return find(id).orElseThrow(() -> FailedException.refused(
                 "'%s' no longer exists.".formatted(reference(id)),
