@@ -193,6 +193,32 @@ class OutageNotificationsTest {
     }
 
     @Test
+    void shouldReportAHungCronRunThatQueuesOthers() {
+        var workload =
+                new NotifyingWorkload(Kind.CRON).submitOnly("'command':'x','schedule':'R//PT60S','overlap':'queue'");
+
+        assertThat(workload.work(WAITING_SECONDS).events()).isEmpty();
+        assertThat(workload.work(60 + DUE_SECONDS).events()).containsExactly("waiting");
+        assertThat(workload.lastMessage()).contains("later runs are waiting");
+    }
+
+    @Test
+    void shouldReportCronRunsThatAreAlwaysReplacedButNotEverySecondOne() {
+        var workload =
+                new NotifyingWorkload(Kind.CRON).submitOnly("'command':'x','schedule':'R//PT300S','overlap':'replace'");
+        for (int pairs = 0; pairs < 2; pairs++) {
+            workload.work(550).endAll(TaskState.TASK_FINISHED);
+            workload.work(50);
+        }
+        assertThat(workload.events()).isEmpty();
+
+        assertThat(workload.work(640 + DUE_SECONDS).events()).containsExactly("waiting");
+        assertThat(workload.lastMessage()).contains("the next one replaces them");
+        workload.host.restart();
+        assertThat(workload.work(900).events()).hasSize(1);
+    }
+
+    @Test
     void shouldReportUnplacedCronRunsThatReplaceEachOther() {
         var workload = new NotifyingWorkload(Kind.CRON)
                 .submitOnly("'command':'x','schedule':'R//PT5S','overlap':'replace','cpus':99");

@@ -73,7 +73,7 @@ final class Attempts {
         }
         boolean disrupted = instance.stopping().isEmpty() && status.disrupted();
         var outcome = disrupted ? Outcome.LOST : outcome(instance, status.state());
-        var message = replaced(instance, outcome) ? "Replaced by a newer run." : status.message();
+        var message = replaced(instance, outcome) ? Ended.REPLACED : status.message();
         var entry = record(job.get(), instance, outcome, status.exit(), message, status.timestamp());
         if ((outcome == Outcome.FAILED || outcome == Outcome.LOST) && canRetry(job.get(), instance)) {
             state.put(instance.run().again(disrupted ? turn.now() : turn.now().plus(retryAfter)));

@@ -26,8 +26,15 @@ public sealed interface HistoryEntry {
         /** Longer messages of agents are cut, so that a history stays small. */
         public static final int MESSAGE_LENGTH_MAX = 512;
 
+        static final String REPLACED = "Replaced by a newer run.";
+
         public Ended {
             message = message.length() <= MESSAGE_LENGTH_MAX ? message : message.substring(0, MESSAGE_LENGTH_MAX);
+        }
+
+        /** Returns whether a newer run killed it. */
+        public boolean replaced() {
+            return outcome == Outcome.KILLED && message.equals(REPLACED);
         }
     }
 

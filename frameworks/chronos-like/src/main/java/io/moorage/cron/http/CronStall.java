@@ -4,6 +4,7 @@ import io.moorage.cron.engine.CronEngine;
 import io.moorage.cron.engine.HistoryEntry;
 import io.moorage.cron.engine.Instance;
 import io.moorage.cron.engine.Job;
+import io.moorage.cron.model.Overlap;
 import io.moorage.workload.notify.Observation;
 import java.time.Duration;
 import java.time.Instant;
@@ -15,6 +16,7 @@ import java.util.stream.Stream;
 /** Finds out why a job gets nowhere, for notifications. */
 record CronStall(CronEngine engine, Job job, Instant now) {
     private static final int FAILED_ATTEMPTS_MIN = 3;
+    private static final int REPLACED_RUNS_MIN = 2;
 
     Optional<Observation> find() {
         return cause().map(cause -> Observation.stalled((cause + " " + runs()).strip(), 0));
@@ -32,8 +34,14 @@ record CronStall(CronEngine engine, Job job, Instant now) {
                             .map(HistoryEntry.Ended::message)
                             .orElse(""));
         }
-        if (launched.stream().anyMatch(run -> blocksSchedule(run, history))) {
+        if (launched.stream().anyMatch(run -> isSlow(run, history) && skipsOthers(run, history))) {
             return Optional.of("A run takes longer than any recent success, and later runs are being skipped.");
+        }
+        if (launched.stream().anyMatch(run -> isSlow(run, history) && delaysOthers(run))) {
+            return Optional.of("A run takes longer than any recent success, and later runs are waiting for it.");
+        }
+        if (keepsBeingReplaced(history)) {
+            return Optional.of("Its runs do not finish before the next one replaces them.");
         }
         boolean noneRuns = launched.stream().allMatch(run -> run.startedAt().isEmpty());
         return launched.stream().anyMatch(run -> run.unreachableSince().isPresent())
@@ -42,18 +50,36 @@ record CronStall(CronEngine engine, Job job, Instant now) {
                 : Optional.empty();
     }
 
-    /** Skipped runs alone are normal for a job that is scheduled more often than it can finish. */
-    private boolean blocksSchedule(Instance run, List<HistoryEntry> history) {
+    /** Skipped or queued runs alone are normal for a job that is scheduled more often than it can finish. */
+    private boolean isSlow(Instance run, List<HistoryEntry> history) {
         var longest = ended(history)
                 .filter(past -> past.outcome() == HistoryEntry.Outcome.SUCCEEDED)
                 .map(past -> Duration.between(past.startedAt().orElse(past.endedAt()), past.endedAt()))
                 .max(Comparator.naturalOrder())
                 .orElse(Duration.ZERO);
-        return run.startedAt().filter(at -> at.plus(longest).isBefore(now)).isPresent()
-                && history.stream()
-                        .anyMatch(entry -> entry instanceof HistoryEntry.Missed missed
-                                && missed.reason() == HistoryEntry.Reason.CONCURRENT
-                                && missed.last().isAfter(run.stagedAt()));
+        return run.startedAt().filter(at -> at.plus(longest).isBefore(now)).isPresent();
+    }
+
+    private static boolean skipsOthers(Instance run, List<HistoryEntry> history) {
+        return history.stream()
+                .anyMatch(entry -> entry instanceof HistoryEntry.Missed missed
+                        && (missed.reason() == HistoryEntry.Reason.CONCURRENT
+                                || missed.reason() == HistoryEntry.Reason.TOO_MANY)
+                        && missed.last().isAfter(run.stagedAt()));
+    }
+
+    private boolean delaysOthers(Instance run) {
+        return job.policy().overlap() == Overlap.QUEUE
+                && engine.state().runs(job.name()).stream()
+                        .anyMatch(later -> later.due().isAfter(run.stagedAt()));
+    }
+
+    /** A replaced run has no result, so nothing else reports it. */
+    private boolean keepsBeingReplaced(List<HistoryEntry> history) {
+        return job.policy().overlap() == Overlap.REPLACE
+                && !(engine.state().instances(job.name()).isEmpty()
+                        && engine.state().runs(job.name()).isEmpty())
+                && ended(history).takeWhile(HistoryEntry.Ended::replaced).count() >= REPLACED_RUNS_MIN;
     }
 
     private static Stream<HistoryEntry.Ended> ended(List<HistoryEntry> history) {
