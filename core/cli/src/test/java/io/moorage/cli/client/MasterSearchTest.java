@@ -188,6 +188,27 @@ class MasterSearchTest {
         assertThat(client.bearing("owner").address().secure()).isEqualTo(given.startsWith("192."));
     }
 
+    /** No connection is made. */
+    @Test
+    void shouldNotPassATokenOnToAListedMasterThatProvesNothing() {
+        var user = surroundings(home, Map.of());
+        var tunnel = new MasterClient(new MasterAddress("127.0.0.1", 5050, false), "--master", Optional.of("saved"));
+
+        assertThat(MemberMetrics.client(tunnel, "192.0.2.1:5050", user).token()).isEmpty();
+        assertThat(MemberMetrics.client(tunnel, "127.0.0.1:5060", user).token()).contains("saved");
+    }
+
+    @Test
+    void shouldGiveEveryMasterOfAPinnedClusterTheTokenForItsMetrics() throws Exception {
+        login();
+
+        var client = MemberMetrics.client(
+                find("https://" + first.address()), "192.0.2.1:5050", surroundings(home, Map.of()));
+
+        assertThat(client.token()).contains("saved");
+        assertThat(client.address().secure()).isTrue();
+    }
+
     @Test
     void shouldNameTheClearTextSchemeIfAssumedTlsFails() {
         var error = new ConnectionError(new MasterAddress("192.0.2.1", 5050, true), "--master", true);

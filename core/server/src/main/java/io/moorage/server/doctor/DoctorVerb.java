@@ -313,7 +313,10 @@ public final class DoctorVerb extends AskingVerb {
         for (var member : members) {
             var address = member.path("address").asText();
             try {
-                DiskCheck.ofMetrics(address, MemberMetrics.read(master, address).text())
+                DiskCheck.ofMetrics(
+                                address,
+                                MemberMetrics.read(master, address, surroundings())
+                                        .text())
                         .ifPresent(this::disk);
             } catch (FailedException failed) {
                 findings.add(new Finding(

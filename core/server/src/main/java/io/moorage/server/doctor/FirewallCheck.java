@@ -5,6 +5,8 @@ import io.moorage.api.AgentPluginStatus;
 import io.moorage.api.tenancy.ServiceProtection;
 import io.moorage.cli.client.AgentRuntimes;
 import io.moorage.cli.client.Json;
+import io.moorage.codec.text.SourceMap;
+import io.moorage.codec.text.UserJson;
 import io.moorage.protocol.api.RulesApi;
 import java.util.List;
 import java.util.Optional;
@@ -78,8 +80,8 @@ final class FirewallCheck {
         return rules.files().stream()
                 .filter(file -> file.kind().equals("launchPolicy"))
                 .flatMap(file -> file.text().stream())
+                .flatMap(text -> UserJson.parseAll(text, new SourceMap()).stream())
                 .findFirst()
-                .map(Json::read)
                 .orElseGet(Json::object)
                 .path("protect_services");
     }

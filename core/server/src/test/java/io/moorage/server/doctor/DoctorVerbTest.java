@@ -130,6 +130,17 @@ class DoctorVerbTest {
     }
 
     @Test
+    void shouldFindTheProtectionInAPolicyWithComments() {
+        master.answerNow("GET /moorage/v1/rules", 200, """
+                {"version": 1, "idPrefixes": [], "files": [
+                  {"kind": "launchPolicy", "stored": true, "source": "applied", "text": "{/* closed */ protect_services: {},}"}]}""");
+        master.answerNow("GET /moorage/v1/state", 200, """
+                {"agents": [{"hostname": "bare"}]}""");
+
+        assertThat(terminal.run("doctor").output()).contains("firewall bare cannot enforce");
+    }
+
+    @Test
     void shouldSayWhichMastersDoNotAnswer() throws IOException {
         // given
         master.answerNow(

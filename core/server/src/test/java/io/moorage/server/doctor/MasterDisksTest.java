@@ -55,6 +55,13 @@ class MasterDisksTest {
     }
 
     @Test
+    void shouldWarnOfAMasterThatNeedsAnotherToken() {
+        leader.answerNow("GET /metrics", 401, "{}");
+
+        assertThat(terminal.run("doctor").output()).contains("not checked on the master " + leader.address());
+    }
+
+    @Test
     void shouldNameTheMasterThatItChecksWhileThereIsNoLeader() {
         standby.answerNow("GET /moorage/v1/masters", 503, "{}");
 
