@@ -150,11 +150,11 @@ public final class MasterClient {
     }
 
     public Answer send(ApiRequest<?, ?> request) {
-        return ask(
+        return UnforwardedWrites.repeat(() -> ask(
                 request.operation().method(),
                 request.url(),
                 request.body(),
-                request.slow() ? SLOW_READ_MILLIS_MAX : READ_MILLIS_MAX);
+                request.slow() ? SLOW_READ_MILLIS_MAX : READ_MILLIS_MAX));
     }
 
     public Answer get(String path) {
@@ -171,6 +171,10 @@ public final class MasterClient {
 
     /** Sends a binary body. */
     public Answer put(String path, byte[] body) {
+        return UnforwardedWrites.repeat(() -> putOnce(path, body));
+    }
+
+    private Answer putOnce(String path, byte[] body) {
         var connection = open("PUT", path, SLOW_READ_MILLIS_MAX);
         try {
             write(connection, "application/octet-stream", body);
@@ -326,7 +330,7 @@ public final class MasterClient {
     }
 
     private Answer ask(String method, String path, Optional<JsonNode> body) {
-        return ask(method, path, body, READ_MILLIS_MAX);
+        return UnforwardedWrites.repeat(() -> ask(method, path, body, READ_MILLIS_MAX));
     }
 
     private Answer ask(String method, String path, Optional<JsonNode> body, int readMillisMax) {

@@ -46,6 +46,7 @@ public final class Standby {
 
     private static final int CONNECT_MILLIS = 2_000;
     private static final long LEADER_CHECK_MILLIS = 50;
+    private static final long REPEAT_AFTER_MILLIS = 500;
 
     /** Streams hold one each. */
     private static final int CONNECTIONS_MAX = 1_000;
@@ -152,9 +153,8 @@ public final class Standby {
             return Future.failedFuture(new LateException());
         }
         // The connection is closed if the client goes or the leader changes. After a normal close, the kernel would
-        // keep
-        // sending the request, and deliver it when a partition ends. Tunnels reuse connections, and need the normal
-        // close.
+        // keep sending the request, and deliver it when a partition ends. Tunnels reuse connections, and need the
+        // normal close.
         setLinger(forwarded.connection(), 0);
         forwarded.response().onSuccess(response -> setLinger(forwarded.connection(), -1));
         return Future.succeededFuture(forwarded);
@@ -217,13 +217,15 @@ public final class Standby {
         var sentence = broken instanceof LateException
                 ? "Cannot forward the request: this master was paused, so the request may be outdated. Nothing was changed; retry."
                 : "Cannot reach the leading master." + (nothingDone ? "" : Answers.UNKNOWN);
+        var body = new JsonObject().put("message", sentence);
+        if (broken instanceof LateException) {
+            body.put("repeatAfterMillis", REPEAT_AFTER_MILLIS);
+        }
         return context.request()
                 .release()
                 .response()
                 .setStatusCode(503)
                 .putHeader("retry-after", "1")
-                .setBody(Body.body(
-                        Buffer.buffer(new JsonObject().put("message", sentence).encode() + "\n"),
-                        MediaType.APPLICATION_JSON));
+                .setBody(Body.body(Buffer.buffer(body.encode() + "\n"), MediaType.APPLICATION_JSON));
     }
 }

@@ -103,7 +103,7 @@ class StandbyTest {
 
         // then
         assertThat(answer.statusCode()).isEqualTo(503);
-        assertThat(answer.body()).contains(UNKNOWN);
+        assertThat(answer.body()).contains(UNKNOWN).doesNotContain("repeatAfterMillis");
     }
 
     @Test
@@ -116,7 +116,9 @@ class StandbyTest {
 
         // then
         assertThat(rejected.statusCode()).isEqualTo(503);
-        assertThat(rejected.body()).contains("this master was paused").doesNotContain(UNKNOWN);
+        assertThat(rejected.body())
+                .contains("this master was paused", "\"repeatAfterMillis\":500")
+                .doesNotContain(UNKNOWN);
 
         // and when
         for (int i = 0; i < 20; i++) {
