@@ -136,7 +136,7 @@ final class AgentCauses {
         String fix;
         if (agent.gone()) {
             condition = "was marked gone";
-            fix = "Delete the task's data to start it elsewhere.";
+            fix = "Delete the task's data to start it elsewhere. For a service or pod, set 'onVolumeLoss: replace'.";
         } else if (agent.standing() == AdmittedAgent.Standing.DOWN) {
             condition = "is down for maintenance";
             fix = "Run 'moor maintenance up %s' and start the agent.".formatted(agent.hostname()) + giveUp;

@@ -120,7 +120,9 @@ class WorkloadCausesTest {
                         "Agent 'node1' is drained", "'moor reactivate node1'", "the volume and its data are then lost");
 
         scene.submit(new Command.MarkAgentGone(TICKET, node1.id()));
-        assertThat(causes("db", row).getFirst()).startsWith("Agent 'node1' was marked gone");
+        assertThat(causes("db", row).getFirst())
+                .startsWith("Agent 'node1' was marked gone")
+                .contains("'onVolumeLoss: replace'");
     }
 
     @Test
