@@ -62,7 +62,7 @@ public final class ComposeRun implements DefinitionFile.Translator {
         var inputs = new Project.Inputs(
                 file, local, environment, verb.now(), group -> StoredProject.read(verb.master(), group), this::warn);
         project = Optional.of(new Project(documents.getFirst(), source, inputs));
-        claimServices(directory);
+        claimServices(sourceDirectory(file));
         if (documents.getFirst().at("/x-moorage/defaults").isMissingNode()
                 && project().services().stream()
                         .anyMatch(service -> !service.composeDefaults()
@@ -78,12 +78,18 @@ public final class ComposeRun implements DefinitionFile.Translator {
         return Optional.of(json());
     }
 
+    /** A pipe, as in {@code <(docker compose config)}, has another path in each process, so it counts as a file of the working directory. */
+    static Path sourceDirectory(String file) {
+        var path = file.matches("/dev/stdin|/(dev|proc/\\w+)/fd/\\d+") ? "-" : file;
+        return Path.of(path).toAbsolutePath().resolveSibling(".").normalize();
+    }
+
     private void claimServices(Path directory) {
         String origin;
         try {
             origin = new Git(verb.surroundings().environment(), this::warn).origin(directory);
         } catch (IOException e) {
-            origin = directory.toString(); // A file such as /dev/fd/63 has no directory to look into.
+            origin = directory.toString();
         }
         for (var service : project().services()) {
             if (!service.job()) {

@@ -1,5 +1,6 @@
 package io.moorage.cli.workload.compose;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import java.io.File;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -38,6 +39,7 @@ final class HostDirectories {
         if (!Service.persistent(service.stored(), ANCHOR).isMissingNode()
                 || (moves
                         && service.composeDefaults()
+                        && constraints(service).isMissingNode()
                         && !service.job()
                         && service.stored().isMissingNode())) {
             service.addVolume(ANCHOR).put("mode", "RW").putObject("persistent").put("size", 1);
@@ -72,7 +74,17 @@ final class HostDirectories {
         }
     }
 
+    /** Returns whether the file names the service's agents, or has the empty list that lets it move. */
     private static boolean placed(Service service) {
-        return service.get(Project.EXTENSION).json().has("constraints");
+        var rules = constraints(service);
+        return (rules.isArray() && rules.isEmpty())
+                || rules.valueStream()
+                        .anyMatch(rule -> rule.path(0).asText().matches("@?hostname")
+                                && rule.path(1).asText().matches("(?i)IS|EQUALS|LIKE|CLUSTER")
+                                && rule.has(2));
+    }
+
+    private static JsonNode constraints(Service service) {
+        return service.get(Project.EXTENSION).json().path("constraints");
     }
 }

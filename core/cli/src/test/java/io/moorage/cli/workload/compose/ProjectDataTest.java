@@ -32,6 +32,9 @@ class ProjectDataTest {
             5 | volumes: ['/srv/db:/d'], scale: 2                     | true  | true  | on its first agent
             5 | volumes: ['/srv/db:/d'], deploy: {update_config: {order: start-first}} | true | true | on its first agent
             5 | volumes: ['/srv/db:/d'], x-moorage: {constraints: []} | true  | false | of the agent
+            5 | volumes: ['/srv/db:/d'], x-moorage: {constraints: [[hostname, IS, a]]} | true | false | of the agent
+            5 | volumes: ['/srv/db:/d'], x-moorage: {constraints: [[hostname, UNIQUE]]} | true | false | leaves its data behind
+            5 | volumes: ['/srv/db:/d'], x-moorage: {constraints: [[rack, IS, a]]} | true | false | leaves its data behind
             4 | volumes: ['/srv/db:/d']                               | true  | false | leaves its data behind
             4 | volumes: ['/srv/db:/d:ro']                            | false | false | of the agent
             4 | volumes: ['/var/run/docker.sock:/d']                  | false | false | of the agent
@@ -154,6 +157,12 @@ class ProjectDataTest {
 
         assertThat(new Git(Map.of(), warning -> {}).origin(directory.resolve("docker")))
                 .isEqualTo("example.org/team/shop/docker");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"/dev/fd/63, ''", "/proc/self/fd/11, ''", "/dev/stdin, ''", "-, ''", "docker/compose.yaml, docker"})
+    void shouldGiveAPipeTheSourceOfTheWorkingDirectory(String file, String source) {
+        assertThat(ComposeRun.sourceDirectory(file)).isEqualTo(Path.of(source).toAbsolutePath());
     }
 
     @ParameterizedTest
