@@ -149,7 +149,7 @@ public final class Standby {
             return Future.succeededFuture(forwarded);
         }
         if (late.includes(received) || received.response().closed()) {
-            forwarded.reset();
+            forwarded.exceptionHandler(expected -> {}).reset(); // Without a handler, Vert.x logs an error.
             return Future.failedFuture(new LateException());
         }
         // The connection is closed if the client goes or the leader changes. After a normal close, the kernel would
