@@ -11,18 +11,24 @@ import java.util.stream.Stream;
 
 /** A release: its committed fixtures and its build. */
 enum Release {
-    FIRST("1aebc5c1"),
-    SECOND("cb78c4f0"),
-    THIRD("312c880b"),
-    FOURTH("cbdcb0bd");
+    FIRST("1aebc5c1", "0.1"),
+    SECOND("cb78c4f0", "0.2"),
+    THIRD("312c880b", "0.3"),
+    FOURTH("cbdcb0bd", "0.4");
 
     /** The fixture with the capabilities of the release's masters and agents, one per line. */
     static final String CAPABILITIES = "capabilities";
 
     private final String id;
+    private final String version;
 
-    Release(String id) {
+    Release(String id, String version) {
         this.id = id;
+        this.version = version;
+    }
+
+    String version() {
+        return version;
     }
 
     static Release of(String id) {

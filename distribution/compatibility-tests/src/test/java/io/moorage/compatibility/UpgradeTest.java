@@ -120,7 +120,7 @@ class UpgradeTest {
             assertThat(cluster.get("/moorage/v1/lists/volumes?status=kept&workload=/a")
                             .path("items"))
                     .hasSize(1);
-            assertThat(defaults(cluster)).isEqualTo("0." + (from.ordinal() + 1));
+            assertThat(defaults(cluster)).isEqualTo(from.version());
 
             cluster.restartMaster(CURRENT, "--defaults", "0.5");
             cluster.restartMaster(CURRENT);

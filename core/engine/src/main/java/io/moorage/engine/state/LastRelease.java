@@ -46,7 +46,7 @@ public final class LastRelease {
                         .flatMap(plugin -> stored(decided, plugin).stream())
                         .map(info -> labelled(info, dataOf04))
                         .findFirst())
-                .orElse(ClusterDefaults.LATEST);
+                .orElse(dataOf04 ? new ClusterDefaults(4, false) : ClusterDefaults.LATEST);
     }
 
     private static Optional<FrameworkInfo> stored(Decided decided, PluginId plugin) {

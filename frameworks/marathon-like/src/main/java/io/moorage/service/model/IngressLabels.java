@@ -13,7 +13,6 @@ import java.util.regex.Pattern;
 public record IngressLabels(Map<String, String> labels) {
     private static final String CANARY_PERCENT = "MOORAGE_CANARY_PERCENT";
     private static final String AUTH = "HAPROXY_%d_AUTH";
-    private static final String ALLOWED = "HAPROXY_%d_BACKEND_NETWORK_ALLOWED_ACL";
     private static final String STICKY = "HAPROXY_%d_STICKY";
     private static final String PROTOCOL = "MOORAGE_%d_PROTOCOL";
     private static final String ACME = "MOORAGE_%d_ACME";
@@ -61,7 +60,8 @@ public record IngressLabels(Map<String, String> labels) {
         if (others().restrict(index)) {
             problems.add(
                     "Another label restricts access in a way that only HAProxy can enforce. Replace it with %s or %s."
-                            .formatted(AUTH.formatted(index), ALLOWED.formatted(index)));
+                            .formatted(
+                                    AUTH.formatted(index), "HAPROXY_%d_BACKEND_NETWORK_ALLOWED_ACL".formatted(index)));
         }
         return problems.isEmpty()
                 ? new Port(!protocol.equals("http"), sticky, login, access.addressList(index), List.of())

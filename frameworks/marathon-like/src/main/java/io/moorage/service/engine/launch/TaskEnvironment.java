@@ -33,7 +33,9 @@ public final class TaskEnvironment {
         definition.spec().image().ifPresent(image -> env.put("MARATHON_APP_DOCKER_IMAGE", image));
         putPorts(env, definition, hostPorts);
         if ("false".equals(definition.labels().get(ADDRESS_LABEL))) {
-            List.of("HOST", "PORT", "PORTS").forEach(env::remove);
+            env.remove("HOST");
+            env.remove("PORT");
+            env.remove("PORTS");
         }
         return env;
     }
