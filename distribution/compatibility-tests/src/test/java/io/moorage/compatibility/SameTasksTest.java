@@ -70,8 +70,8 @@ class SameTasksTest {
     private static final Pattern VOLATILE = Pattern.compile("20\\d\\d-\\d\\d-\\d\\dT[\\d:.]+Z|[0-9a-f-]{36}|\\d{4,}");
 
     /** Variables that hold a task's random ID or ports, or a path with the ID. */
-    private static final Pattern RANDOM_VALUES =
-            Pattern.compile("(?i).*(TASK_ID|TOKEN|MOORAGE_PORTS|FRAMEWORK_ID|EXECUTOR_ID|SANDBOX|DIRECTORY|PWD|RESULT|HOME)");
+    private static final Pattern RANDOM_VALUES = Pattern.compile(
+            "(?i).*(TASK_ID|TOKEN|MOORAGE_PORTS|FRAMEWORK_ID|EXECUTOR_ID|SANDBOX|DIRECTORY|PWD|RESULT|HOME)");
 
     @TempDir(cleanup = CleanupMode.ON_SUCCESS)
     Path home;
