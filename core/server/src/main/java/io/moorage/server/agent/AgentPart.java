@@ -26,6 +26,7 @@ import io.moorage.agent.runtime.secret.TaskSecrets;
 import io.moorage.api.Resources;
 import io.moorage.api.Value;
 import io.moorage.api.containerizer.Containerizer;
+import io.moorage.api.scheduler.ClusterDefaults;
 import io.moorage.cli.client.FailedException;
 import io.moorage.cli.client.MasterAddress;
 import io.moorage.cli.client.Surroundings;
@@ -43,6 +44,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /** An agent in this process, with the runtimes that it was asked to have. */
@@ -59,6 +61,7 @@ public final class AgentPart {
     private final TaskSecrets secrets;
     private final HostRuntimes host;
     private final List<Containerizer> runtimes;
+    private volatile Supplier<ClusterDefaults> defaults = () -> ClusterDefaults.LATEST;
 
     /**
      * Creates the runtimes, which needs no master.
@@ -154,6 +157,7 @@ public final class AgentPart {
                                     data, flags.pluginSettings(), shipped, new RuntimeExtensions(extensions))),
                             flags.reclaim() ? Optional.of(reclaim) : Optional.empty(),
                             fetcher.cache()::freeSpaceOn));
+            defaults = agent::defaults;
             names.connect(agent);
             secrets.connect(agent::resolveSecrets, agent::secretVersions);
             fileUpdates.connect(id -> agent.image().roleOf(id), agent::filesChanged);
@@ -204,7 +208,7 @@ public final class AgentPart {
         if (flags.capCpus()) {
             runtimes.replaceAll(CappedContainerizer::new);
         }
-        runtimes.replaceAll(runtime -> new GangContainerizer(runtime, ip));
+        runtimes.replaceAll(runtime -> new GangContainerizer(runtime, ip, () -> defaults.get()));
         runtimes.replaceAll(secrets::attach);
         runtimes.replaceAll(runtime -> new FetchingContainerizer(runtime, fetcher, users));
         return runtimes;
