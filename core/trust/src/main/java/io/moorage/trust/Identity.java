@@ -99,7 +99,7 @@ public record Identity(PrivateKey key, X509Certificate certificate, X509Certific
         if (key == null || certificates.size() != 2) {
             throw new IOException(
                     "'%s' is not a valid identity file: expected a key and two certificates. Delete it. %s"
-                            .formatted(file, JoinToken.READMISSION));
+                            .formatted(file, Readmission.ADVICE));
         }
         return new Identity(key, certificates.get(0), certificates.get(1));
     }

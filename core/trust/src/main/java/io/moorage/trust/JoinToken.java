@@ -24,11 +24,6 @@ import java.util.Optional;
 public record JoinToken(String id, Instant expires, int uses, String fingerprint, List<String> masters) {
     public static final Duration LIFE_MAX = Duration.ofDays(7);
     public static final int USES_MAX = 1_000;
-
-    /** How an agent with an unusable certificate returns. */
-    public static final String READMISSION =
-            "To keep the agent's ID and volumes, run 'moor cluster token --master HOST:PORT --agent AGENT' on a master's host, with its ID or hostname from 'moor agents'. Then run 'moor agent join TOKEN' with the same data directory.";
-
     private static final int CHARS_MAX = 4_096;
     private static final String VERSION_1 = "moor-join-1";
     private static final String PURPOSE = "join";

@@ -51,7 +51,7 @@ public final class TrustedPeers extends CertificateCheck {
                         "The certificate has no role that this version recognizes. Upgrade the older side."));
         var now = clock.instant();
         if (now.isAfter(certificate.getNotAfter().toInstant())) {
-            throw new CertificateException(("The certificate of %s expired at %s. " + JoinToken.READMISSION)
+            throw new CertificateException(("The certificate of %s expired at %s. " + Readmission.ADVICE)
                     .formatted(peer, certificate.getNotAfter().toInstant()));
         }
         // The authority never postdates, so a later start means that a clock was wrong. Rejecting the peer would also

@@ -4,8 +4,8 @@ import io.moorage.agent.daemon.AgentSettings.Address;
 import io.moorage.trust.Certificates;
 import io.moorage.trust.Identity;
 import io.moorage.trust.IdentityKeys;
-import io.moorage.trust.JoinToken;
 import io.moorage.trust.PeerRole;
+import io.moorage.trust.Readmission;
 import io.moorage.trust.TrustedPeers;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpClient;
@@ -55,7 +55,7 @@ final class AgentIdentity {
         if (!clock.instant().isBefore(present.expires())) {
             throw new IOException(
                     "The agent certificate expired at %s because the agent was offline too long to renew it. %s"
-                            .formatted(present.expires(), JoinToken.READMISSION));
+                            .formatted(present.expires(), Readmission.ADVICE));
         }
         client = client(new HttpClientOptions());
     }

@@ -9,9 +9,9 @@ import io.moorage.trust.Authority;
 import io.moorage.trust.Certificates;
 import io.moorage.trust.ClusterSecret;
 import io.moorage.trust.Identity;
-import io.moorage.trust.JoinToken;
 import io.moorage.trust.Peer;
 import io.moorage.trust.PeerRole;
+import io.moorage.trust.Readmission;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
@@ -60,7 +60,7 @@ public final class AgentCertificate {
                     "The agent in '%s' belongs to another cluster.".formatted(data),
                     "Its certificate was issued by a different CA than the one in the token.",
                     "Use a different --data directory. If only the cluster's secret was replaced, delete '%s'. %s"
-                            .formatted(file(), JoinToken.READMISSION));
+                            .formatted(file(), Readmission.ADVICE));
         }
         if (token.agent().isPresent() && !Files.exists(data.resolve("journal"))) {
             throw FailedException.refused(
