@@ -65,17 +65,6 @@ class FollowingTest {
     private static final String ROWS =
             "n=0; until [ -e \"$1\" ]; do n=$((n + 1)); echo \"row $MESOS_TASK_ID $n\"; sleep 0.5; done";
 
-    private static final String SERVICE = """
-            kind: service
-            id: web
-            cpus: 0.1
-            mem: 32
-            env: {VERSION: "%s"}
-            command: >-
-              printf '{"task":"%%s"}' $MESOS_TASK_ID > index.html;
-              /bin/busybox httpd -f -p 127.0.0.1:$PORT0 & exec sh %s/rows.sh never
-            """;
-
     private static final Map<String, MoorProcess> MASTERS = new LinkedHashMap<>();
     private static final List<MoorProcess> SERVERS = new ArrayList<>();
     private static Path home;
@@ -155,7 +144,7 @@ class FollowingTest {
                     cells[0].replace("TASK", task)
                             .replace("BATCH", "batch run --cpus 0.1 --mem 32")
                             .replace("ROWS", rows));
-            commands.put(command, cells[1 + disturbance.ordinal()]);
+            commands.put(command, cells[1 + List.of(Disturbance.values()).indexOf(disturbance)]);
             await(
                     "the job has a task",
                     () -> get("/moorage/v1/batch/job").path("live").asInt() == 1);
@@ -206,7 +195,16 @@ class FollowingTest {
     }
 
     private static void deploy(String version) throws IOException {
-        Files.writeString(home.resolve("web.yaml"), SERVICE.formatted(version, home));
+        Files.writeString(home.resolve("web.yaml"), """
+                kind: service
+                id: web
+                cpus: 0.1
+                mem: 32
+                env: {VERSION: "%s"}
+                command: >-
+                  printf '{"task":"%%s"}' $MESOS_TASK_ID > index.html;
+                  /bin/busybox httpd -f -p 127.0.0.1:$PORT0 & exec sh %s/rows.sh never
+                """.formatted(version, home));
         moor.output("run ~/web.yaml");
     }
 
