@@ -18,6 +18,7 @@ class JobFields(TypedDict, total=False):
     forgetAfterSeconds: float
     leaseSeconds: int
     steps: list[dict[str, Any]]
+    args: list[str]
     array: int | str
     tasks: list[str]
     matrix: Mapping[str, list[str | float]]
