@@ -40,6 +40,10 @@ abstract class BenchCommand implements Callable<Integer> {
         return parent.surroundings();
     }
 
+    final boolean tls(Report report) {
+        return parent.tls(report);
+    }
+
     final ParameterException invalid(String message) {
         return new ParameterException(spec.commandLine(), message);
     }

@@ -1,5 +1,6 @@
 package io.moorage.benchmarks;
 
+import io.moorage.benchmarks.report.Report;
 import io.moorage.cli.client.Surroundings;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -44,6 +45,7 @@ import picocli.CommandLine.Spec;
             TenancyCommand.class,
             TlsCommand.class,
             TraefikCommand.class,
+            TransferCommand.class,
             WireCommand.class,
             WorkdirBenchmark.class
         },
@@ -58,6 +60,9 @@ public final class BenchVerb implements Callable<Integer> {
             description = "show this help")
     private boolean help;
 
+    @Option(names = "--no-tls", scope = ScopeType.INHERIT, description = "start any cluster without TLS and tokens")
+    private boolean noTls;
+
     @Spec
     @SuppressWarnings("NullAway.Init") // picocli sets it
     private CommandSpec spec;
@@ -68,6 +73,16 @@ public final class BenchVerb implements Callable<Integer> {
 
     Surroundings surroundings() {
         return surroundings;
+    }
+
+    boolean tls() {
+        return !noTls;
+    }
+
+    /** Returns whether the cluster gets TLS and a token, and records that in the report. */
+    boolean tls(Report report) {
+        report.put("cluster", noTls ? "plain" : "tls");
+        return tls();
     }
 
     @Override

@@ -7,7 +7,6 @@ import io.moorage.benchmarks.report.Figures;
 import io.moorage.benchmarks.report.Report;
 import java.io.IOException;
 import java.io.OutputStream;
-import java.net.http.HttpClient;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -65,7 +64,7 @@ final class ConsoleBenchmark extends BenchCommand.WithData {
         }
 
         Duration open(BrowserTab tab, BenchMaster master) {
-            return tab.open("http://127.0.0.1:%d/#/%s".formatted(master.port(), route), selector);
+            return tab.open(master.endpoint().url() + "/#/" + route, selector);
         }
     }
 
@@ -78,10 +77,15 @@ final class ConsoleBenchmark extends BenchCommand.WithData {
         }
         report.put("apps", apps);
         report.put("instances", instances);
-        var client = HttpClient.newHttpClient();
-        try (var master = BenchMaster.start(data, surroundings());
-                var load = new ConsoleLoad(master, client);
-                var tab = new BrowserTab(client, browser, master.folder().resolve("browser"))) {
+        try (var master = BenchMaster.start(data, surroundings(), tls(report))) {
+            measure(master, report);
+        }
+    }
+
+    private void measure(BenchMaster master, Report report) throws IOException, InterruptedException {
+        var client = master.endpoint().newClient();
+        try (var load = new ConsoleLoad(master, client);
+                var tab = new BrowserTab(client, browser, master)) {
             load.startApps(apps, instances, report);
             load.startBatch();
             loadPages(tab, master, report);

@@ -30,8 +30,9 @@ final class FailoverCommand extends BenchCommand.WithData {
         }
         report.put("count", count);
         report.put("busySeconds", busySeconds);
-        try (var cluster = BenchCluster.in(data, surroundings())) {
-            new FailoverBenchmark(cluster.startThreeMasters(), report).measure(count, Duration.ofSeconds(busySeconds));
+        try (var cluster = BenchCluster.in(data, surroundings(), tls(report))) {
+            new FailoverBenchmark(cluster, cluster.startThreeMasters(), report)
+                    .measure(count, Duration.ofSeconds(busySeconds));
         }
     }
 }

@@ -33,9 +33,9 @@ final class IngressCommand extends BenchCommand.WithData {
         report.put("rounds", rounds);
         report.put("seconds", seconds);
         report.put("connections", connections);
-        try (var master = BenchMaster.start(data, surroundings());
+        try (var master = BenchMaster.start(data, surroundings(), tls(report));
                 var benchmark = new IngressBenchmark(master, report)) {
-            benchmark.measure(surroundings(), new Wrk(connections, seconds), rounds);
+            benchmark.measure(new Wrk(connections, seconds), rounds);
         }
     }
 }

@@ -42,10 +42,11 @@ final class LaunchCommand extends BenchCommand.WithData {
     @Override
     void measure(Report report) throws IOException, InterruptedException {
         report.put("count", count);
-        try (var cluster = BenchCluster.in(data, surroundings())) {
+        try (var cluster = BenchCluster.in(data, surroundings(), tls(report))) {
             if (against.isPresent()) {
                 var own = Path.of(System.getProperty("moorage.launcher", "moor"));
-                new ReleaseBenchmark(own, against.get().toAbsolutePath(), report).measure(cluster.folder(), count);
+                new ReleaseBenchmark(own, against.get().toAbsolutePath(), tls(report), report)
+                        .measure(cluster.folder(), count);
                 return;
             }
             new StartBenchmark(cluster, report).measure(runtime);

@@ -63,11 +63,13 @@ final class PeerCommand implements Callable<Integer> {
                     spec.commandLine(), "--rounds must be at least 1, and --tasks and --settle at least 0.");
         }
         var caches = parent.surroundings().moorHome().resolve("cache");
-        var setup = new NomadBenchmark.Setup(launcher(), caches, nomad(), Duration.ofSeconds(settleSeconds), tasks);
+        var setup = new NomadBenchmark.Setup(
+                launcher(), caches, nomad(), Duration.ofSeconds(settleSeconds), tasks, parent.tls());
         if (!NetworkNamespace.isClosed()) {
             return runInNamespace(setup.launcher());
         }
         var report = new Report(parent.surroundings(), "peer");
+        parent.tls(report);
         var folder = data.isPresent()
                 ? Files.createTempDirectory(Files.createDirectories(data.get().toAbsolutePath()), "")
                 : Files.createTempDirectory("moor-bench-");
@@ -85,6 +87,9 @@ final class PeerCommand implements Callable<Integer> {
     private int runInNamespace(Path launcher) throws IOException, InterruptedException {
         var command = new ArrayList<>(List.of(launcher.toString(), "bench", "peer", peer));
         command.addAll(List.of("--rounds=" + rounds, "--tasks=" + tasks, "--settle=" + settleSeconds));
+        if (!parent.tls()) {
+            command.add("--no-tls");
+        }
         data.ifPresent(directory -> command.add("--data=" + directory));
         return new ProcessBuilder(NetworkNamespace.around(command))
                 .inheritIO()

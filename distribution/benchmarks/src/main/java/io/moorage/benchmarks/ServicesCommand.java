@@ -29,8 +29,8 @@ final class ServicesCommand extends BenchCommand.WithData {
         }
         report.put("apps", apps);
         report.put("instances", instances);
-        try (var master = BenchMaster.start(data, surroundings())) {
-            new ServicesBenchmark(master, report).measure(apps, instances, surroundings());
+        try (var master = BenchMaster.start(data, surroundings(), tls(report))) {
+            new ServicesBenchmark(master, report).measure(apps, instances);
         }
     }
 }

@@ -71,7 +71,7 @@ final class SharingCommand implements Callable<Integer> {
         report.put("tasks", tasks);
         report.put("gapSeconds", gap);
         report.put("pairs", pairs);
-        try (var cluster = BenchCluster.in(data, parent.surroundings())) {
+        try (var cluster = BenchCluster.in(data, parent.surroundings(), parent.tls(report))) {
             var runs = new SharingBenchmark(cluster, report, engine, slots, jobs, tasks, gap).measure(pairs);
             report.print();
             if (plot.isPresent()) {

@@ -58,7 +58,7 @@ final class TasksBenchmark implements Callable<Integer> {
         var report = new Report(surroundings, "tasks");
         report.put("tasks", tasks);
         report.put("slots", slots);
-        try (var cluster = BenchCluster.in(Optional.empty(), surroundings)) {
+        try (var cluster = BenchCluster.in(Optional.empty(), surroundings, parent.tls(report))) {
             Optional<TaskPeers> peers = noPeers
                     ? Optional.empty()
                     : Optional.of(

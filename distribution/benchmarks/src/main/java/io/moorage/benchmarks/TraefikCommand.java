@@ -28,8 +28,8 @@ final class TraefikCommand extends BenchCommand.WithData {
         }
         report.put("routes", routes);
         report.put("https", String.valueOf(https));
-        try (var master = BenchMaster.start(data, surroundings())) {
-            new TraefikBenchmark(master, routes, https).measure(surroundings(), program, rounds, report);
+        try (var master = BenchMaster.start(data, surroundings(), tls(report))) {
+            new TraefikBenchmark(master, routes, https).measure(program, rounds, report);
         }
     }
 }

@@ -32,7 +32,7 @@ final class WorkdirBenchmark extends BenchCommand.WithData {
             throw invalid("--count must be at least 1.");
         }
         report.put("targetMillis", 2_000);
-        try (var cluster = BenchCluster.in(data, surroundings())) {
+        try (var cluster = BenchCluster.in(data, surroundings(), tls(report))) {
             var project = createProject(cluster.folder().resolve("project"));
             cluster.startWithResources("cpus:2;mem:1024");
             run(cluster, "--", "echo", "ready");
@@ -64,14 +64,11 @@ final class WorkdirBenchmark extends BenchCommand.WithData {
         return run(cluster, "--workdir", project.toString(), "--", "sh", "d50/main.sh");
     }
 
-    /** Returns the nanoseconds until the first line. The client keeps the user's home, which has its startup cache. */
+    /** Returns the nanoseconds until the first line. */
     private static long run(BenchCluster cluster, String... arguments) throws IOException, InterruptedException {
         var log = cluster.folder().resolve("client.log");
-        var builder = new ProcessBuilder(System.getProperty("moorage.launcher", "moor"), "batch", "run")
-                .redirectError(log.toFile());
+        var builder = cluster.launcher("batch", "run").redirectError(log.toFile());
         builder.command().addAll(List.of(arguments));
-        builder.environment().remove("MOOR_TOKEN");
-        builder.environment().put("MOOR_MASTER", "127.0.0.1:" + cluster.port());
         long start = System.nanoTime();
         var client = builder.start();
         try (var output = client.inputReader(StandardCharsets.UTF_8)) {

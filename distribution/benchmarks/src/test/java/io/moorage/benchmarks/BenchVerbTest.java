@@ -104,6 +104,13 @@ class BenchVerbTest {
     }
 
     @Test
+    void shouldRejectTransfersWithoutRunsOrWithAnUnknownCase() {
+        assertThat(moor("bench", "transfer", "--no-tls", "--runs", "0")).isEqualTo(2);
+        assertThat(moor("bench", "transfer", "--cases", "upload,backup")).isEqualTo(2);
+        assertThat(err.toString(StandardCharsets.UTF_8)).contains("must be at least 1", "'backup'");
+    }
+
+    @Test
     void shouldRejectAnUnknownPeer() {
         assertThat(moor("bench", "peer", "consul")).isEqualTo(2);
         assertThat(err.toString(StandardCharsets.UTF_8)).contains("Unknown peer 'consul'");

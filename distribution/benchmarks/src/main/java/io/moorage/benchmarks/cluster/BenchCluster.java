@@ -3,6 +3,7 @@ package io.moorage.benchmarks.cluster;
 import io.moorage.benchmarks.report.ProcessFigures;
 import io.moorage.benchmarks.report.Report;
 import io.moorage.cli.Moor;
+import io.moorage.cli.client.Credential;
 import io.moorage.cli.client.FailedException;
 import io.moorage.cli.client.LocalMasters;
 import io.moorage.cli.client.MasterClient;
@@ -16,6 +17,7 @@ import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
@@ -26,25 +28,28 @@ import java.util.stream.Stream;
 /** An {@code up} of the benchmark's own, on a free port and data of its own; none of its processes is left after {@link #close}. */
 public final class BenchCluster implements AutoCloseable {
     private final Surroundings surroundings;
+    private final ClusterAccess access;
+    private final Path caches;
     private final Path folder;
     private final boolean temporary;
     private final Cleanup cleanup;
     private boolean removed;
 
-    private BenchCluster(Surroundings surroundings, Path folder, boolean temporary) {
-        this.surroundings = surroundings;
+    private BenchCluster(Surroundings user, Path folder, boolean temporary, boolean tls) throws IOException {
+        access = new ClusterAccess(folder, user, tls);
+        surroundings = access.surroundings();
+        caches = user.moorHome().resolve("cache");
         this.folder = folder;
         this.temporary = temporary;
         cleanup = new Cleanup(this::remove, surroundings.err());
     }
 
     /** Uses {@code data}, if given, instead of a temporary directory, and keeps it with its logs until the next run. */
-    public static BenchCluster in(Optional<Path> data, Surroundings surroundings) throws IOException {
+    public static BenchCluster in(Optional<Path> data, Surroundings surroundings, boolean tls) throws IOException {
         Path folder = data.isPresent()
                 ? Files.createDirectories(data.get().toAbsolutePath())
                 : Files.createTempDirectory("moor-bench-");
-        Files.createDirectories(folder.resolve("home"));
-        var cluster = new BenchCluster(surroundings, folder, data.isEmpty());
+        var cluster = new BenchCluster(surroundings, folder, data.isEmpty(), tls);
         if (Files.exists(cluster.data())) {
             cluster.purge();
         }
@@ -76,13 +81,16 @@ public final class BenchCluster implements AutoCloseable {
         long from = System.nanoTime();
         var up = Stream.of(
                 "up", "--detach", "--http", "127.0.0.1:0", "--runtime", runtime.name(), "--data", data().toString());
-        moor(environment, Stream.concat(up, Stream.of(more)).toArray(String[]::new));
-        return (System.nanoTime() - from) / 1e6;
+        var flags = Stream.concat(access.flags().stream(), Stream.of(more));
+        moor(environment, Stream.concat(up, flags).toArray(String[]::new));
+        double millis = (System.nanoTime() - from) / 1e6;
+        access.signIn(port());
+        return millis;
     }
 
     /** Starts three master processes and an agent. */
     public LocalMasters startThreeMasters() {
-        moor("up", "--detach", "--masters=3", "--http=127.0.0.1:0", "--runtime=process", "--data=" + data());
+        start(RuntimeChoice.process, surroundings.environment(), "--masters=3");
         return new LocalMasters(data());
     }
 
@@ -91,10 +99,33 @@ public final class BenchCluster implements AutoCloseable {
     }
 
     public MasterClient master() {
-        return new MasterClient(running().address(), "bench");
+        return master(port());
     }
 
-    public int port() {
+    /** Returns a client of one of several masters. */
+    public MasterClient master(int port) {
+        return access.client(port);
+    }
+
+    public Endpoint endpoint() {
+        return access.endpoint(port());
+    }
+
+    /** Returns a command of the real launcher for this cluster, with the user's startup caches. */
+    public ProcessBuilder launcher(String... arguments) throws IOException {
+        var link = Files.createDirectories(surroundings.moorHome()).resolve("cache");
+        if (!Files.exists(link, LinkOption.NOFOLLOW_LINKS)) {
+            Files.createSymbolicLink(link, Files.createDirectories(caches));
+        }
+        var builder = new ProcessBuilder(System.getProperty("moorage.launcher", "moor"));
+        builder.command().addAll(List.of(arguments));
+        builder.environment().remove(Credential.VARIABLE);
+        builder.environment().put("MOOR_MASTER", endpoint().url());
+        builder.environment().put("HOME", surroundings.home().toString());
+        return builder;
+    }
+
+    private int port() {
         return running().address().port();
     }
 
@@ -139,7 +170,7 @@ public final class BenchCluster implements AutoCloseable {
         var printed = new ByteArrayOutputStream();
         var stream = new PrintStream(printed, true, StandardCharsets.UTF_8);
         var quiet = new Surroundings(
-                stream, stream, environment, folder.resolve("home"), surroundings.clock(), List.of(arguments));
+                stream, stream, environment, surroundings.home(), surroundings.clock(), List.of(arguments));
         int code = Moor.run(quiet, arguments);
         if (code != 0) {
             throw FailedException.refused(

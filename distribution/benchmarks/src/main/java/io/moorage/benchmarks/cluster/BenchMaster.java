@@ -2,7 +2,6 @@ package io.moorage.benchmarks.cluster;
 
 import io.moorage.benchmarks.report.ProcessFigures;
 import io.moorage.cli.client.FailedException;
-import io.moorage.cli.client.MasterAddress;
 import io.moorage.cli.client.MasterClient;
 import io.moorage.cli.client.Surroundings;
 import io.moorage.codec.DiskFiles;
@@ -19,7 +18,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
-import java.util.stream.Stream;
 
 /** A {@code moor master} in a process of its own, with the launcher's flags for it, on a free port. */
 public final class BenchMaster implements AutoCloseable {
@@ -33,35 +31,28 @@ public final class BenchMaster implements AutoCloseable {
     private final Path folder;
     private final boolean temporary;
     private final Process process;
-    private final MasterClient client;
+    private final ClusterAccess access;
     private final int port;
     private final Cleanup cleanup;
+    private MasterClient client;
 
-    private BenchMaster(Path folder, boolean temporary, Surroundings surroundings, int port, List<String> options)
-            throws IOException {
+    private BenchMaster(Path folder, boolean temporary, ClusterAccess access, int port, List<String> options) {
         this.folder = folder;
         this.temporary = temporary;
+        this.access = access;
         this.port = port;
-        client = new MasterClient(MasterAddress.parse("127.0.0.1:" + port, "bench"), "bench");
-        process = Background.start(
-                surroundings,
-                flags(),
-                Stream.concat(
-                                Stream.of(
-                                        "master",
-                                        "--http",
-                                        "127.0.0.1:" + port,
-                                        "--data",
-                                        folder.resolve("master").toString()),
-                                options.stream())
-                        .toList(),
-                folder.resolve("master.log"));
-        cleanup = new Cleanup(this::remove, surroundings.err());
+        client = access.anonymous(port);
+        var arguments =
+                new ArrayList<>(List.of("master", "--http=127.0.0.1:" + port, "--data=" + folder.resolve("master")));
+        arguments.addAll(access.flags());
+        arguments.addAll(options);
+        process = Background.start(access.surroundings(), flags(), arguments, folder.resolve("master.log"));
+        cleanup = new Cleanup(this::remove, access.surroundings().err());
     }
 
     /** Uses {@code data}, if given, instead of a temporary directory, and keeps it with its logs. */
-    public static BenchMaster start(Optional<Path> data, Surroundings surroundings) throws IOException {
-        var master = launch(data, surroundings, freePort(), List.of());
+    public static BenchMaster start(Optional<Path> data, Surroundings surroundings, boolean tls) throws IOException {
+        var master = launch(data, surroundings, tls, freePort(), List.of());
         try {
             master.awaitReady();
             return master;
@@ -72,12 +63,22 @@ public final class BenchMaster implements AutoCloseable {
     }
 
     /** Starts a master without waiting for it, because one of several is not ready without the others. */
-    public static BenchMaster launch(Optional<Path> data, Surroundings surroundings, int port, List<String> options)
+    public static BenchMaster launch(
+            Optional<Path> data, Surroundings surroundings, boolean tls, int port, List<String> options)
             throws IOException {
-        Path folder = data.isPresent()
+        var folder = createFolder(data);
+        return new BenchMaster(folder, data.isEmpty(), new ClusterAccess(folder, surroundings, tls), port, options);
+    }
+
+    /** Starts another master of the same cluster, without waiting for it. */
+    public BenchMaster launchAnother(Optional<Path> data, int otherPort, List<String> options) throws IOException {
+        return new BenchMaster(createFolder(data), data.isEmpty(), access, otherPort, options);
+    }
+
+    private static Path createFolder(Optional<Path> data) throws IOException {
+        return data.isPresent()
                 ? Files.createDirectories(data.get().toAbsolutePath())
                 : Files.createTempDirectory("moor-bench-");
-        return new BenchMaster(folder, data.isEmpty(), surroundings, port, options);
     }
 
     /** Sends SIGKILL. */
@@ -115,6 +116,8 @@ public final class BenchMaster implements AutoCloseable {
             }
             LockSupport.parkNanos(LOOK_INTERVAL.toNanos());
         }
+        access.signIn(port);
+        client = access.client(port);
     }
 
     public Path folder() {
@@ -125,8 +128,13 @@ public final class BenchMaster implements AutoCloseable {
         return client;
     }
 
-    public int port() {
-        return port;
+    public Endpoint endpoint() {
+        return access.endpoint(port);
+    }
+
+    /** Returns the surroundings in which a command trusts this master and has its token. */
+    public Surroundings surroundings() {
+        return access.surroundings();
     }
 
     public ProcessFigures figures() {

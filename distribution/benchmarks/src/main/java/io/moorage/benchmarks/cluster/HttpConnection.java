@@ -8,6 +8,7 @@ import java.io.OutputStream;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.util.Locale;
+import java.util.Optional;
 
 /**
  * One connection to a master, as cheap for the asker as can be: it shares its cores with whom it measures. Requests may be written
@@ -16,6 +17,7 @@ import java.util.Locale;
 public final class HttpConnection implements AutoCloseable {
     private static final int BUFFER_BYTES = 64 << 10;
 
+    private final String headersEnd;
     private final Socket socket;
     private final OutputStream out;
     private final InputStream in;
@@ -24,7 +26,12 @@ public final class HttpConnection implements AutoCloseable {
     public record Answer(int status, long length) {}
 
     public HttpConnection(int port) throws IOException {
-        socket = new Socket("127.0.0.1", port);
+        this(new Endpoint(port, Optional.empty(), Optional.empty()));
+    }
+
+    public HttpConnection(Endpoint endpoint) throws IOException {
+        headersEnd = endpoint.token().map("\r\nAuthorization: Bearer "::concat).orElse("") + "\r\n\r\n";
+        socket = endpoint.connect();
         socket.setTcpNoDelay(true);
         out = new BufferedOutputStream(socket.getOutputStream(), BUFFER_BYTES);
         in = new BufferedInputStream(socket.getInputStream(), BUFFER_BYTES);
@@ -40,12 +47,14 @@ public final class HttpConnection implements AutoCloseable {
     /** Written at the latest by {@link #flush}. */
     public void post(byte[] head, byte[] body) throws IOException {
         out.write(head);
-        out.write((body.length + "\r\n\r\n").getBytes(StandardCharsets.US_ASCII));
+        out.write((body.length + headersEnd).getBytes(StandardCharsets.US_ASCII));
         out.write(body);
     }
 
     public Answer get(String path) throws IOException {
-        out.write("GET %s HTTP/1.1\r\nHost: 127.0.0.1\r\n\r\n".formatted(path).getBytes(StandardCharsets.US_ASCII));
+        out.write("GET %s HTTP/1.1\r\nHost: 127.0.0.1%s"
+                .formatted(path, headersEnd)
+                .getBytes(StandardCharsets.US_ASCII));
         flush();
         return read();
     }

@@ -90,31 +90,31 @@ public final class LinkedAgent implements AutoCloseable, WebSocket.Listener {
 
     /** Returns once it is admitted. */
     public static LinkedAgent connect(
-            HttpClient client, int port, String hostname, Resources resources, Watcher watcher) {
-        return connect(client, port, hostname, resources, watcher, List.of());
+            HttpClient client, Endpoint master, String hostname, Resources resources, Watcher watcher) {
+        return connect(client, master, hostname, resources, watcher, List.of());
     }
 
     /** The same, with tasks that run there already. */
     public static LinkedAgent connect(
             HttpClient client,
-            int port,
+            Endpoint master,
             String hostname,
             Resources resources,
             Watcher watcher,
             List<ReportedTask> had) {
-        return new LinkedAgent(hostname, resources, watcher, had, Optional.empty()).register(client, port);
+        return new LinkedAgent(hostname, resources, watcher, had, Optional.empty()).register(client, master);
     }
 
     /** Registers with another master, under the same id and with the tasks that it had at first. */
-    public LinkedAgent reconnect(HttpClient client, int port) {
+    public LinkedAgent reconnect(HttpClient client, Endpoint master) {
         close();
         return new LinkedAgent(hostname, resources, watcher, had, Optional.of(registered.join()))
-                .register(client, port);
+                .register(client, master);
     }
 
-    private LinkedAgent register(HttpClient client, int port) {
-        var master = URI.create("ws://127.0.0.1:%d/moorage/v1/agent".formatted(port));
-        socket.complete(client.newWebSocketBuilder().buildAsync(master, this).join());
+    private LinkedAgent register(HttpClient client, Endpoint master) {
+        var link = URI.create(master.url().replaceFirst("http", "ws") + "/moorage/v1/agent");
+        socket.complete(client.newWebSocketBuilder().buildAsync(link, this).join());
         say(new ToMaster.Hello(LinkProtocol.VERSION, "bench"));
         registered.orTimeout(PATIENCE.toSeconds(), TimeUnit.SECONDS).join();
         return this;

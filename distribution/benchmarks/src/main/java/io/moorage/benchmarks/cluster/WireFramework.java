@@ -12,7 +12,6 @@ import io.moorage.wire.WireException;
 import io.moorage.wire.WireLimits;
 import java.io.IOException;
 import java.io.InputStream;
-import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
@@ -46,8 +45,8 @@ public final class WireFramework implements AutoCloseable {
             {"type": "SUBSCRIBE", "subscribe": {"framework_info": {"user": "root", "name": "bench", "roles": ["bench"],
                 "capabilities": [{"type": "MULTI_ROLE"}, {"type": "PARTITION_AWARE"}]}}}""";
 
-    private final HttpClient http = HttpClient.newHttpClient();
-    private final int port;
+    private final HttpClient http;
+    private final Endpoint master;
     private final Encoding encoding;
     private final InputStream stream;
     private final HttpConnection calls;
@@ -70,11 +69,12 @@ public final class WireFramework implements AutoCloseable {
 
     private long launched;
 
-    public WireFramework(int port, Encoding encoding) throws IOException, InterruptedException {
-        this.port = port;
+    public WireFramework(Endpoint master, Encoding encoding) throws IOException, InterruptedException {
+        this.master = master;
+        http = master.newClient();
         this.encoding = encoding;
         var answer = http.send(
-                HttpRequest.newBuilder(URI.create("http://127.0.0.1:%d/api/v1/scheduler".formatted(port)))
+                master.request("/api/v1/scheduler")
                         .header("Content-Type", encoding.mediaType())
                         .header("Accept", encoding.mediaType())
                         .POST(HttpRequest.BodyPublishers.ofByteArray(bytes(SUBSCRIBE)))
@@ -85,7 +85,7 @@ public final class WireFramework implements AutoCloseable {
                 "/api/v1/scheduler",
                 encoding.mediaType(),
                 answer.headers().firstValue("mesos-stream-id").orElseThrow());
-        calls = new HttpConnection(port);
+        calls = new HttpConnection(master);
         id = next().message("subscribed")
                 .flatMap(event -> event.message("framework_id"))
                 .orElseThrow();
@@ -398,7 +398,7 @@ public final class WireFramework implements AutoCloseable {
 
     /** Makes so many calls that change nothing on a connection of their own, each after the answer to the one before. */
     public void callOneByOne(int count) throws IOException {
-        try (var connection = new HttpConnection(port)) {
+        try (var connection = new HttpConnection(master)) {
             var nothing = newMessage("scheduler.Call.Decline").build();
             for (int i = 0; i < count; i++) {
                 connection.post(head, encoded("DECLINE", "decline", nothing));

@@ -7,7 +7,6 @@ import io.moorage.benchmarks.cluster.Apps;
 import io.moorage.benchmarks.cluster.BenchMaster;
 import io.moorage.benchmarks.report.Figures;
 import io.moorage.benchmarks.report.Report;
-import java.net.http.HttpClient;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -40,7 +39,7 @@ public final class AddressesBenchmark {
 
     public void measure(int agentCount, int rounds) throws InterruptedException {
         var agents = new ArrayList<TemplateAgent>();
-        var client = HttpClient.newHttpClient();
+        var client = master.endpoint().newClient();
         int places = Math.ceilDiv(tasks + BACKENDS, agentCount);
         try {
             for (int i = 0; i < agentCount; i++) {

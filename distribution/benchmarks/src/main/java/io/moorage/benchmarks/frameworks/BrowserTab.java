@@ -2,6 +2,8 @@ package io.moorage.benchmarks.frameworks;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.moorage.benchmarks.cluster.BenchMaster;
+import io.moorage.cli.client.Authorities;
 import io.moorage.cli.client.FailedException;
 import io.moorage.cli.client.Json;
 import java.io.IOException;
@@ -9,9 +11,10 @@ import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.WebSocket;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Base64;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Scanner;
@@ -21,6 +24,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Collectors;
 
 /** A tab of headless Chromium, driven through the DevTools protocol, because Playwright would add Node.js to this jar. */
 public final class BrowserTab implements AutoCloseable, WebSocket.Listener {
@@ -59,8 +63,18 @@ public final class BrowserTab implements AutoCloseable, WebSocket.Listener {
     /** The bytes received, as sent with headers and after decompression, and the number of error responses. */
     public record Traffic(long wireBytes, long decodedBytes, long errors) {}
 
-    public BrowserTab(HttpClient client, String executable, Path profile) {
-        var command = new ArrayList<>(List.of(executable, "--user-data-dir=" + profile));
+    public BrowserTab(HttpClient client, String executable, BenchMaster master) {
+        var command = new ArrayList<>(
+                List.of(executable, "--user-data-dir=" + master.folder().resolve("browser")));
+        if (master.endpoint().tls().isPresent()) {
+            // Chromium then accepts certificates of the cluster's CA.
+            command.add("--ignore-certificate-errors-spki-list="
+                    + new Authorities(master.surroundings())
+                            .known().stream()
+                                    .map(hex -> Base64.getEncoder()
+                                            .encodeToString(HexFormat.of().parseHex(hex)))
+                                    .collect(Collectors.joining(",")));
+        }
         command.addAll(FLAGS);
         try {
             process = new ProcessBuilder(command).redirectErrorStream(true).start();
@@ -77,10 +91,18 @@ public final class BrowserTab implements AutoCloseable, WebSocket.Listener {
                     .path("sessionId")
                     .asText();
             call("Network.enable", Json.object());
+            master.endpoint().token().ifPresent(this::signIn);
         } catch (RuntimeException failed) {
             close();
             throw failed;
         }
+    }
+
+    private void signIn(String token) {
+        var script =
+                "if (location.protocol === 'https:') sessionStorage.setItem('moorage.token', '%s')".formatted(token);
+        call("Page.enable", Json.object());
+        call("Page.addScriptToEvaluateOnNewDocument", Json.object().put("source", script));
     }
 
     private static URI address(Process process) {

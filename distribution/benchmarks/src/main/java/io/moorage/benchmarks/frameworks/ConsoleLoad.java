@@ -87,7 +87,7 @@ public final class ConsoleLoad implements AutoCloseable, LinkedAgent.Watcher {
     private LinkedAgent addAgent(int disk) {
         var resources = Resources.of(TASKS_PER_AGENT, TASKS_PER_AGENT * 64.0, disk)
                 .with(Resources.PORTS, Value.Ranges.of(31_000, 32_000));
-        agents.add(LinkedAgent.connect(client, master.port(), "agent-" + agents.size(), resources, this));
+        agents.add(LinkedAgent.connect(client, master.endpoint(), "agent-" + agents.size(), resources, this));
         return agents.getLast();
     }
 

@@ -80,7 +80,7 @@ public final class CronBenchmark implements LinkedAgent.Watcher {
         var ours = new Taken();
         var plain = new Taken();
         var batched = new Taken();
-        try (var client = HttpClient.newHttpClient();
+        try (var client = master.endpoint().newClient();
                 var one = new QuartzPeer(1);
                 var many = new QuartzPeer(QUARTZ_BATCH)) {
             var decided = new Taken();
@@ -121,7 +121,7 @@ public final class CronBenchmark implements LinkedAgent.Watcher {
         double share = SPARE * jobs / agents;
         var resources = Resources.of(share * CPUS, share * MEM_MIB, share * DISK_MIB);
         return IntStream.range(0, agents)
-                .mapToObj(i -> LinkedAgent.connect(client, master.port(), "simulated-" + i, resources, this))
+                .mapToObj(i -> LinkedAgent.connect(client, master.endpoint(), "simulated-" + i, resources, this))
                 .toList();
     }
 

@@ -8,7 +8,6 @@ import io.moorage.benchmarks.cluster.HttpConnection;
 import io.moorage.benchmarks.report.Figures;
 import io.moorage.benchmarks.report.ProcessFigures;
 import io.moorage.benchmarks.report.Report;
-import io.moorage.cli.client.Surroundings;
 import io.moorage.server.process.Background;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpServer;
@@ -55,16 +54,16 @@ final class ProxyBenchmark implements AutoCloseable {
         return app;
     }
 
-    void measure(Surroundings surroundings, int rounds) throws IOException {
+    void measure(int rounds) throws IOException {
         int httpPort = BenchMaster.freePort();
         var log = Files.createTempFile("moor-bench-proxy-", ".log");
         var proxy = Background.start(
-                surroundings,
+                master.surroundings(),
                 List.of("-XX:+UseSerialGC", "-Xms32m"),
                 List.of(
                         "proxy",
                         "--master",
-                        "127.0.0.1:" + master.port(),
+                        master.endpoint().url(),
                         "--http",
                         "127.0.0.1:" + httpPort,
                         "--service-ports",

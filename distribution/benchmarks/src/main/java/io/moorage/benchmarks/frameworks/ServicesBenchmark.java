@@ -12,9 +12,7 @@ import io.moorage.benchmarks.report.Report;
 import io.moorage.cli.client.EventStream;
 import io.moorage.cli.client.FailedException;
 import io.moorage.cli.client.Json;
-import io.moorage.cli.client.Surroundings;
 import java.io.IOException;
-import java.net.http.HttpClient;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayDeque;
@@ -49,13 +47,13 @@ public final class ServicesBenchmark implements LinkedAgent.Watcher {
         this.report = report;
     }
 
-    public void measure(int apps, int instances, Surroundings surroundings) throws IOException, InterruptedException {
+    public void measure(int apps, int instances) throws IOException, InterruptedException {
         int tasks = apps * instances;
         var agents = new ArrayList<LinkedAgent>();
-        var client = HttpClient.newHttpClient();
+        var client = master.endpoint().newClient();
         try (var events = master.client().events("/v2/events?event_type=status_update_event")) {
             for (int i = 0; i <= tasks / TASKS_PER_AGENT; i++) {
-                agents.add(LinkedAgent.connect(client, master.port(), "agent-" + i, AGENT, this));
+                agents.add(LinkedAgent.connect(client, master.endpoint(), "agent-" + i, AGENT, this));
             }
             var heapBefore = liveHeap();
             start(events, apps, instances);
@@ -67,10 +65,11 @@ public final class ServicesBenchmark implements LinkedAgent.Watcher {
                             "bytes"));
             replace(events, Math.min(tasks, REPLACEMENTS));
             try (var proxy = new ProxyBenchmark(master, report)) {
-                agents.add(LinkedAgent.connect(client, master.port(), ProxyBenchmark.AGENT, proxy.resources(), this));
+                agents.add(
+                        LinkedAgent.connect(client, master.endpoint(), ProxyBenchmark.AGENT, proxy.resources(), this));
                 submit(List.of(proxy.app(app("proxied", 1))));
                 awaitRunning(events, 1);
-                proxy.measure(surroundings, tasks);
+                proxy.measure(tasks);
             }
         } finally {
             agents.forEach(LinkedAgent::close);

@@ -46,7 +46,7 @@ final class TemplateAgent implements LinkedAgent.Watcher, AutoCloseable {
     }
 
     void connect(HttpClient client, String hostname, Resources resources) {
-        link.complete(LinkedAgent.connect(client, master.port(), hostname, resources, this));
+        link.complete(LinkedAgent.connect(client, master.endpoint(), hostname, resources, this));
     }
 
     @Override

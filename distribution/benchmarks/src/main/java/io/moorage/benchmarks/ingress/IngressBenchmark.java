@@ -8,13 +8,11 @@ import io.moorage.benchmarks.cluster.LinkedAgent;
 import io.moorage.benchmarks.report.ProcessFigures;
 import io.moorage.benchmarks.report.Report;
 import io.moorage.cli.client.Json;
-import io.moorage.cli.client.Surroundings;
 import io.moorage.server.process.Background;
 import io.netty.handler.ssl.OpenSsl;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
-import java.net.http.HttpClient;
 import java.nio.file.Files;
 import java.time.Duration;
 import java.time.Instant;
@@ -53,16 +51,16 @@ public final class IngressBenchmark implements LinkedAgent.Watcher, AutoCloseabl
         servers = new IngressServers(master.folder());
     }
 
-    public void measure(Surroundings surroundings, Wrk wrk, int rounds) throws Exception {
+    public void measure(Wrk wrk, int rounds) throws Exception {
         int backendPort = BenchMaster.freePort();
         var certificate = IngressServers.certificate();
         awaitPort("nginx", started(servers.nginx(backendPort)), backendPort);
         var resources = Resources.of(1, 64, 1).with(Resources.PORTS, Value.Ranges.of(backendPort, backendPort));
-        var client = HttpClient.newHttpClient();
-        var agent = LinkedAgent.connect(client, master.port(), "agent-backend", resources, this);
+        var client = master.endpoint().newClient();
+        var agent = LinkedAgent.connect(client, master.endpoint(), "agent-backend", resources, this);
         try {
             deploy(certificate);
-            var own = startProxy(surroundings);
+            var own = startProxy();
             var peer = startHaproxy(backendPort, certificate);
             for (var mode : MODES) {
                 compare(mode, own, peer, wrk, rounds);
@@ -96,16 +94,16 @@ public final class IngressBenchmark implements LinkedAgent.Watcher, AutoCloseabl
                         .isEmpty());
     }
 
-    private Proxy startProxy(Surroundings surroundings) throws Exception {
+    private Proxy startProxy() throws Exception {
         int http = BenchMaster.freePort();
         int https = BenchMaster.freePort();
-        var arguments = "proxy --service-ports none --master 127.0.0.1:%d --http 127.0.0.1:%d --https 127.0.0.1:%d"
-                .formatted(master.port(), http, https);
+        var arguments = "proxy --service-ports none --master %s --http 127.0.0.1:%d --https 127.0.0.1:%d"
+                .formatted(master.endpoint().url(), http, https);
         var flags = System.getProperty(PROXY_FLAGS, "").lines().toList();
         report.put("proxyFlags", String.join(" ", flags));
         report.put("proxyTls", OpenSsl.isAvailable() ? OpenSsl.versionString() : "JDK"); // It has this class path.
-        var process =
-                started(Background.start(surroundings, flags, List.of(arguments.split(" ", -1)), servers.log("proxy")));
+        var process = started(Background.start(
+                master.surroundings(), flags, List.of(arguments.split(" ", -1)), servers.log("proxy")));
         awaitPort("proxy", process, http);
         return new Proxy("proxy", process, http, https);
     }

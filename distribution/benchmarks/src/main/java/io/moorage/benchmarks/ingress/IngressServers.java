@@ -22,13 +22,13 @@ import org.bouncycastle.operator.OperatorCreationException;
 import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
 
 /** Starts the backend and HAProxy on loopback, with their files in one directory. */
-record IngressServers(Path directory) {
+public record IngressServers(Path directory) {
     static final String HOST = "localhost";
 
     private static final int BODY_BYTES = 1_024;
 
     /** Returns a self-signed P-256 certificate with its key. */
-    static String certificate() throws GeneralSecurityException, IOException, OperatorCreationException {
+    public static String certificate() throws GeneralSecurityException, IOException, OperatorCreationException {
         var generator = KeyPairGenerator.getInstance("EC");
         generator.initialize(256);
         var keys = generator.generateKeyPair();
@@ -55,6 +55,11 @@ record IngressServers(Path directory) {
     }
 
     Process nginx(int port) throws IOException {
+        return nginx("listen 127.0.0.1:%d; location / { return 200 \"%s\"; }".formatted(port, "x".repeat(BODY_BYTES)));
+    }
+
+    /** Starts nginx with one server block of this content. */
+    public Process nginx(String server) throws IOException {
         var config = Files.writeString(directory.resolve("nginx.conf"), """
                 daemon off;
                 master_process off;
@@ -68,9 +73,9 @@ record IngressServers(Path directory) {
                   uwsgi_temp_path nginx;
                   scgi_temp_path nginx;
                   keepalive_requests 1000000000;
-                  server { listen 127.0.0.1:%d; location / { return 200 "%s"; } }
+                  server { %s }
                 }
-                """.formatted(port, "x".repeat(BODY_BYTES)));
+                """.formatted(server));
         return start("nginx", "-e", "stderr", "-p", directory.toString(), "-c", config.toString());
     }
 

@@ -10,12 +10,10 @@ import io.moorage.benchmarks.cluster.LinkedAgent;
 import io.moorage.benchmarks.report.Figures;
 import io.moorage.benchmarks.report.Report;
 import io.moorage.cli.client.Json;
-import io.moorage.cli.client.Surroundings;
 import io.moorage.server.process.Background;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
-import java.net.http.HttpClient;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
@@ -31,19 +29,19 @@ public record TraefikBenchmark(BenchMaster master, int routes, boolean https) im
     private static final Duration REST = Duration.ofSeconds(2);
     private static final int APPS_PER_REQUEST = 100;
 
-    public void measure(Surroundings surroundings, String program, int rounds, Report report) throws Exception {
+    public void measure(String program, int rounds, Report report) throws Exception {
         var resources = Resources.of(routes, 64 * routes, 1).with(Resources.PORTS, Value.Ranges.of(40_000, 60_000));
-        var client = HttpClient.newHttpClient();
-        var agent = LinkedAgent.connect(client, master.port(), "agent-backends", resources, this);
+        var client = master.endpoint().newClient();
+        var agent = LinkedAgent.connect(client, master.endpoint(), "agent-backends", resources, this);
         try {
             createApps();
             int port = BenchMaster.freePort();
             var arguments = new ArrayList<>(List.of("ingress", "--traefik", program));
-            arguments.addAll(List.of("--master", "127.0.0.1:" + master.port(), "--http", "127.0.0.1:" + port));
+            arguments.addAll(List.of("--master", master.endpoint().url(), "--http", "127.0.0.1:" + port));
             arguments.addAll(List.of("--https", "127.0.0.1:" + BenchMaster.freePort()));
             var flags = System.getProperty("moorage.proxy.flags", "").lines().toList();
             var log = master.folder().resolve("ingress.log");
-            var ingress = Background.start(surroundings, flags, arguments, log);
+            var ingress = Background.start(master.surroundings(), flags, arguments, log);
             try {
                 var figures = new Figures();
                 // The first round waits for the start.

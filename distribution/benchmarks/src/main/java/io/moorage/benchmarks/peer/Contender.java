@@ -8,6 +8,9 @@ interface Contender extends AutoCloseable {
     /** Returns once it can run a task. */
     void start() throws IOException, InterruptedException;
 
+    /** Obtains a token, if it needs one and its start has not. */
+    default void signIn() throws IOException, InterruptedException {}
+
     /** Submits a service of shell commands through the HTTP API. */
     void submit(int number, String command, int instances) throws IOException, InterruptedException;
 

@@ -4,11 +4,16 @@ import io.moorage.benchmarks.cluster.Apps;
 import io.moorage.benchmarks.cluster.BenchMaster;
 import io.moorage.cli.client.MasterAddress;
 import io.moorage.cli.client.MasterClient;
+import io.moorage.cli.client.MasterSearch;
+import io.moorage.cli.client.Surroundings;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.InstantSource;
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /** {@code moor up} with its defaults, through the launcher. */
@@ -16,32 +21,42 @@ final class MoorageContender implements Contender {
     private final String address = "127.0.0.1:" + BenchMaster.freePort();
     private final Path launcher;
     private final Programs programs;
-    private final Apps apps = new Apps(new MasterClient(MasterAddress.parse(address, "the benchmark"), "bench"));
+    private final boolean tls;
+    private Apps apps = new Apps(new MasterClient(MasterAddress.parse(address, "the benchmark"), "bench"));
 
     /** Creates a home whose startup caches are those in {@code caches}. */
-    MoorageContender(Path launcher, Path home, Path caches) throws IOException {
+    MoorageContender(Path launcher, Path home, Path caches, boolean tls) throws IOException, InterruptedException {
         this.launcher = launcher;
         this.programs = new Programs(home, Map.of());
+        this.tls = tls;
         Files.createSymbolicLink(Files.createDirectories(home.resolve(".moor")).resolve("cache"), caches);
+        if (tls) {
+            moor("cluster", "init");
+        }
     }
 
     @Override
     public void start() throws IOException, InterruptedException {
-        moor("up", "--detach", "--http", address);
+        if (tls) {
+            moor(
+                    "up",
+                    "--detach",
+                    "--http",
+                    address,
+                    "--cluster-secret=" + programs.home().resolve(".moor/cluster.secret"));
+        } else {
+            moor("up", "--detach", "--http", address);
+        }
     }
 
-    /** Starts with TLS and authentication, saves a token for {@link #list}, and runs one service. */
-    void startWithTls() throws IOException, InterruptedException {
-        var home = programs.home();
-        moor("cluster", "init");
-        moor(
-                "up",
-                "--detach",
-                "--cluster-secret",
-                home.resolve(".moor/cluster.secret").toString());
-        moor("token", "create", "bench", "--save");
-        var app = Apps.process(0, "exec sleep 86413").toString();
-        moor("run", Files.writeString(home.resolve("app.json"), app).toString());
+    @Override
+    public void signIn() throws IOException, InterruptedException {
+        if (tls) {
+            moor("token", "create", "bench", "--save");
+            var user = new Surroundings(
+                    System.out, System.err, Map.of(), programs.home(), InstantSource.system(), List.of());
+            apps = new Apps(MasterSearch.find(Optional.empty(), user));
+        }
     }
 
     @Override

@@ -26,8 +26,9 @@ public final class NomadBenchmark {
      * @param caches the directory of Moorage's startup caches
      * @param settle the idle time before memory is read
      * @param tasks how many tasks the memory per task is measured with; 0 omits that figure
+     * @param tls whether both systems use TLS and a token
      */
-    public record Setup(Path launcher, Path caches, String nomad, Duration settle, int tasks) {}
+    public record Setup(Path launcher, Path caches, String nomad, Duration settle, int tasks, boolean tls) {}
 
     public NomadBenchmark(Setup setup, Report report) {
         this.setup = setup;
@@ -52,21 +53,36 @@ public final class NomadBenchmark {
             }
         }
         moorage.forEach((figure, ours) -> compare(figure.field, figure.title, figure, ours));
-        compare("statusTls", "list workloads over TLS; Nomad without", Figure.STATUS, statusOverTls);
+        if (setup.tls()) {
+            compare(
+                    "statusTls",
+                    "list workloads over TLS",
+                    Figure.STATUS,
+                    moorage.getOrDefault(Figure.STATUS, List.of()));
+        } else {
+            compare("statusTls", "list workloads over TLS; Nomad without", Figure.STATUS, statusOverTls);
+        }
     }
 
     private void runMoorage(Path directory, FirstLines lines) throws IOException, InterruptedException {
-        try (var system = new MoorageContender(setup.launcher(), directory.resolve("moor"), setup.caches())) {
+        try (var system =
+                new MoorageContender(setup.launcher(), directory.resolve("moor"), setup.caches(), setup.tls())) {
             run(system, lines, moorage);
         }
-        try (var system = new MoorageContender(setup.launcher(), directory.resolve("tls"), setup.caches())) {
-            system.startWithTls();
+        if (setup.tls()) {
+            return;
+        }
+        try (var system = new MoorageContender(setup.launcher(), directory.resolve("tls"), setup.caches(), true)) {
+            system.start();
+            system.signIn();
+            system.submit(0, lines.command(0), 1);
+            lines.await(0);
             statusOverTls.addAll(Round.listMillis(system));
         }
     }
 
     private void runNomad(Path directory, FirstLines lines) throws IOException, InterruptedException {
-        try (var system = new NomadContender(setup.nomad(), directory.resolve("nomad"))) {
+        try (var system = new NomadContender(setup.nomad(), directory.resolve("nomad"), setup.tls())) {
             // This also reads the program from disk before its start is timed.
             report.put("nomad", system.version());
             run(system, lines, nomad);

@@ -1,22 +1,29 @@
 package io.moorage.benchmarks.peer;
 
+import io.moorage.benchmarks.cluster.Endpoint;
 import io.moorage.cli.client.FailedException;
 import io.moorage.cli.client.Json;
+import io.moorage.trust.Certificates;
 import java.io.IOException;
 import java.net.ConnectException;
-import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.security.KeyStore;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.UUID;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.TrustManagerFactory;
 
 /** Nomad in dev mode, which keeps its state in memory, with the raw_exec driver. */
 final class NomadContender implements Contender {
-    private static final String API = "http://127.0.0.1:4646/v1";
+    private static final int PORT = 4646;
     private static final Duration START_MAX = Duration.ofSeconds(60);
     private static final Duration POLL_INTERVAL = Duration.ofMillis(10);
 
@@ -34,16 +41,59 @@ final class NomadContender implements Contender {
             }
             """;
 
+    /** As in Moorage, clients of the API need a token and no certificate. */
+    private static final String SECURITY = """
+            acl { enabled = true }
+            tls {
+              http = true
+              rpc = true
+              verify_server_hostname = true
+              ca_file = "nomad-agent-ca.pem"
+              cert_file = "global-server-nomad.pem"
+              key_file = "global-server-nomad-key.pem"
+            }
+            """;
+
     private final String nomad;
     private final Programs programs;
-    private final HttpClient http =
-            HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
+    private final Endpoint api;
+    private final HttpClient http;
     private Optional<Process> agent = Optional.empty();
+    private boolean bootstrapped;
 
-    NomadContender(String nomad, Path home) throws IOException {
+    NomadContender(String nomad, Path home, boolean tls) throws IOException, InterruptedException {
         this.nomad = nomad;
-        this.programs = new Programs(home, Map.of("TMPDIR", home.toString(), "CHECKPOINT_DISABLE", "1"));
-        Files.writeString(Files.createDirectories(home).resolve("agent.hcl"), CONFIGURATION);
+        var environment = new HashMap<>(Map.of("TMPDIR", home.toString(), "CHECKPOINT_DISABLE", "1"));
+        Files.writeString(Files.createDirectories(home).resolve("agent.hcl"), CONFIGURATION + (tls ? SECURITY : ""));
+        if (tls) {
+            var setup = new Programs(home, environment);
+            setup.run(nomad, "tls", "ca", "create");
+            setup.run(nomad, "tls", "cert", "create", "-server");
+            var authority = home.resolve("nomad-agent-ca.pem");
+            var token = UUID.randomUUID().toString();
+            api = new Endpoint(PORT, Optional.of(trusting(authority)), Optional.of(token));
+            environment.putAll(
+                    Map.of("NOMAD_ADDR", api.url(), "NOMAD_CACERT", authority.toString(), "NOMAD_TOKEN", token));
+        } else {
+            api = new Endpoint(PORT, Optional.empty(), Optional.empty());
+        }
+        programs = new Programs(home, environment);
+        http = api.newClient();
+    }
+
+    private static SSLContext trusting(Path authority) throws IOException {
+        try {
+            var store = KeyStore.getInstance(KeyStore.getDefaultType());
+            store.load(null, null);
+            store.setCertificateEntry("nomad", Certificates.parse(Files.readString(authority)));
+            var trust = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
+            trust.init(store);
+            var context = SSLContext.getInstance("TLS");
+            context.init(null, trust.getTrustManagers(), null);
+            return context;
+        } catch (GeneralSecurityException e) {
+            throw new IOException("Cannot trust Nomad's CA.", e);
+        }
     }
 
     String version() throws IOException, InterruptedException {
@@ -56,7 +106,7 @@ final class NomadContender implements Contender {
         var process = programs.start(log, nomad, "agent", "-dev", "-log-level=INFO", "-config=agent.hcl");
         agent = Optional.of(process);
         long deadline = System.nanoTime() + START_MAX.toNanos();
-        while (!nodeIsReady()) {
+        while (!hasToken(log) || !nodeIsReady()) {
             if (!process.isAlive() || System.nanoTime() > deadline) {
                 throw FailedException.refused(
                         "Nomad did not become ready.",
@@ -65,6 +115,16 @@ final class NomadContender implements Contender {
             }
             Thread.sleep(POLL_INTERVAL);
         }
+    }
+
+    /** The node cannot be read without the token. A request before there is a leader would wait longer than the election. */
+    private boolean hasToken(Path log) throws IOException, InterruptedException {
+        if (api.token().isPresent() && !bootstrapped && Files.readString(log).contains("cluster leadership acquired")) {
+            var body = Json.object().put("BootstrapSecret", api.token().get()).toString();
+            require(send("POST", "/acl/bootstrap", body));
+            bootstrapped = true;
+        }
+        return api.token().isEmpty() || bootstrapped;
     }
 
     /** The stale read does not wait for a leader, which would add its own polling interval to the time. */
@@ -116,7 +176,8 @@ final class NomadContender implements Contender {
 
     private HttpResponse<String> send(String method, String path, String body)
             throws IOException, InterruptedException {
-        var request = HttpRequest.newBuilder(URI.create(API + path))
+        var request = api.request("/v1" + path)
+                .version(HttpClient.Version.HTTP_1_1)
                 .timeout(START_MAX)
                 .method(method, HttpRequest.BodyPublishers.ofString(body));
         return http.send(request.build(), HttpResponse.BodyHandlers.ofString());

@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Map;
 
 /** Compares warm launches with another release. Each runs through its own launcher with its own startup cache. */
-public record ReleaseBenchmark(Path own, Path other, Report report) {
+public record ReleaseBenchmark(Path own, Path other, boolean tls, Report report) {
     private static final int ROUNDS = 5;
     private static final Duration SETTLE = Duration.ofSeconds(10);
     private static final Duration GAP = Duration.ofMillis(300);
@@ -24,7 +24,7 @@ public record ReleaseBenchmark(Path own, Path other, Report report) {
             for (int round = 1; round <= ROUNDS; round++) {
                 for (int side : List.of(round % 2, 1 - round % 2)) {
                     var home = Files.createTempDirectory(folder, "");
-                    try (var system = new MoorageContender(launchers.get(side), home, caches.get(side))) {
+                    try (var system = new MoorageContender(launchers.get(side), home, caches.get(side), tls)) {
                         times.get(side).addAll(run(system, lines, Math.ceilDiv(launches, ROUNDS)));
                     }
                 }
@@ -50,6 +50,7 @@ public record ReleaseBenchmark(Path own, Path other, Report report) {
     private static Figures run(Contender system, FirstLines lines, int launches)
             throws IOException, InterruptedException {
         system.start();
+        system.signIn();
         system.submit(0, lines.command(0), 1);
         lines.await(0);
         Thread.sleep(SETTLE);

@@ -53,6 +53,7 @@ final class Round {
         long from = System.nanoTime();
         system.start();
         add(Figure.START, (System.nanoTime() - from) / 1e6);
+        system.signIn();
         add(Figure.FIRST_LAUNCH, launchMillis(FIRST));
         Thread.sleep(GAP);
         system.remove(FIRST);

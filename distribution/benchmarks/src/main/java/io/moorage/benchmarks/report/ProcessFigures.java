@@ -36,6 +36,11 @@ public record ProcessFigures(long pid) {
         return read("smaps_rollup", "Pss:") / 1024.0;
     }
 
+    /** Returns what it has passed to write calls. */
+    public long writtenBytes() {
+        return read("io", "wchar:");
+    }
+
     private long status(String field) {
         return read("status", field);
     }

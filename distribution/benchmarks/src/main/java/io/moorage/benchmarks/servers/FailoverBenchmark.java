@@ -1,5 +1,6 @@
 package io.moorage.benchmarks.servers;
 
+import io.moorage.benchmarks.cluster.BenchCluster;
 import io.moorage.benchmarks.report.Figures;
 import io.moorage.benchmarks.report.Report;
 import io.moorage.cli.client.FailedException;
@@ -18,7 +19,7 @@ import java.util.function.BooleanSupplier;
  * Signals the leader of three master processes, then sets a weight and creates an app through a standby. Measures
  * from the signal until each is acknowledged, and until the app's command runs.
  */
-public record FailoverBenchmark(LocalMasters masters, Report report) {
+public record FailoverBenchmark(BenchCluster cluster, LocalMasters masters, Report report) {
     private static final Duration TIMEOUT = Duration.ofMinutes(2);
     private static final Duration MEASURE_INTERVAL = Duration.ofMillis(20);
     private static final Duration READY_INTERVAL = Duration.ofMillis(250);
@@ -126,7 +127,7 @@ public record FailoverBenchmark(LocalMasters masters, Report report) {
 
     private List<MasterClient> readyClients() throws InterruptedException {
         var clients = masters.read().stream()
-                .map(address -> new MasterClient(address, "bench"))
+                .map(address -> cluster.master(address.port()))
                 .toList();
         await(
                 "all masters",

@@ -14,9 +14,7 @@ import io.moorage.cli.client.Surroundings;
 import io.moorage.wire.Encoding;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.net.URI;
 import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -44,20 +42,27 @@ public record GridBenchmark(List<BenchMaster> masters, Report report) {
     private static final double MIB = 1024 * 1024;
 
     public static void run(
-            Optional<Path> data, Surroundings surroundings, Report report, int agents, int tasks, boolean offersOnly)
+            Optional<Path> data,
+            Surroundings surroundings,
+            boolean tls,
+            Report report,
+            int agents,
+            int tasks,
+            boolean offersOnly)
             throws IOException, InterruptedException {
         var ports = List.of(BenchMaster.freePort(), BenchMaster.freePort(), BenchMaster.freePort());
         var options = List.of(
                 "--masters", ports.stream().map(port -> "127.0.0.1:" + port).collect(Collectors.joining(",")));
-        var client = HttpClient.newHttpClient();
-        try (var first = BenchMaster.launch(data.map(dir -> dir.resolve("1")), surroundings, ports.get(0), options);
-                var second =
-                        BenchMaster.launch(data.map(dir -> dir.resolve("2")), surroundings, ports.get(1), options);
-                var third =
-                        BenchMaster.launch(data.map(dir -> dir.resolve("3")), surroundings, ports.get(2), options)) {
-            new GridBenchmark(List.of(first, second, third), report).measure(client, agents, tasks, offersOnly);
-        } finally {
-            client.shutdownNow();
+        try (var first = BenchMaster.launch(
+                        data.map(dir -> dir.resolve("1")), surroundings, tls, ports.get(0), options);
+                var second = first.launchAnother(data.map(dir -> dir.resolve("2")), ports.get(1), options);
+                var third = first.launchAnother(data.map(dir -> dir.resolve("3")), ports.get(2), options)) {
+            var client = first.endpoint().newClient();
+            try {
+                new GridBenchmark(List.of(first, second, third), report).measure(client, agents, tasks, offersOnly);
+            } finally {
+                client.shutdownNow();
+            }
         }
     }
 
@@ -66,7 +71,7 @@ public record GridBenchmark(List<BenchMaster> masters, Report report) {
         masters.forEach(BenchMaster::awaitReady);
         awaitStandbys();
         var leader = awaitLeader(masters);
-        try (var framework = new WireFramework(leader.port(), Encoding.PROTOBUF)) {
+        try (var framework = new WireFramework(leader.endpoint(), Encoding.PROTOBUF)) {
             framework.suppress();
             var agents = new StateBenchmark(leader, report).connectAgents(client, framework.id(), agentCount, tasks);
             Thread.sleep(SETTLE);
@@ -126,7 +131,7 @@ public record GridBenchmark(List<BenchMaster> masters, Report report) {
                 "a leader",
                 () -> candidates.stream()
                         .filter(master -> {
-                            try (var connection = new HttpConnection(master.port())) {
+                            try (var connection = new HttpConnection(master.endpoint())) {
                                 return connection.get("/weights").status() == 200;
                             } catch (IOException e) {
                                 throw new UncheckedIOException(e);
@@ -139,7 +144,8 @@ public record GridBenchmark(List<BenchMaster> masters, Report report) {
     private static long reconnect(HttpClient client, List<LinkedAgent> agents, BenchMaster leader) {
         try (var threads = Executors.newFixedThreadPool(CONCURRENT_AGENTS)) {
             agents.stream()
-                    .map(agent -> CompletableFuture.supplyAsync(() -> agent.reconnect(client, leader.port()), threads))
+                    .map(agent ->
+                            CompletableFuture.supplyAsync(() -> agent.reconnect(client, leader.endpoint()), threads))
                     .toList()
                     .forEach(CompletableFuture::join);
         }
@@ -147,8 +153,7 @@ public record GridBenchmark(List<BenchMaster> masters, Report report) {
     }
 
     private static Optional<byte[]> state(HttpClient client, BenchMaster master) {
-        var request = HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + master.port() + "/state"))
-                .build();
+        var request = master.endpoint().request("/state").build();
         var response = client.sendAsync(request, HttpResponse.BodyHandlers.ofByteArray())
                 .join();
         return response.statusCode() == 200 ? Optional.of(response.body()) : Optional.empty();

@@ -51,8 +51,8 @@ public final class StateBenchmark {
     }
 
     public void measure(int agents, int tasks, int pollers, Duration time) throws IOException, InterruptedException {
-        var client = HttpClient.newHttpClient();
-        try (var framework = new WireFramework(master.port(), Encoding.PROTOBUF)) {
+        var client = master.endpoint().newClient();
+        try (var framework = new WireFramework(master.endpoint(), Encoding.PROTOBUF)) {
             connectAgents(client, framework.id(), agents, tasks);
             framework.declineFor(time.dividedBy(3)); // its code is not compiled yet
             double alone = framework.declineFor(time) / (double) time.toSeconds();
@@ -87,7 +87,7 @@ public final class StateBenchmark {
                 connecting.add(CompletableFuture.supplyAsync(
                         () -> LinkedAgent.connect(
                                 client,
-                                master.port(),
+                                master.endpoint(),
                                 hostname,
                                 Resources.of(32, 65_536, 100_000),
                                 NOBODY,
@@ -137,7 +137,7 @@ public final class StateBenchmark {
     }
 
     private void poll(String path, Figures figures, Duration pause, long end) {
-        try (var connection = new HttpConnection(master.port())) {
+        try (var connection = new HttpConnection(master.endpoint())) {
             while (System.nanoTime() < end) {
                 long from = System.nanoTime();
                 var answer = connection.get(path);

@@ -9,7 +9,6 @@ import io.moorage.benchmarks.report.Figures;
 import io.moorage.benchmarks.report.Report;
 import io.moorage.wire.Encoding;
 import java.io.IOException;
-import java.net.http.HttpClient;
 import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
@@ -48,10 +47,11 @@ public final class WireBenchmark {
     public void measure(int tasks, int rounds, int agents) throws IOException, InterruptedException {
         double share = SPARE * tasks / agents;
         var resources = Resources.of(share * WireFramework.CPUS, share * WireFramework.MEM_MIB, 1);
-        var client = HttpClient.newHttpClient();
+        var client = master.endpoint().newClient();
         try {
             var simulated = IntStream.range(0, agents)
-                    .mapToObj(i -> LinkedAgent.connect(client, master.port(), "simulated-" + i, resources, UNTIL_TOLD))
+                    .mapToObj(i ->
+                            LinkedAgent.connect(client, master.endpoint(), "simulated-" + i, resources, UNTIL_TOLD))
                     .toList();
             var loads = List.of(new Load(Encoding.PROTOBUF, simulated), new Load(Encoding.JSON, simulated));
             for (int round = 0; round < WARM_UP + rounds; round++) {
@@ -86,7 +86,7 @@ public final class WireBenchmark {
         }
 
         void live(int tasks, boolean counts) throws IOException, InterruptedException {
-            try (var framework = new WireFramework(master.port(), encoding)) {
+            try (var framework = new WireFramework(master.endpoint(), encoding)) {
                 double cpuBefore = master.figures().cpuSeconds();
                 long from = System.nanoTime();
                 framework.launch(tasks);
@@ -111,7 +111,7 @@ public final class WireBenchmark {
             report("Tasks", "tasks reported running", "per launch", launches, launchCpuSeconds, tasks);
             report("Ends", "tasks reported terminal", "per termination", ends, endCpuSeconds, tasks - kills(tasks));
             rate("Kills", "sequential kills", kills(tasks) / (kills.quantile(0.5) / 1e3));
-            try (var framework = new WireFramework(master.port(), encoding)) {
+            try (var framework = new WireFramework(master.endpoint(), encoding)) {
                 framework.callOneByOne(CALLS);
                 long from = System.nanoTime();
                 framework.callOneByOne(CALLS);

@@ -3,6 +3,7 @@ package io.moorage.benchmarks.tasks;
 import static io.moorage.wire.Message.newMessage;
 
 import io.moorage.api.StatusUuid;
+import io.moorage.benchmarks.cluster.Endpoint;
 import io.moorage.benchmarks.cluster.HttpConnection;
 import io.moorage.wire.Encoding;
 import io.moorage.wire.Message;
@@ -20,6 +21,7 @@ import java.net.http.HttpResponse;
 import java.util.Arrays;
 import java.util.Locale;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.UUID;
 
 /** The custom executor of {@code moor bench executor}. It reports each task as running and then as finished. */
@@ -43,10 +45,12 @@ public final class BenchExecutor {
 
     public static void main(String[] arguments) throws IOException, InterruptedException {
         var agent = URI.create("http://" + variable("MESOS_AGENT_ENDPOINT") + PATH);
-        try (var http = HttpClient.newHttpClient();
-                var calls = new HttpConnection(agent.getPort())) {
+        var endpoint = new Endpoint(
+                agent.getPort(), Optional.empty(), Optional.of(variable("MESOS_EXECUTOR_AUTHENTICATION_TOKEN")));
+        try (var http = endpoint.newClient();
+                var calls = new HttpConnection(endpoint)) {
             var executor = new BenchExecutor(calls);
-            var subscribe = HttpRequest.newBuilder(agent)
+            var subscribe = endpoint.request(PATH)
                     .version(HttpClient.Version.HTTP_1_1)
                     .headers("Content-Type", ENCODING.mediaType(), "Accept", ENCODING.mediaType())
                     .POST(HttpRequest.BodyPublishers.ofByteArray(

@@ -24,7 +24,7 @@ public record ExecutorBenchmark(BenchCluster cluster, Report report) {
         cluster.startWithResources("cpus:64;mem:8192");
         var times = new Figures();
         double cpuSeconds = 0;
-        try (var framework = new WireFramework(cluster.port(), Encoding.PROTOBUF)) {
+        try (var framework = new WireFramework(cluster.endpoint(), Encoding.PROTOBUF)) {
             for (int round = 1; round <= WARM_UP + rounds; round++) {
                 double cpuBefore = cluster.up().cpuSeconds();
                 long from = System.nanoTime();

@@ -1,0 +1,108 @@
+package io.moorage.benchmarks.cluster;
+
+import io.moorage.cli.client.ApiRequest;
+import io.moorage.cli.client.Authorities;
+import io.moorage.cli.client.Credential;
+import io.moorage.cli.client.MasterAddress;
+import io.moorage.cli.client.MasterClient;
+import io.moorage.cli.client.MasterSearch;
+import io.moorage.cli.client.Surroundings;
+import io.moorage.protocol.api.TokenApi;
+import io.moorage.server.tokens.OwnerToken;
+import io.moorage.trust.Authority;
+import io.moorage.trust.ClusterSecret;
+import io.moorage.trust.Identity;
+import io.moorage.trust.IdentityKeys;
+import io.moorage.trust.Peer;
+import io.moorage.trust.PeerRole;
+import io.moorage.trust.TrustedPeers;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import javax.net.ssl.KeyManager;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.TrustManager;
+
+/** The secret and the token of a benchmark's cluster, and a home directory that keeps them apart from the user's. */
+final class ClusterAccess {
+    private static final Duration TOKEN_LIFE = Duration.ofDays(1);
+
+    private final Surroundings surroundings;
+    private final Path secret;
+    private final Optional<SSLContext> context;
+    private Optional<String> token = Optional.empty();
+
+    ClusterAccess(Path folder, Surroundings user, boolean tls) throws IOException {
+        var environment = new HashMap<>(user.environment());
+        environment.keySet().removeAll(Set.of("MOOR_MASTER", Credential.VARIABLE));
+        var home = Files.createDirectories(folder.resolve("home"));
+        surroundings = new Surroundings(user.out(), user.err(), environment, home, user.clock(), List.of());
+        secret = folder.resolve("cluster.secret");
+        context = tls ? Optional.of(createContext()) : Optional.empty();
+    }
+
+    /** The context has one agent certificate, which all simulated agents share. */
+    private SSLContext createContext() throws IOException {
+        var authority = Authority.of(Files.exists(secret) ? ClusterSecret.read(secret) : ClusterSecret.create(secret));
+        new Authorities(surroundings).remember(authority.certificate());
+        var key = Identity.newKey();
+        var clock = surroundings.clock();
+        var certificate =
+                authority.issue(key.getPublic(), new Peer(PeerRole.AGENT, "bench"), List.of(), clock.instant());
+        var agent = new Identity(key.getPrivate(), certificate, authority.certificate());
+        try {
+            var created = SSLContext.getInstance("TLSv1.3");
+            created.init(
+                    new KeyManager[] {new IdentityKeys(() -> agent)},
+                    new TrustManager[] {new TrustedPeers(authority.certificate(), Set.of(PeerRole.MASTER), clock)},
+                    null);
+            return created;
+        } catch (GeneralSecurityException e) {
+            throw new IllegalStateException("This Java runtime does not support TLS 1.3.", e);
+        }
+    }
+
+    /** Returns the surroundings of the cluster's servers and clients. */
+    Surroundings surroundings() {
+        return surroundings;
+    }
+
+    /** Returns the flags of {@code up} and {@code master}. */
+    List<String> flags() {
+        return context.isPresent() ? List.of("--cluster-secret=" + secret) : List.of();
+    }
+
+    MasterClient anonymous(int port) {
+        return new MasterClient(new MasterAddress("127.0.0.1", port, context.isPresent()), "bench")
+                .believing(new Authorities(surroundings));
+    }
+
+    /** Creates and saves the token through a master that is ready, unless that has been done. */
+    synchronized void signIn(int port) {
+        if (context.isEmpty() || token.isPresent()) {
+            return;
+        }
+        var request = ApiRequest.of(TokenApi.CREATE_TOKEN)
+                .with(new TokenApi.TokenRequest("bench", TOKEN_LIFE.toSeconds(), Optional.empty(), Optional.empty()));
+        var owner = anonymous(port).bearing(OwnerToken.of(secret, surroundings));
+        var created = request.read(owner.send(request).orFail("Cannot create a token.", "Run the benchmark again."));
+        token = Optional.of(created.token());
+        // Saved for the whole cluster, because a restart changes the port.
+        Credential.save(
+                MasterSearch.find(Optional.of(owner.address().url()), surroundings), created.token(), surroundings);
+    }
+
+    synchronized MasterClient client(int port) {
+        return token.map(anonymous(port)::bearing).orElseGet(() -> anonymous(port));
+    }
+
+    synchronized Endpoint endpoint(int port) {
+        return new Endpoint(port, context, token);
+    }
+}
