@@ -16,6 +16,7 @@ public final class ActiveRules {
     private final IdentityConfig flags;
     private final MasterLoop loop;
     private final Supplier<Decided> committed;
+    private final PasswordHasher hasher = new PasswordHasher(StoredPasswords.Salt::hash);
     private volatile Version current;
 
     /** One version of the rules, parsed. */
@@ -34,6 +35,13 @@ public final class ActiveRules {
         advance(committed.get().rules());
         advance(loop.readable().state().decided().rules());
         return current;
+    }
+
+    /** Returns the form of a file that may be written to the registry. Slow for credentials. */
+    public String encode(RuleContent content) {
+        return content.kind() == RuleKind.CREDENTIALS
+                ? hasher.encode(content.credentials(), current().credentials())
+                : content.text();
     }
 
     /** Returns the provider's settings with the stored group mapping, whenever there is one. */
@@ -76,7 +84,7 @@ public final class ActiveRules {
                 stored.launchPolicy().orElse(flags.launchPolicy()),
                 acls.onlyIn(flags.acls().roles()).submittingRoot(flags.acls().root()),
                 text(stored, RuleKind.CREDENTIALS)
-                        .<Passwords>map(text -> StoredPasswords.decode(text, previous))
+                        .<Passwords>map(text -> hasher.decode(text, previous))
                         .orElse(flags.credentials()));
     }
 

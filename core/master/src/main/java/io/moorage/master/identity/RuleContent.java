@@ -34,12 +34,12 @@ public record RuleContent(RuleKind kind, String text, Credentials credentials, O
         return parse(kind, text, file);
     }
 
-    /** Returns the form that may be written to the registry. Slow for credentials, as are the other methods. */
-    public String encode(Passwords inForce) {
-        return kind == RuleKind.CREDENTIALS ? StoredPasswords.encode(credentials, inForce) : text;
+    /** Returns a text that is as long as {@link ActiveRules#encode} would return, for a dry run. */
+    public String placeholder() {
+        return kind == RuleKind.CREDENTIALS ? PasswordHasher.placeholder(credentials) : text;
     }
 
-    /** Returns a text by which {@link #matches} recognizes this content, and which may be written to disk. */
+    /** Returns a text by which {@link #matches} recognizes this content, and which may be written to disk. Slow for credentials, as is that method. */
     public String fingerprint() {
         return kind == RuleKind.CREDENTIALS ? StoredPasswords.fingerprint(credentials) : text;
     }

@@ -4,10 +4,12 @@ import io.vertx.core.json.JsonObject;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
+import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
@@ -19,7 +21,7 @@ import javax.crypto.spec.PBEKeySpec;
  * result of a check is remembered, so only the first request with a password is slow. Thread-safe.
  */
 public final class StoredPasswords implements Passwords {
-    /** Storing a file hashes every password within one request. */
+    /** Storing a new file hashes every password. */
     public static final int PRINCIPALS_MAX = 500;
 
     static final int REJECTED_MAX = 1_000;
@@ -35,14 +37,15 @@ public final class StoredPasswords implements Passwords {
     private static final int HASH_BITS = 256;
 
     private final Salt salt;
+    private final String fingerprint;
     private final Map<String, String> hashes;
 
-    /** The digest of each principal's password, once a caller has sent it. */
+    /** The digest of each principal's password, once a caller has sent it or this master has hashed it. */
     private final Map<String, String> accepted = new ConcurrentHashMap<>();
 
     private final Set<String> rejected = ConcurrentHashMap.newKeySet();
 
-    private record Salt(String value, int iterations) {
+    record Salt(String value, int iterations) {
         static Salt random(int hashes) {
             return new Salt(UUID.randomUUID().toString(), iterationsFor(hashes) / TEST_DIVISOR);
         }
@@ -69,38 +72,41 @@ public final class StoredPasswords implements Passwords {
             return hash("", file.digestOfAll());
         }
 
-        JsonObject encode(Credentials file) {
-            return JsonObject.of("salt", value, "iterations", iterations, "fingerprint", fingerprint(file));
+        JsonObject encode(String fingerprint) {
+            return JsonObject.of("salt", value, "iterations", iterations, "fingerprint", fingerprint);
         }
     }
 
-    private StoredPasswords(Salt salt, Map<String, String> hashes) {
+    StoredPasswords(Salt salt, String fingerprint, Map<String, String> hashes, Map<String, String> accepted) {
         this.salt = salt;
-        this.hashes = hashes;
+        this.fingerprint = fingerprint;
+        this.hashes = Map.copyOf(hashes);
+        this.accepted.putAll(accepted);
     }
 
-    /** Returns the stored form of a file. An unchanged password keeps its hash, and so stays checked. Slow. */
-    static String encode(Credentials file, Passwords inForce) {
-        if (file.principals().size() > PRINCIPALS_MAX) {
-            throw new IllegalArgumentException(
-                    "Cannot store %d credentials (limit %d). Use tokens or single sign-on for the others."
-                            .formatted(file.principals().size(), PRINCIPALS_MAX));
+    Salt salt() {
+        return salt;
+    }
+
+    String encode() {
+        return salt.encode(fingerprint)
+                .put("pbkdf2", new JsonObject(new TreeMap<String, Object>(hashes)))
+                .encode();
+    }
+
+    /** Returns the hashes that are known to hold for a file too. Its fingerprint must have this salt. */
+    Map<String, String> unchangedHashes(Credentials file, String itsFingerprint) {
+        var unchanged = new HashMap<>(hashes);
+        if (!itsFingerprint.equals(fingerprint)) {
+            unchanged
+                    .keySet()
+                    .removeIf(principal -> !accepted.getOrDefault(principal, "")
+                            .equals(file.digests().get(principal)));
         }
-        var fresh = Salt.random(file.principals().size());
-        var previous = inForce instanceof StoredPasswords stored && stored.salt.iterations() == fresh.iterations()
-                ? stored
-                : new StoredPasswords(fresh, Map.of());
-        var hashes = new JsonObject();
-        file.digests()
-                .forEach((principal, digest) -> hashes.put(
-                        principal,
-                        digest.equals(previous.accepted.get(principal))
-                                ? previous.hashes.get(principal)
-                                : previous.salt.hash(principal, digest)));
-        return previous.salt.encode(file).put("pbkdf2", hashes).encode();
+        return unchanged;
     }
 
-    /** A large file gets fewer iterations, so that it is hashed before the request times out. */
+    /** A large file gets fewer iterations, which limits the time for hashing all of it. */
     static int iterationsFor(int hashes) {
         return Math.clamp(
                 (long) ITERATIONS_MIN * (PRINCIPALS_MAX / Math.max(1, hashes)), ITERATIONS_MIN, ITERATIONS_MAX);
@@ -108,7 +114,8 @@ public final class StoredPasswords implements Passwords {
 
     /** Returns only what {@link #matches} needs, for a file of any size. Slow. */
     static String fingerprint(Credentials file) {
-        return Salt.random(1).encode(file).encode();
+        var salt = Salt.random(1);
+        return salt.encode(salt.fingerprint(file)).encode();
     }
 
     /** Returns whether the text is the stored form or the fingerprint of the file. Slow. */
@@ -117,21 +124,24 @@ public final class StoredPasswords implements Passwords {
         return Salt.of(json).fingerprint(file).equals(json.getString("fingerprint"));
     }
 
-    static StoredPasswords decode(String encoded, Passwords inForce) {
+    static StoredPasswords decode(String encoded) {
         var json = new JsonObject(encoded);
-        var next = new StoredPasswords(
+        return new StoredPasswords(
                 Salt.of(json),
+                json.getString("fingerprint", ""),
                 json.getJsonObject("pbkdf2").stream()
-                        .collect(Collectors.toUnmodifiableMap(
-                                Map.Entry::getKey, entry -> entry.getValue().toString())));
-        if (inForce instanceof StoredPasswords previous) {
-            previous.accepted.forEach((principal, digest) -> {
-                if (equal(previous.hashes.getOrDefault(principal, ""), next.hashes.getOrDefault(principal, ""))) {
-                    next.accepted.put(principal, digest);
-                }
-            });
-        }
-        return next;
+                        .collect(Collectors.toMap(
+                                Map.Entry::getKey, entry -> entry.getValue().toString())),
+                Map.of());
+    }
+
+    /** Accepts the checked passwords of another version that have the same hash in this one. */
+    void keepAccepted(StoredPasswords other) {
+        other.accepted.forEach((principal, digest) -> {
+            if (equal(other.hashes.getOrDefault(principal, ""), hashes.getOrDefault(principal, ""))) {
+                accepted.put(principal, digest);
+            }
+        });
     }
 
     @Override

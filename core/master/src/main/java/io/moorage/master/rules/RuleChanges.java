@@ -6,7 +6,6 @@ import io.moorage.engine.change.RuleFile;
 import io.moorage.engine.command.Command;
 import io.moorage.engine.effect.Ticket;
 import io.moorage.master.identity.LaunchPolicyReader;
-import io.moorage.master.identity.Passwords;
 import io.moorage.master.identity.RuleContent;
 import io.moorage.master.identity.RuleKind;
 import io.moorage.master.server.MasterContext;
@@ -16,23 +15,24 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Function;
 
 /** Collects the files of one change of the rules. */
 final class RuleChanges {
     static final int TEXT_BYTES_MAX = 512 << 10;
     static final String TOO_LARGE = "The file is larger than %d KiB.".formatted(TEXT_BYTES_MAX >> 10);
 
-    private final Passwords inForce;
+    private final Function<RuleContent, String> encoder;
     private final Map<String, RuleFile> files = new TreeMap<>();
     private Optional<LaunchPolicy> launchPolicy = Optional.empty();
 
-    RuleChanges(MasterContext master) {
-        inForce = master.authority().rules().current().credentials();
+    RuleChanges(Function<RuleContent, String> encoder) {
+        this.encoder = encoder;
     }
 
     /** Blocks. Throws {@link IllegalArgumentException} if the content cannot be stored. */
     void add(RuleContent content, String source, String author, Instant writtenAt) {
-        var encoded = Blob.utf8(content.encode(inForce));
+        var encoded = Blob.utf8(encoder.apply(content));
         if (encoded.length() > TEXT_BYTES_MAX) {
             throw new IllegalArgumentException(
                     "Cannot store '%s'. %s".formatted(content.kind().key(), TOO_LARGE));

@@ -6,9 +6,11 @@ import io.moorage.engine.change.RuleFile;
 import io.moorage.master.identity.ActiveRules;
 import io.moorage.master.identity.RuleContent;
 import io.moorage.master.identity.RuleKind;
+import io.moorage.master.server.Answers;
 import io.moorage.master.server.AuditLog;
 import io.moorage.master.server.Call;
 import io.moorage.master.server.Feature;
+import io.moorage.master.server.InterimResponses;
 import io.moorage.master.server.MasterContext;
 import io.moorage.master.server.Routes;
 import io.moorage.protocol.api.RulesApi;
@@ -19,10 +21,19 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /** Shows, applies and reloads the rules. A change takes all of its files or none. */
-public record RuleRoutes(MasterContext master, FlagFiles flags) implements Feature {
+public final class RuleRoutes implements Feature {
+    private final MasterContext master;
+    private final FlagFiles flags;
+    private final CredentialChanges credentialChanges = new CredentialChanges();
+
+    public RuleRoutes(MasterContext master, FlagFiles flags) {
+        this.master = master;
+        this.flags = flags;
+    }
 
     @Override
     public void mount(Routes routes) {
@@ -85,8 +96,19 @@ public record RuleRoutes(MasterContext master, FlagFiles flags) implements Featu
                 context,
                 JsonObject.of("files", kinds.stream().map(RuleKind::key).toList(), "dryRun", dryRun));
         var author = call.caller().principal().orElse("anonymous");
-        master.vertx()
-                .executeBlocking(() -> collect(kinds.stream().map(load).toList(), author), false)
+        var vertx = master.vertx();
+        Supplier<RuleChanges> collect = () -> collect(kinds.stream().map(load).toList(), author, dryRun);
+        var started = dryRun || !kinds.contains(RuleKind.CREDENTIALS)
+                ? Optional.of(vertx.executeBlocking(collect::get, false))
+                : credentialChanges.offer(collect, vertx.getOrCreateContext());
+        if (started.isEmpty()) {
+            Answers.later(
+                    context,
+                    "Cannot change the credentials: too many changes are waiting. Nothing was changed; retry.");
+            return;
+        }
+        InterimResponses.sendDuring(started.get(), vertx, context.request(), InterimResponses.INTERVAL);
+        started.get()
                 .onSuccess(changes -> {
                     var response = new RulesApi.RulesChange(changes.kinds(), dryRun);
                     if (dryRun) {
@@ -98,8 +120,9 @@ public record RuleRoutes(MasterContext master, FlagFiles flags) implements Featu
                 .onFailure(context::fail);
     }
 
-    private RuleChanges collect(List<RuleContent> contents, String author) {
-        var changes = new RuleChanges(master);
+    private RuleChanges collect(List<RuleContent> contents, String author, boolean dryRun) {
+        var changes = new RuleChanges(
+                dryRun ? RuleContent::placeholder : master.authority().rules()::encode);
         for (var content : contents) {
             var source = content.file().isPresent() ? RuleChanges.source(content, master) : "applied";
             changes.add(content, source, author, Instant.now());

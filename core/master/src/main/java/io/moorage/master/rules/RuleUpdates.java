@@ -108,7 +108,7 @@ public final class RuleUpdates {
     private void storeEdits() {
         var published = master.loop().published();
         var stored = published.state().decided().rules();
-        var changes = new RuleChanges(master);
+        var changes = new RuleChanges(master.authority().rules()::encode);
         for (var flag : flags.atStart()) {
             try {
                 if (flag.replaces(stored)) {

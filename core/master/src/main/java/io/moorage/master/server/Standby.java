@@ -89,6 +89,8 @@ public final class Standby {
         vertx.setPeriodic(LEADER_CHECK_MILLIS, timer -> closeOutdatedConnections());
         proxy = HttpProxy.reverseProxy(new ProxyOptions().setSupportWebSocket(false), client)
                 .origin(context -> toLeader()
+                        .map(request -> request.continueHandler(interim ->
+                                InterimResponses.send(context.request().proxiedRequest())))
                         .compose(request -> unlessAbandoned(context.request().proxiedRequest(), request)))
                 .addInterceptor(new ProxyInterceptor() {
                     @Override

@@ -4,8 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.moorage.master.identity.PasswordChecks.Attempt;
+import io.moorage.master.identity.StoredPasswords.Salt;
 import io.vertx.core.json.JsonObject;
 import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -15,9 +18,80 @@ class StoredPasswordsTest {
     private static final String ANN = """
             {"salt": "s", "iterations": 2, "pbkdf2": {"ann": "2e17e6420c7f14697763a314775b5309c47d73ac952ad290c789d83029cfd7ba"}}""";
 
+    private final List<String> hashed = new CopyOnWriteArrayList<>();
+
+    private static PasswordHasher newMaster() {
+        return new PasswordHasher(Salt::hash);
+    }
+
+    /** Records the principals that it hashes. A file's fingerprint has the empty one. */
+    private PasswordHasher countingMaster() {
+        return new PasswordHasher((salt, principal, digest) -> {
+            hashed.add(principal);
+            return Credentials.digest(salt + principal + digest);
+        });
+    }
+
+    private static String users(int count) {
+        return IntStream.range(0, count).mapToObj("user%d pw\n"::formatted).collect(Collectors.joining());
+    }
+
+    @Test
+    void shouldHashOnlyThePasswordsThatDifferFromTheLastFile() {
+        var master = countingMaster();
+        var before = master.decode(master.encode(Credentials.parse(users(130)), Credentials.NONE), Credentials.NONE);
+        assertThat(hashed).hasSize(131);
+        hashed.clear();
+
+        var edited = users(130).replace("user7 pw", "user7 new").replace("user8 pw", "ann pw");
+        var after = master.decode(master.encode(Credentials.parse(edited), before), before);
+
+        assertThat(hashed).containsExactlyInAnyOrder("", "user7", "ann");
+        assertThat(after.principals()).hasSize(130).doesNotContain("user8");
+        assertThat(after.check("user0", "pw")).contains(true);
+        assertThat(after.check("user7", "new")).contains(true);
+        assertThat(after.check("user7", "pw")).isEmpty();
+        assertThat(after.check("user8", "pw")).isEmpty();
+    }
+
+    @Test
+    void shouldNotHashAnUnchangedFileAgainAfterAFailover() {
+        var file = Credentials.parse(users(130));
+        var encoded = countingMaster().encode(file, Credentials.NONE);
+        hashed.clear();
+
+        assertThat(countingMaster().encode(file, StoredPasswords.decode(encoded)))
+                .isEqualTo(encoded);
+        assertThat(hashed).containsExactly("");
+    }
+
+    @Test
+    void shouldReuseTheHashesOfARejectedChangeButNotAcceptItsPasswords() {
+        var master = countingMaster();
+        var stored = master.encode(Credentials.parse("ann old"), Credentials.NONE);
+        var rejected = Credentials.parse("ann new\neve pw");
+        master.encode(rejected, StoredPasswords.decode(stored));
+        hashed.clear();
+
+        var inForce = master.decode(stored, Credentials.NONE);
+        master.encode(rejected, inForce);
+
+        assertThat(inForce.check("ann", "new")).isEmpty();
+        assertThat(inForce.check("eve", "pw")).isEmpty();
+        assertThat(hashed).containsExactly("");
+    }
+
+    @Test
+    void shouldKnowTheStoredSizeWithoutHashing() {
+        var file = Credentials.parse(users(130));
+
+        assertThat(PasswordHasher.placeholder(file))
+                .hasSameSizeAs(countingMaster().encode(file, Credentials.NONE));
+    }
+
     @Test
     void shouldKnowAPasswordOnlyAfterItsSlowHash() {
-        var passwords = StoredPasswords.decode(ANN, Credentials.NONE);
+        var passwords = StoredPasswords.decode(ANN);
         assertThat(passwords.check("ann", "right")).isEmpty();
 
         passwords.verify("ann", "right");
@@ -36,13 +110,12 @@ class StoredPasswordsTest {
 
     @Test
     void shouldKeepOnlyUnchangedPasswordsCheckedThroughAChange() {
-        var encoded = StoredPasswords.encode(Credentials.parse("ann pw\nbob pw"), Credentials.NONE);
-        var before = StoredPasswords.decode(encoded, Credentials.NONE);
+        var encoded = newMaster().encode(Credentials.parse("ann pw\nbob pw"), Credentials.NONE);
+        var before = newMaster().decode(encoded, Credentials.NONE);
         before.verify("ann", "pw");
         before.verify("bob", "pw");
 
-        var after =
-                StoredPasswords.decode(StoredPasswords.encode(Credentials.parse("ann pw\nbob new"), before), before);
+        var after = newMaster().decode(newMaster().encode(Credentials.parse("ann pw\nbob new"), before), before);
 
         assertThat(after.check("ann", "pw")).contains(true);
         assertThat(after.check("bob", "pw")).isEmpty();
@@ -54,13 +127,13 @@ class StoredPasswordsTest {
 
     @Test
     void shouldHashAnUnchangedPasswordAgainIfItHasFewerIterations() {
-        var old = StoredPasswords.decode(ANN, Credentials.NONE);
+        var old = StoredPasswords.decode(ANN);
         old.verify("ann", "right");
 
-        var encoded = StoredPasswords.encode(Credentials.parse("ann right"), old);
+        var encoded = newMaster().encode(Credentials.parse("ann right"), old);
 
         assertThat(new JsonObject(encoded).getInteger("iterations")).isEqualTo(600_000 / StoredPasswords.TEST_DIVISOR);
-        var passwords = StoredPasswords.decode(encoded, old);
+        var passwords = newMaster().decode(encoded, old);
         passwords.verify("ann", "right");
         assertThat(passwords.check("ann", "right")).contains(true);
     }
@@ -73,16 +146,15 @@ class StoredPasswordsTest {
 
     @Test
     void shouldRejectTooManyPrincipals() {
-        var file = Credentials.parse(IntStream.rangeClosed(0, StoredPasswords.PRINCIPALS_MAX)
-                .mapToObj("user%d pw"::formatted)
-                .collect(Collectors.joining("\n")));
+        var file = Credentials.parse(users(StoredPasswords.PRINCIPALS_MAX + 1));
 
-        assertThatThrownBy(() -> StoredPasswords.encode(file, Credentials.NONE)).hasMessageContaining("limit 500");
+        assertThatThrownBy(() -> newMaster().encode(file, Credentials.NONE)).hasMessageContaining("limit 500");
+        assertThatThrownBy(() -> PasswordHasher.placeholder(file)).hasMessageContaining("limit 500");
     }
 
     @Test
     void shouldBoundTheWaitingChecksExceptThoseOfOpenStreams() {
-        var passwords = StoredPasswords.decode(ANN, Credentials.NONE);
+        var passwords = StoredPasswords.decode(ANN);
         var queue = new ArrayList<Runnable>();
         var checks = new PasswordChecks(queue::add);
         for (int i = 0; i < PasswordChecks.WAITING_MAX; i++) {

@@ -5,9 +5,12 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.moorage.engine.registry.PauseWatch;
 import io.moorage.protocol.StandbyMode;
+import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import io.vertx.ext.web.Router;
+import java.io.BufferedReader;
 import java.io.IOException;
+import java.io.InputStreamReader;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
@@ -18,11 +21,13 @@ import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -128,6 +133,38 @@ class StandbyTest {
         try (var unused = post("/later")) {
             // then
             assertThat(firstRequestAtTheLeader()).startsWith("POST /later");
+        }
+    }
+
+    @Test
+    void shouldForwardTheInterimResponsesOfASlowRequestAndThenItsStatus() throws Exception {
+        // given
+        var work = Promise.<Void>promise();
+        var router = Router.router(vertx);
+        router.route().handler(context -> {
+            InterimResponses.sendDuring(work.future(), vertx, context.request(), Duration.ofMillis(5));
+            work.future()
+                    .onSuccess(done -> context.response().setStatusCode(409).end());
+        });
+        address = "127.0.0.1:"
+                + HttpEndpoint.open(vertx, HttpConfig.on("127.0.0.1", 0), router, Optional.empty())
+                        .port();
+
+        // when
+        try (var socket = post("/slow")) {
+            socket.setSoTimeout(10_000);
+            var statuses = new BufferedReader(new InputStreamReader(socket.getInputStream(), StandardCharsets.UTF_8))
+                    .lines()
+                    .filter(line -> line.startsWith("HTTP/"))
+                    .iterator();
+
+            // then
+            assertThat(List.of(statuses.next(), statuses.next())).containsOnly("HTTP/1.1 100 Continue");
+            work.complete();
+            assertThat(Stream.generate(statuses::next)
+                            .filter(line -> !line.contains(" 100 "))
+                            .findFirst())
+                    .contains("HTTP/1.1 409 Conflict");
         }
     }
 
