@@ -2,11 +2,14 @@ package io.moorage.engine.allocation;
 
 import io.moorage.api.AgentId;
 import io.moorage.api.Resources;
+import io.moorage.engine.change.Claimant;
 import io.moorage.engine.change.ClaimantOffers;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.function.BiPredicate;
 import org.jspecify.annotations.Nullable;
 
 /** Who is to be offered what is free of which agent: columns, in the order in which it was decided. */
@@ -48,7 +51,7 @@ public final class Plan {
         parts[row] = resources;
     }
 
-    int size() {
+    public int size() {
         return size;
     }
 
@@ -64,6 +67,30 @@ public final class Plan {
     Resources granted(int row, AgentTable agents) {
         var part = parts == null || row >= parts.length ? null : parts[row];
         return part == null ? agents.free(slots[row]) : part;
+    }
+
+    /** Returns the claimant if all rows have the same. */
+    public Optional<Claimant> onlyClaimant(AllocationIndex index) {
+        return size > 0 && Arrays.stream(claimants, 0, size).allMatch(claimant -> claimant == claimants[0])
+                ? Optional.of(index.claimants().claimant(claimants[0]))
+                : Optional.empty();
+    }
+
+    /** Returns the rows whose agent and resources pass the test, which sees them in order. */
+    public Plan filter(AllocationIndex index, BiPredicate<AgentId, Resources> test) {
+        var kept = new Plan();
+        for (int row = 0; row < size; row++) {
+            var granted = granted(row, index.agents());
+            if (test.test(index.agents().agentAt(slots[row]), granted)) {
+                kept.grant(slots[row], claimants[row], granted);
+            }
+        }
+        return kept;
+    }
+
+    /** Counts the rows that a filtered plan lacks as offers to the only claimant, because their number decides between equal shares. */
+    public void countSkipped(AllocationIndex index, Plan filtered) {
+        index.claimants().charge(claimants[0], new long[index.dimensions().count()], size - filtered.size);
     }
 
     /** The same with names, a column for each claimant. */

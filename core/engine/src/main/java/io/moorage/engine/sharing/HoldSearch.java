@@ -115,9 +115,11 @@ final class HoldSearch {
     private Found untimed(List<Occupant> ended) {
         var released = released(ended);
         var size = work.pieces.getFirst().size();
+        var lacks = new double[cluster.spaces.size()];
+        cluster.spaces.forEach(space ->
+                lacks[space.index] = Arrays.stream(missing(size, space)).sum());
         var nearest = cluster.spaces.stream()
-                .sorted(Comparator.comparingDouble((AgentSpace space) ->
-                                Arrays.stream(missing(size, space)).sum())
+                .sorted(Comparator.comparingDouble((AgentSpace space) -> lacks[space.index])
                         .thenComparingInt(space -> space.agent.slot()))
                 .toList();
         List<Function<AgentSpace, long[]>> rooms =

@@ -131,6 +131,7 @@ public final class ReplayAgent {
         switch (message) {
             case ToAgent.Named named -> {
                 id = Optional.of(named.agentId());
+                cluster.spare().add(named.agentId(), info);
                 register();
             }
             case ToAgent.Refused refused -> throw new IllegalStateException(refused.sentence());

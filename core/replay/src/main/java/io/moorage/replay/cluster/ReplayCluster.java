@@ -11,7 +11,6 @@ import io.moorage.api.scheduler.RequestId;
 import io.moorage.api.scheduler.Response;
 import io.moorage.api.scheduler.SchedulerFactory;
 import io.moorage.engine.EngineConfig;
-import io.moorage.engine.allocation.DrfAllocator;
 import io.moorage.engine.command.Command;
 import io.moorage.engine.effect.Effect;
 import io.moorage.engine.effect.Ticket;
@@ -39,6 +38,7 @@ public final class ReplayCluster {
 
     private final ReplayClock clock = new ReplayClock();
     private final Leadership leadership;
+    private final SpareAgents spare;
     private final Duration sampleInterval;
     private final ClusterDefaults defaults;
     private final Map<Incarnation, ReplayScheduler> schedulers = new HashMap<>();
@@ -67,6 +67,7 @@ public final class ReplayCluster {
             ClusterDefaults defaults) {
         this.sampleInterval = sampleInterval;
         this.defaults = defaults;
+        spare = new SpareAgents(defaults.atLeast(4));
         var outside = allocator.map(plugin -> new Allocators.Outside(
                 "replay",
                 snapshot -> {
@@ -78,7 +79,7 @@ public final class ReplayCluster {
                 EPOCH,
                 Decided.EMPTY,
                 config,
-                new Allocators(new DrfAllocator(), outside),
+                new Allocators(spare, outside),
                 new DiscardingCodec(),
                 command -> appending = true,
                 () -> true,
@@ -102,6 +103,10 @@ public final class ReplayCluster {
 
     Duration passTime() {
         return passTime;
+    }
+
+    SpareAgents spare() {
+        return spare;
     }
 
     ClusterDefaults defaults() {

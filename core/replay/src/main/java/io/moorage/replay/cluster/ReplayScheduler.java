@@ -3,6 +3,7 @@ package io.moorage.replay.cluster;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.moorage.api.Blob;
 import io.moorage.api.Filters;
+import io.moorage.api.FrameworkId;
 import io.moorage.api.PluginId;
 import io.moorage.api.scheduler.Batch;
 import io.moorage.api.scheduler.Delivery;
@@ -20,6 +21,7 @@ import io.moorage.api.scheduler.Start;
 import io.moorage.engine.command.Command;
 import io.moorage.workload.offer.OfferRound;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -39,6 +41,7 @@ public final class ReplayScheduler {
     private final Scheduler scheduler;
     private final Random entropy;
     private final Map<String, Instant> timers = new HashMap<>();
+    private Optional<FrameworkId> frameworkId = Optional.empty();
     private Optional<ReplayProvider> provider = Optional.empty();
 
     ReplayScheduler(ReplayCluster cluster, SchedulerFactory factory, Incarnation incarnation) {
@@ -64,6 +67,9 @@ public final class ReplayScheduler {
     }
 
     private void send(String method, String path, Map<String, List<String>> query, ObjectNode body) {
+        if (body.has("constraints")) {
+            cluster.spare().constrain(body.path("id").asText());
+        }
         var request = new Request(
                 method, path, query, Map.of("content-type", "application/json"), Blob.utf8(body.toString()));
         Consumer<Response> onResponse = response -> {
@@ -76,6 +82,9 @@ public final class ReplayScheduler {
     }
 
     void deliver(SchedulerEvent event) {
+        if (event instanceof SchedulerEvent.Subscribed subscribed) {
+            frameworkId = Optional.of(subscribed.frameworkId());
+        }
         clock.send(() -> submit(scheduler.on(new Delivery(clock.now(), entropy.nextLong(), event))));
     }
 
@@ -96,12 +105,25 @@ public final class ReplayScheduler {
     }
 
     private void submit(Batch batch) {
-        // No update is lost here, and a reconciliation would repeat that of every running task each ten minutes.
-        var calls = batch.calls().stream()
-                .filter(call -> !(call instanceof SchedulerCall.Reconcile))
-                .map(this::withLongerFilter)
-                .toList();
-        if (!calls.isEmpty()) {
+        var calls = new ArrayList<SchedulerCall>();
+        boolean stores = false;
+        for (var call : batch.calls()) {
+            switch (call) {
+                // No update is lost here, and a reconciliation would repeat that of every running task each ten
+                // minutes.
+                case SchedulerCall.Reconcile reconcile -> {}
+                // No scheduler restarts and reads its state. The batch still goes, because deadlines pass only at
+                // events.
+                case SchedulerCall.Put put -> stores = true;
+                case SchedulerCall.Delete delete -> stores = true;
+                case SchedulerCall.ReportDemand report -> {
+                    cluster.spare().report(frameworkId.orElseThrow(), report);
+                    calls.add(report);
+                }
+                default -> calls.add(withLongerFilter(call));
+            }
+        }
+        if (stores || !calls.isEmpty()) {
             cluster.send(new Command.PluginBatch(id, incarnation, new Batch(calls)));
         }
     }

@@ -20,12 +20,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-/**
- * One replay of a scenario through the production engine and frameworks.
- *
- * <p>It takes time in proportion to its jobs times its agents with free room, because each new job gets offers from all
- * of them.
- */
+/** One replay of a scenario through the production engine and frameworks. */
 final class HistoryReplay {
     /** Work that has not started this long after the end of the history and the last launch never will. */
     private static final double STALLED_SECONDS = 3600;

@@ -45,8 +45,12 @@ public final class OfferRound<K, G, W> {
     /** What such a record has at most, roughly, besides the attributes of its agent. */
     private static final int RECORD_CHARS = 1024;
 
-    /** Packing compares every offer for every task. After this many comparisons, the rest of a round takes the agents in turn. */
-    static final int COMPARISONS_MAX = 200_000;
+    /**
+     * Packing compares every offer for every task. After this many comparisons, the rest of a round takes the agents in turn.
+     *
+     * @since 0.5
+     */
+    public static final int COMPARISONS_MAX = 200_000;
 
     public static final Filters NOBODY_WAITS = new Filters(Duration.ofMinutes(2));
     public static final Filters SOMEBODY_WAITS = new Filters(Duration.ofSeconds(5));
