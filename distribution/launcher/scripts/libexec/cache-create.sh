@@ -28,7 +28,7 @@ create_client_cache() {
   find_client_cache
   begin_work "$name" "$client_cache" making-client || return 0
   delete_old_caches "${client_cache%/*}" client
-  add_jvm_flags ps
+  add_client_flags ps
   choose_training_flags "$work/cache"
   if ! {
     "${java[@]}" "${flags[@]}" -cp "$app/moor.jar" io.moorage.cli.training.StandInMaster "$work/home" \

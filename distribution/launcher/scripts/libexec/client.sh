@@ -29,7 +29,7 @@ try_client_cache() {
   [ -n "$client_cache" ] || return 0
   flags+=("-Dmoorage.cache.maker=$root/moor" "-Dmoorage.cache.client=$client_cache")
   [ -s "$client_cache" ] || return 0
-  add_jvm_flags "$1"
+  add_client_flags "$1"
   add_portable_cache_flags
   [ "$java_version" -lt "$AOT_CACHE_FROM" ] || option=AOTCache
   flags+=("-XX:$option=$client_cache" -Xlog:disable -XX:+UnlockDiagnosticVMOptions -XX:ArchiveRelocationMode=0)
@@ -37,6 +37,19 @@ try_client_cache() {
   flags+=("-XX:OnError=rm -f \"\$HOME\"/.moor/cache/${client_cache##*/}")
   add_final_flags
   exec "$java_home/bin/java" "${flags[@]}" -cp "$client_class_path" io.moorage.cli.Moor "$@"
+}
+
+# Appends the flags of client command $1. A cache needs the same ones as its training run.
+add_client_flags() {
+  add_jvm_flags "$1"
+  if [ "$java_version" = 25 ]; then
+    # See the class P256Arithmetic.
+    flags+=("--add-exports=java.base/sun.security."{ec,ec.point,util,util.math.intpoly}"=ALL-UNNAMED")
+    # Reflection would generate classes for methods that are called once, and the cache has no profiles to replay.
+    flags+=(-Djdk.reflect.useNativeAccessorOnly=true -XX:+UnlockDiagnosticVMOptions -XX:-AOTReplayTraining)
+    # The arithmetic of a handshake is hot from its first call.
+    flags+=('-XX:CompileCommand=CompileThresholdScaling,sun.security.util.math.intpoly.*::*,0.05')
+  fi
 }
 
 # Sets client_cache and client_class_path; both are empty if there can be no cache. The file's name depends on the jars and

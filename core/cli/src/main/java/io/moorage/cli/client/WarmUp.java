@@ -4,10 +4,17 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.URI;
 import java.nio.file.Files;
+import java.security.AlgorithmParameters;
 import java.security.GeneralSecurityException;
+import java.security.KeyFactory;
 import java.security.KeyPairGenerator;
 import java.security.spec.ECGenParameterSpec;
+import java.security.spec.ECParameterSpec;
 import java.text.DecimalFormatSymbols;
+import javax.crypto.Cipher;
+import javax.crypto.KeyAgreement;
+import javax.crypto.Mac;
+import javax.crypto.spec.SecretKeySpec;
 
 /**
  * Initializes the parts of the JDK that a command's first request needs, on other processors, while the command
@@ -34,12 +41,25 @@ public final class WarmUp {
         }
     }
 
-    /** The first use of P-256 computes a table, which takes longer than the rest of a handshake. */
+    /** Runs the cryptography of a handshake on throwaway keys, while the command's thread sets up the protocol. */
     private static void tls() {
         try {
+            P256Provider.install();
+            var curve = AlgorithmParameters.getInstance("EC");
+            curve.init(new ECGenParameterSpec("secp256r1"));
             var generator = KeyPairGenerator.getInstance("EC");
-            generator.initialize(new ECGenParameterSpec("secp256r1"));
+            generator.initialize(curve.getParameterSpec(ECParameterSpec.class));
             generator.generateKeyPair();
+            var keys = KeyPairGenerator.getInstance("X25519").generateKeyPair();
+            var agreement = KeyAgreement.getInstance("X25519");
+            agreement.init(keys.getPrivate());
+            agreement.doPhase(KeyFactory.getInstance("X25519").translateKey(keys.getPublic()), true);
+            var secret = agreement.generateSecret();
+            var mac = Mac.getInstance("HmacSHA256");
+            mac.init(new SecretKeySpec(secret, "HmacSHA256"));
+            var cipher = Cipher.getInstance("AES/GCM/NoPadding");
+            cipher.init(Cipher.ENCRYPT_MODE, new SecretKeySpec(mac.doFinal(), "AES"));
+            cipher.doFinal(secret);
         } catch (GeneralSecurityException e) {
             // Reported by the handshake.
         }

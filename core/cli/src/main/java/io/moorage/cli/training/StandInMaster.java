@@ -40,7 +40,9 @@ public final class StandInMaster implements AutoCloseable {
     StandInMaster(Path home) throws IOException, GeneralSecurityException {
         var authorities = Files.createDirectories(home.resolve(".moor/authorities"));
         var trust = new MasterTrust(
-                ClusterSecret.create(home.resolve("secret")), List.of("127.0.0.1"), InstantSource.system());
+                ClusterSecret.create(home.resolve("secret")),
+                List.of("127.0.0.1", "localhost"),
+                InstantSource.system());
         Files.writeString(
                 authorities.resolve("training.pem"),
                 Certificates.pem(trust.authority().certificate()));
@@ -52,6 +54,8 @@ public final class StandInMaster implements AutoCloseable {
         secure.setHttpsConfigurator(new HttpsConfigurator(tls) {
             @Override
             public void configure(HttpsParameters parameters) {
+                // As a master does. A client would choose another cipher suite, and so load other classes.
+                parameters.setCipherSuites(new String[] {"TLS_AES_128_GCM_SHA256"});
                 // As a master does, for its agents.
                 parameters.setWantClientAuth(true);
             }
