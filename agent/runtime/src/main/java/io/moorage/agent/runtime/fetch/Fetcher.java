@@ -159,7 +159,10 @@ public final class Fetcher {
         if (uri.executable()) {
             writer.makeExecutable(target);
         } else if (uri.extract()) {
-            writer.unpack(target);
+            var disk = writer.sandbox().toFile();
+            writer.unpack(
+                    target,
+                    new ExtractionLimit(disk::getUsableSpace, container.task().resources()));
         }
         return result.map(FetchCache.Result::note);
     }

@@ -12,6 +12,10 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+import java.util.stream.Collectors;
 
 /**
  * Puts files into a sandbox and unpacks them there. Where the task runs as another user than its agent, everything is done with that user's rights:
@@ -21,6 +25,9 @@ import java.util.Optional;
  */
 record SandboxWriter(Path sandbox, Optional<HostUser> user) {
     private static final int COMPLAINT_MAX = 500;
+    private static final int ARGUMENTS_MAX = 200;
+    private static final long CHECK_INTERVAL_MILLIS = 20;
+    private static final String GUNZIP = "exec gzip -dc \"$1\" >\"$2\"";
 
     /** The programs that unpack, by how a file's name ends. */
     private static final Map<String, List<String>> UNPACKING = Map.of(
@@ -95,19 +102,46 @@ record SandboxWriter(Path sandbox, Optional<HostUser> user) {
         }
     }
 
-    /** Extracts a file that has an archive's name, and returns whether it did. */
-    boolean unpack(Path file) throws IOException, InterruptedException {
+    /** Extracts a file that has an archive's name. */
+    void unpack(Path file, ExtractionLimit limit) throws IOException, InterruptedException {
         var name = String.valueOf(file.getFileName()).toLowerCase(Locale.ROOT);
         var ending = UNPACKING.keySet().stream().filter(name::endsWith).findFirst();
+        var before = entries();
+        var created = new ArrayList<String>();
+        var command = new ArrayList<String>();
         if (ending.isPresent()) {
-            var command = new ArrayList<>(UNPACKING.getOrDefault(ending.get(), List.of()));
+            command.addAll(UNPACKING.getOrDefault(ending.get(), List.of()));
             command.add(here(file));
-            run("cannot extract the archive", command, NOTHING);
         } else if (name.endsWith(".gz")) {
-            var unpacked = String.valueOf(file.getFileName()).replaceFirst("\\.[^.]*$", "");
-            shell("gzip -dc \"$1\" >\"$2\"", NOTHING, here(file), here(file.resolveSibling(unpacked)));
+            created.add(here(file).replaceFirst("\\.[^.]*$", ""));
+            command.addAll(List.of("/bin/sh", "-c", GUNZIP, "fetch", here(file), created.getFirst()));
+        } else {
+            return;
         }
-        return ending.isPresent() || name.endsWith(".gz");
+        try {
+            run("cannot extract the archive", command, NOTHING, limit::exceeded);
+        } catch (IOException e) {
+            if (!limit.exceeded()) {
+                throw e;
+            }
+            // To free this space, the agent would first delete the sandboxes of all other finished tasks.
+            entries().stream().filter(entry -> !before.contains(entry)).forEach(created::add);
+            deleteAll(created);
+            throw new IOException(limit.problem(), e);
+        }
+    }
+
+    private Set<String> entries() throws IOException {
+        try (var entries = Files.list(sandbox)) {
+            return entries.map(this::here).collect(Collectors.toSet());
+        }
+    }
+
+    private void deleteAll(List<String> paths) throws IOException, InterruptedException {
+        for (int from = 0; from < paths.size(); from += ARGUMENTS_MAX) {
+            var some = paths.subList(from, Math.min(from + ARGUMENTS_MAX, paths.size()));
+            shell("rm -rf \"$@\" || true", NOTHING, some.toArray(String[]::new));
+        }
     }
 
     private static void makeFolderOf(Path file) throws IOException {
@@ -136,6 +170,11 @@ record SandboxWriter(Path sandbox, Optional<HostUser> user) {
     }
 
     private void run(String problem, List<String> command, Path input) throws IOException, InterruptedException {
+        run(problem, command, input, () -> false);
+    }
+
+    private void run(String problem, List<String> command, Path input, BooleanSupplier mustStop)
+            throws IOException, InterruptedException {
         var complaints = Files.createTempFile("moor-fetch", ".err");
         Process process = null;
         try {
@@ -146,17 +185,26 @@ record SandboxWriter(Path sandbox, Optional<HostUser> user) {
                     .redirectOutput(ProcessBuilder.Redirect.DISCARD)
                     .redirectError(complaints.toFile())
                     .start();
-            int code = process.waitFor();
+            while (!process.waitFor(CHECK_INTERVAL_MILLIS, TimeUnit.MILLISECONDS)) {
+                if (mustStop.getAsBoolean()) {
+                    kill(process);
+                }
+            }
+            int code = process.exitValue();
             if (code != 0) {
                 throw new IOException("%s: '%s' exited with code %d: %s"
                         .formatted(problem, command.get(0), code, beginning(complaints)));
             }
         } finally {
             if (process != null && process.isAlive()) {
-                process.descendants().forEach(ProcessHandle::destroyForcibly);
-                process.destroyForcibly();
+                kill(process);
             }
             Files.delete(complaints);
         }
+    }
+
+    private static void kill(Process process) {
+        process.descendants().forEach(ProcessHandle::destroyForcibly);
+        process.destroyForcibly();
     }
 }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.moorage.agent.runtime.HostUser;
+import io.moorage.api.Resources;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -14,8 +15,11 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class SandboxWriterTest {
     @Test
@@ -40,6 +44,49 @@ class SandboxWriterTest {
                 .hasMessage("cut");
 
         assertThat(modes).containsOnly("rw-------");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"big.gz, gzip", "a.tar, cat", "a.tgz, gzip"})
+    void shouldStopAnArchiveThatFillsTheDiskAndDeleteItsFiles(String name, String filter, @TempDir Path sandbox)
+            throws Exception {
+        var work = Files.createDirectories(sandbox.resolve("work"));
+        shell(work, "head -c 2M /dev/urandom >../big && mkfifo " + name);
+        // The archive is a pipe that stays open, so only the limit ends the extraction.
+        var content = name.equals("big.gz") ? "cat ../big" : "tar -cf - -C .. big";
+        var feed = "{ %s | %s | head -c 1900k; cat; } >%s".formatted(content, filter, name);
+        var feeder =
+                new ProcessBuilder("sh", "-c", feed).directory(work.toFile()).start();
+        var big = work.resolve("big").toFile();
+        var limit = new ExtractionLimit(() -> 1_200_000 - big.length(), Resources.NONE);
+
+        assertThatThrownBy(() -> new SandboxWriter(work, Optional.empty()).unpack(work.resolve(name), limit))
+                .hasMessageContaining("expands to more than 1 MiB");
+
+        assertThat(work.toFile().list()).containsExactly(name);
+        feeder.getOutputStream().close();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "100, 0, 90, false",
+        "100, 0, 91, true",
+        "100, 5, 90, false",
+        "100, 99, 99, false",
+        "99999, 0, 98975, false"
+    })
+    void shouldLetAnArchiveTakeNearlyAllFreeSpaceOrItsRequest(long free, int disk, long used, boolean exceeded) {
+        var mebibytes = new AtomicLong(free);
+        var limit = new ExtractionLimit(() -> mebibytes.get() << 20, Resources.of(1, 1, disk));
+
+        mebibytes.addAndGet(-used);
+
+        assertThat(limit.exceeded()).isEqualTo(exceeded);
+    }
+
+    private static void shell(Path directory, String line) throws Exception {
+        var process = new ProcessBuilder("sh", "-c", line).directory(directory.toFile());
+        assertThat(process.start().waitFor()).isZero();
     }
 
     /** Looks at this process's descriptors, because other processes share the temporary directory. */
