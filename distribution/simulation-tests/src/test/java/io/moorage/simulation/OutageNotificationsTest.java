@@ -13,6 +13,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -200,6 +201,47 @@ class OutageNotificationsTest {
         assertThat(workload.work(WAITING_SECONDS).events()).isEmpty();
         assertThat(workload.work(60 + DUE_SECONDS).events()).containsExactly("waiting");
         assertThat(workload.lastMessage()).contains("later runs are waiting");
+    }
+
+    @Test
+    void shouldReportOverlappingCronRunsThatHangUnlessLaterOnesSucceed() {
+        var workload =
+                new NotifyingWorkload(Kind.CRON).submitOnly("'command':'x','schedule':'R//PT300S','overlap':'allow'");
+        var hung = workload.work(20).reachable().getFirst().info().taskId();
+        for (int runs = 0; runs < 2; runs++) {
+            workload.work(300).reachable().stream()
+                    .map(task -> task.info().taskId())
+                    .filter(task -> !task.equals(hung))
+                    .forEach(task -> workload.host.update(task, TaskState.TASK_FINISHED));
+        }
+        assertThat(workload.work(300).events()).isEmpty();
+
+        assertThat(workload.work(320 + DUE_SECONDS).events()).containsExactly("waiting");
+        assertThat(workload.lastMessage()).contains("piling up");
+        assertThat(workload.work(900).events()).hasSize(1);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "R//PT1H, skip, 4000, 1",
+        "R2//PT1H, skip, 4000, 1",
+        "R//PT30S, skip, 4000, 1",
+        "R//PT30S, skip, 100, 0",
+        "R//PT1H, skip, 3000, 0",
+        "R//PT1H, latest, 8000, 0"
+    })
+    void shouldReportCronRunsThatWereMissedWithoutAMaster(String schedule, String missed, int seconds, int reports) {
+        var workload = new NotifyingWorkload(Kind.CRON)
+                .submitOnly("'command':'x','schedule':'%s','missedRuns':'%s'".formatted(schedule, missed));
+        workload.work(10).endAll(TaskState.TASK_FINISHED);
+
+        workload.host.outage(Duration.ofSeconds(seconds));
+        workload.work(10).host.restart();
+
+        assertThat(workload.work(10).events()).hasSize(reports);
+        if (reports > 0) {
+            assertThat(workload.lastMessage()).contains("has missed runs", "after an outage");
+        }
     }
 
     @Test

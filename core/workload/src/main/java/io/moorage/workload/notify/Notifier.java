@@ -15,6 +15,7 @@ import io.moorage.workload.spec.NotifySpec.Event;
 import io.moorage.workload.state.StateReader;
 import io.moorage.workload.state.StateWriter;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
@@ -115,6 +116,22 @@ public final class Notifier implements TurnParticipant {
             watch.dataLoss = Optional.of(cause);
             return List.of(new Alert(Event.FAILURE, "has lost data", cause + " " + consequence, Optional.empty()));
         });
+    }
+
+    /**
+     * Reports skipped runs as the event {@code waiting}, unless the schedule resumes within {@code waitingSeconds}.
+     *
+     * @param first when the first skipped run was due
+     * @param resumes when the next run is due, or {@link Instant#MAX} for never
+     * @since 0.5
+     */
+    public void missedRuns(Turn turn, String id, Instant first, Instant resumes, String cause) {
+        update(
+                turn,
+                id,
+                watch -> first.plus(watch.spec.waiting()).isAfter(resumes)
+                        ? List.of()
+                        : List.of(new Alert(Event.WAITING, "has missed runs", cause, Optional.empty())));
     }
 
     /** Returns the settings of a workload that has some. */

@@ -57,7 +57,7 @@ public record Run(
     }
 
     /** Returns whether the run belongs to a backfill of its job or of an ancestor. */
-    boolean backfill() {
+    public boolean backfill() {
         return origin.backfill().isPresent();
     }
 

@@ -5,6 +5,7 @@ import io.moorage.cron.engine.HistoryEntry.Reason;
 import io.moorage.cron.model.JobName;
 import io.moorage.cron.model.Overlap;
 import io.moorage.cron.model.Trigger.Scheduled;
+import io.moorage.framework.model.Timestamps;
 import io.moorage.workload.Turn;
 import io.moorage.workload.launch.Alarms;
 import java.time.Duration;
@@ -150,6 +151,11 @@ final class Slots {
         long count = trigger(job).schedule().count(job.progress().decidedUntil(), last, MISSED_COUNTED_MAX);
         runs.skip(turn, job.name(), new Missed(first, last, count, reason));
         state.update(job.name(), progress -> progress.decidedUntil(last));
+        if (reason == Reason.LATE || reason == Reason.RESTORED) {
+            var resumes = state.job(job.name()).flatMap(Job::nextSlot).orElse(Instant.MAX);
+            var cause = "The first was due at %s. %s".formatted(Timestamps.print(first), reason.sentence());
+            state.notifier().missedRuns(turn, job.name().value(), first, resumes, cause);
+        }
         return MISSED_COST;
     }
 

@@ -17,6 +17,7 @@ import java.util.stream.Stream;
 record CronStall(CronEngine engine, Job job, Instant now) {
     private static final int FAILED_ATTEMPTS_MIN = 3;
     private static final int REPLACED_RUNS_MIN = 2;
+    private static final int SLOW_RUNS_MIN = 2;
 
     Optional<Observation> find() {
         return cause().map(cause -> Observation.stalled((cause + " " + runs()).strip(), 0));
@@ -39,6 +40,9 @@ record CronStall(CronEngine engine, Job job, Instant now) {
         }
         if (launched.stream().anyMatch(run -> isSlow(run, history) && delaysOthers(run))) {
             return Optional.of("A run takes longer than any recent success, and later runs are waiting for it.");
+        }
+        if (pileUp(launched, history)) {
+            return Optional.of("Its runs take longer than any recent success, and are piling up.");
         }
         if (keepsBeingReplaced(history)) {
             return Optional.of("Its runs do not finish before the next one replaces them.");
@@ -72,6 +76,20 @@ record CronStall(CronEngine engine, Job job, Instant now) {
         return job.policy().overlap() == Overlap.QUEUE
                 && engine.state().runs(job.name()).stream()
                         .anyMatch(later -> later.due().isAfter(run.stagedAt()));
+    }
+
+    /** With {@code overlap: allow}, a hung run holds up no other, so the job works as long as later runs succeed. */
+    private boolean pileUp(List<Instance> launched, List<HistoryEntry> history) {
+        var succeeded = ended(history)
+                .filter(past -> past.outcome() == HistoryEntry.Outcome.SUCCEEDED)
+                .map(HistoryEntry.Ended::due)
+                .max(Comparator.naturalOrder())
+                .orElse(Instant.MIN);
+        return launched.stream()
+                        .filter(run -> !run.run().backfill() && run.run().due().isAfter(succeeded))
+                        .filter(run -> isSlow(run, history))
+                        .count()
+                >= SLOW_RUNS_MIN;
     }
 
     /** A replaced run has no result, so nothing else reports it. */
