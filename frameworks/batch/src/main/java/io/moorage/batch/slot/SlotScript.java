@@ -2,6 +2,7 @@ package io.moorage.batch.slot;
 
 import io.moorage.api.Blob;
 import io.moorage.api.TaskMailbox;
+import io.moorage.api.containerizer.SigtermScope;
 import io.moorage.batch.model.JobDefinition;
 import java.util.function.IntUnaryOperator;
 
@@ -57,6 +58,28 @@ public final class SlotScript {
             done <"$_moor_out") &
             """;
 
+    /** Passes the agent's signals on to the running index, if the agent sends them only to the slot's session. */
+    private static final String FORWARD_SIGNALS = """
+            _moor_forward() {
+              [ -n "$_moor_index" ] || exit 143
+              _moor_stopped=yes
+              kill "-$1" "-$_moor_index" 2>/dev/null
+            }
+            trap '_moor_forward 15' TERM
+            trap '_moor_forward USR2' USR2
+            """;
+
+    private static final String AWAIT = "\n  _moor_code=$?";
+
+    /** A shell runs no trap while it waits for a command in the foreground. */
+    private static final String AWAIT_IN_BACKGROUND = """
+             &
+              _moor_index=$!
+              while wait $_moor_index; _moor_code=$?; kill -0 $_moor_index 2>/dev/null; do :; done
+              _moor_index=
+              [ -z "$_moor_stopped" ] || exit 143\
+            """;
+
     /**
      * The slot exits with the code of an index that got SIGKILL or SIGTERM, or that failed after an OOM kill on the host. Only
      * the agent knows whether the cause was the memory limit or a drain.
@@ -75,8 +98,7 @@ public final class SlotScript {
               echo "start $2" >&9 || exit
               [ ! -e "$_moor_dir/$2.result" ] || true >"$_moor_dir/$2.result"
               MOORAGE_INDEX=$2 MOORAGE_TRY=$3 MOORAGE_RESULT=$_moor_dir/$2.result \\
-                $_moor_group /bin/sh -c "$_moor_first$4$_moor_command" >>"$_moor_dir/$2.stdout" 2>>"$_moor_dir/$2.stderr" 9>&-
-              _moor_code=$?
+                $_moor_group /bin/sh -c "$_moor_first$4$_moor_command" >>"$_moor_dir/$2.stdout" 2>>"$_moor_dir/$2.stderr" 9>&-%s
               [ -n "$_moor_results" ] || [ ! -e "$_moor_dir/$2.result" ] || { _moor_results=yes; echo '%s' >&9; }
               case $_moor_code in 0) ;; 137 | 143) false ;; *) _moor_no_oom ;; esac && [ -e "$_moor_out" ] || exit $_moor_code
               echo "exit $2 $_moor_code" >&9 || exit
@@ -86,7 +108,7 @@ public final class SlotScript {
               [ ! -e "$_moor_in" ] || . "$_moor_in"
               [ -z "$_moor_idle" ] || _moor_tool sleep 0.05 2>/dev/null || _moor_tool sleep 1 || exit
             done
-            """.formatted(Slot.RESULT_LINE);
+            """;
 
     private SlotScript() {}
 
@@ -94,7 +116,13 @@ public final class SlotScript {
     public static String program(JobDefinition job, boolean ownGroups) {
         var limit = job.timeoutSeconds().map(TIME_LIMIT::formatted);
         var groups = OWN_GROUPS + (limit.isPresent() ? RECORD_GROUP : "");
-        return SETUP + (ownGroups ? groups : "") + limit.orElse("") + LOOP;
+        boolean forward =
+                ownGroups && SigtermScope.SESSION.equals(job.spec().env().get(SigtermScope.VARIABLE));
+        return SETUP
+                + (ownGroups ? groups : "")
+                + limit.orElse("")
+                + (forward ? FORWARD_SIGNALS : "")
+                + LOOP.formatted(forward ? AWAIT_IN_BACKGROUND : AWAIT, Slot.RESULT_LINE);
     }
 
     /** Returns the path of an index's files, without {@code stdout}, {@code stderr} or {@code result} at its end. */

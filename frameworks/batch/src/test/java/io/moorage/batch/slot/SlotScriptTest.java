@@ -2,7 +2,9 @@ package io.moorage.batch.slot;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.moorage.api.TaskMailbox;
+import io.moorage.api.containerizer.SigtermScope;
 import io.moorage.batch.model.JobReader;
 import io.moorage.workload.json.JsonText;
 import java.io.IOException;
@@ -19,6 +21,8 @@ import org.junit.jupiter.api.io.TempDir;
 class SlotScriptTest {
     private static final String CLEANUP = "trap 'trap \"\" TERM; kill 0' EXIT; sleep 60 & ";
     private static final String CLOSE = "true >" + TaskMailbox.INBOX;
+
+    private final ObjectNode env = JsonText.object();
 
     @TempDir
     private Path sandbox;
@@ -51,8 +55,21 @@ class SlotScriptTest {
         }
     }
 
+    @Test
+    void shouldPassOnTheSignalsThatOnlyItsSessionGets() throws Exception {
+        env.put(SigtermScope.VARIABLE, SigtermScope.SESSION);
+        var wrapper = "trap 'echo TERM >>got; kill -USR2 $PPID' TERM; trap 'echo USR2 >>got; exit' USR2; "
+                + "kill $PPID; for n in $(seq 100); do sleep 0.1; done";
+
+        assertThat(run(true, 60, "exit 3", wrapper, "true")).isEqualTo(128 + 15);
+
+        assertThat(sandbox.resolve("got")).hasContent("TERM\nUSR2");
+        assertThat(outbox()).containsExactly("start 0", "exit 0 3", "start 1");
+    }
+
     private int run(boolean ownGroups, int limitSeconds, String... commands) throws Exception {
         var json = JsonText.object().put("id", "j").put("reuse", true).put("timeoutSeconds", limitSeconds);
+        json.set("env", env);
         var slot = new Slot();
         for (var command : commands) {
             json.withArrayProperty("tasks").add(command);
