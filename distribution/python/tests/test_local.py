@@ -131,6 +131,16 @@ class LocalTest(unittest.TestCase):
         with self.assertRaisesRegex(moorage.MoorageError, "in the way"):
             self.save(("out/x", file, "x"), overwrite=True)
 
+    def test_logs_warn_before_the_output_starts_again(self):
+        job = moorage.Job(mock.Mock(patience=1), "j")
+        attempts = [mock.Mock(task_id=task, done=task == "j.2") for task in ("j.1", "j.2", "j.2")]
+        job._result = mock.Mock(side_effect=attempts)
+        job._read = lambda result, path, offset: [] if offset else [(0, b"header\n")]
+        lines = job.logs()
+        self.assertEqual(next(lines), "header\n")
+        with self.assertWarnsRegex(UserWarning, "'j.1' has ended. The command starts again"):
+            self.assertEqual(list(lines), ["header\n"])
+
     def test_hard_links_expand_only_to_a_limit(self):
         links = [(f"out/{name}", tarfile.LNKTYPE, "out/a") for name in "bc"]
         with mock.patch.object(_outputs, "EXPANDED_BYTES_MAX", 5):

@@ -232,6 +232,9 @@ class Job:
                     time.sleep(POLL_SECONDS)
                     continue
             if replaced:
+                if offset:
+                    notice = f"Task '{current.task_id}' has ended. The command starts again, and so does its output."
+                    warnings.warn(notice, stacklevel=1)
                 current, offset = None, 0
             elif result.done or not follow:
                 return
