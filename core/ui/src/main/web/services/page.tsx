@@ -9,7 +9,7 @@ import { href } from '../shell/router';
 import { LastFailure } from '../tasks/failure';
 import { pastTasksTab } from '../tasks/history';
 import { UsagePlots } from '../usage/plots';
-import { Reasons, WorkloadStatus, useCauses } from '../workloads/status';
+import { Reasons, WorkloadStatus, useCauseTone, useCauses } from '../workloads/status';
 import { Addresses } from './addresses';
 import { type Service, currentCrash, servicePath } from './api';
 import { Autoscaling } from './autoscaling';
@@ -71,6 +71,7 @@ const NEXT_ATTEMPT = /^(The next attempt is) in [^,]+,/;
 function Problems({ service }: { service: Service }) {
   const { id, kind, waiting, nextTryAt, sentences, failedDeployment: failure, deployment } = service;
   const { lines, notes } = useCauses(kind, id);
+  const tone = useCauseTone(kind, id);
   const now = useNow();
   const crash = currentCrash(service);
   const retry = nextTryAt
@@ -84,7 +85,7 @@ function Problems({ service }: { service: Service }) {
     <>
       {failure && <Reasons tone="bad" sentences={[`The deployment of version ${failure.version} failed: ${failure.message}`]} />}
       <Reasons tone="warn" sentences={notes} />
-      <Reasons tone="warn" sentences={[...causes, ...retry]}>
+      <Reasons tone={tone} sentences={[...causes, ...retry]}>
         {nextTryAt && (
           <MayChange kind={kind}>
             <ActionButton label="Retry now" run={() => call('DELETE', `${servicePath('queue', id)}/delay`)} />

@@ -14,7 +14,7 @@ import { UsagePlots } from '../usage/plots';
 import { useCatalog } from './catalog';
 import { ComponentTable } from './component-table';
 import { RemovalButtons } from './removal';
-import { Reasons, useCauses } from './status';
+import { Reasons, useCauseTone, useCauses } from './status';
 import { WorkloadLogs, WorkloadTasks } from './tasks';
 
 const ENDPOINTS_MAX = 200;
@@ -52,6 +52,7 @@ function Details({ workload, path }: { workload: WorkloadDetail; path: string })
   const tasks = frameworkId ? workload.tasks.map((task) => ({ ...task, frameworkId })) : [];
   const repeated = workload.waiting.some((work) => work.waiting > 0 && work.sentences.includes(workload.message));
   const { blocked, lines, notes } = useCauses(kind, id);
+  const tone = useCauseTone(kind, id);
   const { changesKind, may } = useRights();
   const overview = () => (
     <>
@@ -71,7 +72,7 @@ function Details({ workload, path }: { workload: WorkloadDetail; path: string })
   return (
     <>
       <Reasons tone="warn" sentences={notes} />
-      {blocked && <Reasons tone="warn" sentences={lines} />}
+      {blocked && <Reasons tone={tone} sentences={lines} />}
       {workload.message && !repeated && !blocked && <Notice tone={workload.state === 'FAILED' ? 'bad' : 'neutral'}>{workload.message}</Notice>}
       {workload.notes?.map((note) => <Notice key={note} tone="neutral">{note}</Notice>)}
       {workload.waiting.map((work) => work.waiting > 0 && <Waiting key={work.id} work={work} frameworkId={frameworkId} explained={blocked} />)}

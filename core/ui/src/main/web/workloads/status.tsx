@@ -6,10 +6,24 @@ import { useData } from '../data/use-data';
 import { localizeTimes, shortenIds } from '../format';
 import type { WorkloadExplanation, WorkloadPage } from '../schema';
 
+function useRow(kind: string, id: string) {
+  const row = useData<WorkloadPage>(withQuery('/moorage/v1/lists/workloads', { kind, prefix: id, limit: 1 })).data?.items[0];
+  return row?.id === id ? row : undefined;
+}
+
 /** The status that the lists show for a workload. */
 export function WorkloadStatus({ kind, id }: { kind: string; id: string }) {
-  const row = useData<WorkloadPage>(withQuery('/moorage/v1/lists/workloads', { kind, prefix: id, limit: 1 })).data?.items[0];
-  return row?.id === id ? <StatusBadge status={row.details.phase ?? row.status} /> : null;
+  const row = useRow(kind, id);
+  return row ? <StatusBadge status={row.details.phase ?? row.status} /> : null;
+}
+
+/** The tone of a workload's causes. It is bad where the master's list of problems rates the workload as critical. */
+export function useCauseTone(kind: string, id: string): Tone {
+  const row = useRow(kind, id);
+  if (!row) return 'warn';
+  const outages = kind === 'service' || kind === 'pod' ? ['unhealthy', 'unschedulable', 'failed'] : ['unhealthy'];
+  const down = row.ready === 0 && row.desired > 0 && outages.includes(row.status);
+  return down || row.status === 'crashing' || row.status === 'stuck' ? 'bad' : 'warn';
 }
 
 /** The master's explanation of a workload, as the CLI prints it. It is blocked if its tasks cannot be placed or reached. */

@@ -108,6 +108,18 @@ class ServicePageTest extends DetailPageTest {
     }
 
     @Test
+    void shouldShowTheCauseInRedOnlyWhileNoInstanceIsReady() throws IOException {
+        deploy("partly", "sleep 3600", "");
+        up.api().put("/v2/apps/partly", json("{'cpus':999}"));
+        up.services().create(app("down", "sleep 3600", ",'constraints':[['hostname','IS','absent']]"));
+
+        visit("/services/%2Fdown");
+        assertThat(page.locator(".notice.tone-bad").getByTestId("why")).isVisible();
+        visit("/services/%2Fpartly");
+        assertThat(page.locator(".notice.tone-warn").getByTestId("why")).isVisible();
+    }
+
+    @Test
     void shouldLinkOnlyHttpPortsAndShowTheLogsOfAllInstances() throws IOException {
         deploy(
                 "pair",
