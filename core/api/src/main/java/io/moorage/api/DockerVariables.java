@@ -17,5 +17,11 @@ public final class DockerVariables {
     /** With the value {@code true}, the parameter {@code stop-signal} or the image's STOPSIGNAL replaces SIGTERM. */
     public static final String USE_STOP_SIGNAL = "MOORAGE_USE_STOP_SIGNAL";
 
+    /**
+     * Not a variable, but the shell command of a health check that stands for the image's HEALTHCHECK. Without one, and on an older
+     * agent, the shell runs it and it succeeds.
+     */
+    public static final String IMAGE_HEALTHCHECK = ": the HEALTHCHECK of the image";
+
     private DockerVariables() {}
 }

@@ -86,6 +86,12 @@ final class AppPlanner {
         return this;
     }
 
+    /** Makes the plan due again at a time, because it depends on another app. */
+    AppPlanner reviewedAt(Instant time) {
+        reviewAt = time;
+        return this;
+    }
+
     /** Scales the app and replaces outdated instances. */
     Plan rolling() {
         if (wanted == 0) {

@@ -53,12 +53,19 @@ final class DependencyOrder {
                         visit.node,
                         visit.edges.stream()
                                 .filter(levels::containsKey)
-                                .mapToInt(edge -> levels.getOrDefault(edge, 0) + (changed.containsKey(edge) ? 1 : 0))
+                                .mapToInt(edge -> levels.getOrDefault(edge, 0) + (precedes(edge, visit.node) ? 1 : 0))
                                 .max()
                                 .orElse(0));
             }
         }
         return levels.getOrDefault(start, 0);
+    }
+
+    private boolean precedes(String dependency, String node) {
+        return changed.containsKey(dependency)
+                && changed.getOrDefault(node, Optional.empty())
+                        .filter(app -> StartedDependencies.includes(app, dependency))
+                        .isEmpty();
     }
 
     /** Returns a cycle that {@link #level} has met, or an empty list. */

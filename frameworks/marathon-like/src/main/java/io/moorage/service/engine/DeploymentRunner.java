@@ -17,6 +17,7 @@ import io.moorage.workload.Turn;
 import io.moorage.workload.launch.Alarms;
 import io.moorage.workload.notify.Observation;
 import io.moorage.workload.notify.Observation.Condition;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -30,6 +31,8 @@ import java.util.function.Function;
  * starts again after a failover and an outage of the masters causes no rollback.
  */
 final class DeploymentRunner {
+    private static final Duration DEPENDENCY_POLL = Duration.ofSeconds(1);
+
     private final ServiceState state;
     private final VersionHistory history;
     private final Map<AppId, Tracked> tracked = new HashMap<>();
@@ -52,6 +55,12 @@ final class DeploymentRunner {
         return Optional.ofNullable(tracked.get(id)).flatMap(Tracked::serving);
     }
 
+    /** Returns an app of the same stage that must be running before this one may start. */
+    Optional<AppId> awaited(AppId id) {
+        return state.app(id)
+                .flatMap(new StartedDependencies(state, other -> progress(other).complete())::awaited);
+    }
+
     /** Plans an app as far as its deployment allows, and records its progress. */
     Plan plan(AppId id, Optional<AppPlanner> planner, boolean recovered, Instant now) {
         var deployment = state.deploymentOf(id).orElse(null);
@@ -65,9 +74,12 @@ final class DeploymentRunner {
                 .filter(earlier -> earlier.deploymentId.equals(deployment.id()))
                 .orElseGet(() -> new Tracked(deployment.id(), findServing(step), Progress.NONE));
         var serving = known.serving.map(new FinishedInstances(state)::remaining);
-        var plan = planner.map(app -> plan(app, deployment, step, serving))
+        boolean held = awaited(id).isPresent();
+        var plan = planner.map(app -> held
+                        ? app.reviewedAt(now.plus(DEPENDENCY_POLL)).waiting(serving)
+                        : plan(app, deployment, step, serving))
                 .orElseGet(() -> Plan.removal(state.instances(id)));
-        int seconds = recovered && step.stage() == deployment.stage() && !deployment.halted()
+        int seconds = recovered && !held && step.stage() == deployment.stage() && !deployment.halted()
                 ? rollout(id).progressDeadlineSeconds()
                 : 0;
         var progress = known.progress.after(plan, seconds, now);

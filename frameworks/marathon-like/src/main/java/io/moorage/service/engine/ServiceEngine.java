@@ -229,6 +229,7 @@ public final class ServiceEngine {
                         state.history(app.id()),
                         now)
                 .plus(new FinishedInstances(state).explain(app))
+                .plus(runner.awaited(app.id()).map("Waiting for its dependency '%s' to start."::formatted))
                 .plus(planner.pause(app, now))
                 .plus(planner.spared(app))
                 .plus(resizeWait(app.id()).map(Resizes.Wait::sentence));

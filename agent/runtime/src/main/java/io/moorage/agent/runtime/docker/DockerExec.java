@@ -55,8 +55,9 @@ final class DockerExec implements ExecProcess {
         this.name = name;
         marker = ExecMarker.create(container);
         var environment = marker.addTo(request.environment());
+        var argv = ImageHealthCheck.resolve(engine, name, request.argv());
         id = call(docker -> docker.execCreateCmd(name)
-                .withCmd(request.argv().toArray(String[]::new))
+                .withCmd(argv.toArray(String[]::new))
                 .withEnv(environment)
                 .withTty(request.terminal().isPresent())
                 .withAttachStdin(true)

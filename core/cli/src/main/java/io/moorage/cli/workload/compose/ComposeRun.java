@@ -91,6 +91,10 @@ public final class ComposeRun implements DefinitionFile.Translator {
         } catch (IOException e) {
             origin = directory.toString();
         }
+        if (!takeOver) {
+            new UnrecordedProject(project().stored(), project().services())
+                    .check(origin, project().namedByDirectory());
+        }
         for (var service : project().services()) {
             if (!service.job()) {
                 StoredProject.checkVolumes(service);
@@ -226,7 +230,9 @@ public final class ComposeRun implements DefinitionFile.Translator {
                                 : "Remove the setting from the service, or ask an operator to allow it (docs/operate/teams.md).");
             }
             Rejections.check(answer, definition, what, "Fix the file and retry. --dry-run prints the definitions.");
-            updates.warnOfSameTag(project().services().get(i), answer);
+            var service = project().services().get(i);
+            project().unsavedData(service).ifPresent(directory -> Updates.checkUnsavedData(service, directory, answer));
+            updates.warnOfSameTag(service, answer);
             if (!definition.json().has("user")
                     && RoleUser.id(stored(answer).path("user").asText()).isPresent()) {
                 warn(

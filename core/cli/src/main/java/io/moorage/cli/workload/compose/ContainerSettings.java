@@ -67,7 +67,7 @@ final class ContainerSettings {
                     .forEach(ContainerSettings::ignoreInJob);
         } else {
             lifecycle(service);
-            healthCheck(service, service.get("healthcheck"));
+            HealthChecks.translate(service);
         }
     }
 
@@ -144,7 +144,14 @@ final class ContainerSettings {
         var json = service.json()
                 .put("cpus", either(reserved.get("cpus").number(), cpusMax).orElse(CPUS));
         if (service.job()) {
-            json.put("mem", memMax.orElse(Math.max(JOB_MEM_MIB, mem.orElse(0L))));
+            long mib = memMax.orElse(Math.max(JOB_MEM_MIB, mem.orElse(0L)));
+            json.put("mem", mib);
+            if (memMax.isEmpty()) {
+                service.setting()
+                        .warn(
+                                "runs as a batch job, which reserves %d MiB and is killed above that; set 'mem_limit' for another size"
+                                        .formatted(mib));
+            }
         } else {
             json.put("mem", either(mem, memMax).orElse(MEM_MIB));
             var max = json.putObject("resourceLimits").put("cpus", "unlimited").put("mem", "unlimited");
@@ -255,47 +262,5 @@ final class ContainerSettings {
                 .forEach(labels -> labels.pairs()
                         .forEach((key, value) ->
                                 json.withObjectProperty("labels").put(key, value.orElse(""))));
-    }
-
-    private static void healthCheck(Service service, Setting check) {
-        var test = check.get("test");
-        var words = test.json().isArray()
-                ? test.texts()
-                : test.optional().map(line -> List.of("CMD-SHELL", line)).orElse(List.of());
-        if (check.get("disable").flag(false)
-                || words.isEmpty()
-                || words.getFirst().equals("NONE")) {
-            if (check.present() && !check.get("disable").flag(false) && words.isEmpty()) {
-                check.warn(
-                        "is ignored, because it has no 'test' and the image's HEALTHCHECK is not used; add the test");
-            }
-            check.skip();
-            return;
-        } else if (words.size() < 2 || !words.getFirst().matches("CMD|CMD-SHELL")) {
-            throw test.invalid("must be NONE, or CMD or CMD-SHELL followed by a command");
-        }
-        var rest = words.subList(1, words.size());
-        long interval =
-                check.get("interval").seconds().filter(seconds -> seconds > 0).orElse(30L);
-        int retries = check.get("retries").count().filter(count -> count > 0).orElse(3);
-        var json = service.json().putArray("healthChecks").addObject().put("protocol", "COMMAND");
-        json.putObject("command")
-                .put("value", words.getFirst().equals("CMD") ? ShellWords.join(rest) : String.join(" ", rest));
-        json.put(
-                        "delaySeconds",
-                        Math.min(interval, check.get("start_interval").seconds().orElse(5L)))
-                .put("intervalSeconds", interval)
-                .put(
-                        "timeoutSeconds",
-                        check.get("timeout")
-                                .seconds()
-                                .filter(seconds -> seconds > 0)
-                                .orElse(30L))
-                // Compose never kills a container that is slow to start, so files rarely allow enough time for that.
-                .put(
-                        "gracePeriodSeconds",
-                        Math.max(300, check.get("start_period").seconds().orElse(0L)))
-                .put("maxConsecutiveFailures", retries);
-        service.trace("healthChecks", check);
     }
 }

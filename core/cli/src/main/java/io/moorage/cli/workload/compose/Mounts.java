@@ -30,6 +30,7 @@ final class Mounts {
     private final Map<String, String> volumeOwners = new HashMap<>();
     private final HostDirectories hosts = new HostDirectories();
     private final List<Upload> uploads = new ArrayList<>();
+    private final Map<String, String> unsavedData = new HashMap<>();
 
     Mounts(Setting root, LocalFiles local, Interpolation variables) {
         this.root = root;
@@ -39,6 +40,11 @@ final class Mounts {
 
     List<Upload> uploads() {
         return List.copyOf(uploads);
+    }
+
+    /** Returns a data directory of a stored service that has no volume for it. */
+    Optional<String> unsavedData(Service service) {
+        return Optional.ofNullable(unsavedData.get(service.name()));
     }
 
     void translate(Service service) {
@@ -210,7 +216,7 @@ final class Mounts {
     }
 
     /** Returns the subdirectories if the directory has only placeholders, and the service can have a volume for it. */
-    private static Optional<List<String>> keptDirectories(Service service, Mount mount, Path path) {
+    private Optional<List<String>> keptDirectories(Service service, Mount mount, Path path) {
         var kept = LocalFiles.keptDirectories(mount.from(), path);
         if (kept.isPresent()
                 && !service.stored().isMissingNode()
@@ -219,6 +225,7 @@ final class Mounts {
                     .warn(
                             "loses its data at every restart, because an update cannot add a volume; save the data, run 'moor rm %s' and run the file again"
                                     .formatted(service.id()));
+            unsavedData.put(service.name(), mount.mountPoint());
             return Optional.empty();
         }
         return kept;

@@ -29,6 +29,8 @@ final class Project {
     private static final String NAME_VARIABLE = "COMPOSE_PROJECT_NAME";
     private static final int SERVICES_MAX = 500;
     private static final String COMPLETED = "service_completed_successfully";
+    private static final String HEALTHY = "service_healthy";
+    private static final String STARTED_LABEL = "MOORAGE_STARTED_DEPENDENCIES";
 
     /** Every other file that 'moor run' accepts has one of these keys, and no Compose file does. */
     private static final List<String> NATIVE_KEYS = List.of(
@@ -170,6 +172,10 @@ final class Project {
 
     List<Mounts.Upload> uploads() {
         return mounts.uploads();
+    }
+
+    Optional<String> unsavedData(Service service) {
+        return mounts.unsavedData(service);
     }
 
     /** Returns the step in which a service is submitted. The master orders services, but not services and jobs. */
@@ -314,10 +320,26 @@ final class Project {
                             .withArrayProperty("dependencies")
                             .add(other.get().id());
                 }
+                if (!need.getValue().get("condition").optional().orElse("").equals(HEALTHY)) {
+                    awaitOnlyStart(service, other.get(), need.getValue());
+                }
             }
         }
         path.removeLast();
         stages.put(service.name(), stage);
+    }
+
+    private static void awaitOnlyStart(Service service, Service other, Setting need) {
+        if (service.composeDefaults()
+                && !service.job()
+                && !other.job()
+                && !service.json().has("everyAgent")) {
+            var labels = service.json().withObjectProperty("labels");
+            var earlier = labels.optional(STARTED_LABEL).map(ids -> ids.asText() + ",");
+            labels.put(STARTED_LABEL, earlier.orElse("") + other.id());
+        } else if (other.json().has("healthChecks")) {
+            need.warn("waits until '%s' is healthy, and not only started".formatted(other.name()));
+        }
     }
 
     private Optional<Service> dependency(String key, Setting need) {
@@ -332,8 +354,7 @@ final class Project {
                             .formatted(key));
         } else if (other.isEmpty()) {
             need.warn("is ignored, because that service does not run");
-        } else if (condition.orElse("").equals("service_healthy")
-                && !other.get().json().has("healthChecks")) {
+        } else if (condition.orElse("").equals(HEALTHY) && !HealthChecks.require(other.get())) {
             need.warn("waits only until '%s' runs, because an image's HEALTHCHECK is not used; give it a 'healthcheck'"
                     .formatted(key));
         }

@@ -2,16 +2,14 @@ package io.moorage.cli.workload.compose;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
-import io.moorage.api.discovery.ServiceHostName;
 import io.moorage.api.scheduler.ClusterDefaults;
 import io.moorage.cli.client.FailedException;
 import io.moorage.cli.client.MasterClient;
-import java.util.Collections;
+import io.moorage.cli.client.MasterDefaults;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Consumer;
-import java.util.stream.Stream;
 
 /**
  * What a cluster already has of a project. It decides the project's defaults, and whether a file may replace its services.
@@ -23,6 +21,8 @@ record StoredProject(Map<String, JsonNode> apps, ClusterDefaults defaults, boole
     static final String DEFAULTS_LABEL = "MOORAGE_COMPOSE_DEFAULTS";
     static final String SOURCE_LABEL = "MOORAGE_COMPOSE_SOURCE";
     static final String OPT_IN = "x-moorage: {defaults: 0.5}";
+    static final String TAKE_OVER =
+            "For another project, set another 'name' at the top of the file. For the same project, retry with --take-over.";
 
     static StoredProject read(MasterClient master, String group) {
         var apps = new TreeMap<String, JsonNode>();
@@ -35,17 +35,7 @@ record StoredProject(Map<String, JsonNode> apps, ClusterDefaults defaults, boole
                 .valueStream()
                 .filter(app -> app.path("id").asText().startsWith(group + "/"))
                 .forEach(app -> apps.put(app.path("id").asText(), app));
-        var answer = master.get("/moorage/v1/allocator");
-        if (!answer.notFound()) {
-            answer.orFail("Cannot read the cluster's defaults.", "Run 'moor doctor' to diagnose the problem.");
-        }
-        var status = answer.json();
-        return new StoredProject(
-                apps,
-                ClusterDefaults.of(
-                        status.path("clusterDefaults").asText(),
-                        status.path("defaults").asText()),
-                status.has("clusterDefaults"));
+        return new StoredProject(apps, MasterDefaults.read(master), MasterDefaults.hasRelease05(master));
     }
 
     JsonNode app(String id) {
@@ -66,7 +56,7 @@ record StoredProject(Map<String, JsonNode> apps, ClusterDefaults defaults, boole
     }
 
     /** Every translation has these fields, and few other definitions do. */
-    private static boolean isFromCompose(JsonNode app) {
+    static boolean isFromCompose(JsonNode app) {
         return app.at("/resourceLimits").size() == 2 && app.path("container").has("docker");
     }
 
@@ -87,27 +77,6 @@ record StoredProject(Map<String, JsonNode> apps, ClusterDefaults defaults, boole
         }
     }
 
-    /** Release 0.4 recorded no source. The only trace of one is the service's 'container_name' among its aliases. */
-    private static String guessSource(Service service, String source) {
-        if (!isFromCompose(service.stored())) {
-            return "";
-        }
-        var before = aliases(service, service.stored());
-        var after = aliases(service, service.json());
-        return !before.isEmpty() && !after.isEmpty() && Collections.disjoint(before, after)
-                ? "a file that named it " + before.getFirst()
-                : source;
-    }
-
-    private static List<String> aliases(Service service, JsonNode definition) {
-        var all = definition.path("env").path(ServiceHostName.ALIASES_VARIABLE).asText();
-        return Stream.of(all.split(",", -1))
-                .filter(alias -> alias.endsWith("=" + service.id()))
-                .map(alias -> alias.split("=", 2)[0])
-                .filter(name -> !name.equals(service.name()))
-                .toList();
-    }
-
     private static boolean isDirectory(String volumeName) {
         return volumeName.matches("(?s)[.~].*");
     }
@@ -118,7 +87,7 @@ record StoredProject(Map<String, JsonNode> apps, ClusterDefaults defaults, boole
      */
     static void checkSource(Service service, String source, boolean namedByDirectory, Consumer<String> warnings) {
         var stored = service.stored();
-        var old = stored.path("labels").path(SOURCE_LABEL).asText(guessSource(service, source));
+        var old = stored.path("labels").path(SOURCE_LABEL).asText(isFromCompose(stored) ? source : "");
         if (stored.isMissingNode() || old.equals(source)) {
             return;
         }
@@ -126,10 +95,7 @@ record StoredProject(Map<String, JsonNode> apps, ClusterDefaults defaults, boole
                 ? "It does not come from a Compose file."
                 : "It comes from '%s', but this file is in '%s'.".formatted(old, source);
         if (service.composeDefaults() || (namedByDirectory && stored.has("residency"))) {
-            throw FailedException.refused(
-                    "Cannot replace '%s'.".formatted(service.id()),
-                    cause,
-                    "For another project, set 'name' at the top of the file. For the same project, retry with --take-over.");
+            throw FailedException.refused("Cannot replace '%s'.".formatted(service.id()), cause, TAKE_OVER);
         }
         warnings.accept("This file replaces '%s'. %s".formatted(service.id(), cause));
     }

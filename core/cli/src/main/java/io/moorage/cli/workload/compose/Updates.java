@@ -3,6 +3,7 @@ package io.moorage.cli.workload.compose;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.moorage.cli.client.Answer;
+import io.moorage.cli.client.FailedException;
 import io.moorage.cli.workload.kind.FieldDiff;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -37,6 +38,19 @@ record Updates(Function<JsonNode, Answer> dryRun, Consumer<String> warnings) {
                             .formatted(service.id()));
         }
         removeCorrections(service, service.json());
+    }
+
+    /** Rejects an update that would replace a container which holds the only copy of a directory's data. */
+    static void checkUnsavedData(Service service, String directory, Answer plan) {
+        if (FieldDiff.replaces(
+                FieldDiff.ofComplete(plan.json().path("before"), plan.json().path("after")))) {
+            throw FailedException.refused(
+                    "Cannot update '%s'.".formatted(service.id()),
+                    "The restart would delete what it has written to '%s', and an update cannot add a volume."
+                            .formatted(directory),
+                    "Save the data with 'moor exec %1$s -- tar -cC %2$s . > data.tar'. Then run 'moor rm %1$s' and the file again, which creates the volume."
+                            .formatted(service.id(), directory));
+        }
     }
 
     /** The master compares only the image's name, so a new image under the same tag is no change. */

@@ -49,7 +49,10 @@ class ComposeDefaultsTest {
             init: false                          | /resourceLimits | {"cpus":"unlimited","mem":"unlimited"} | {"cpus":"unlimited","mem":"unlimited"}
             healthcheck: {test: a}               | /healthChecks/0/intervalSeconds        | 30               | 30
             healthcheck: {test: a}               | /healthChecks/0/timeoutSeconds         | 30               | 30
-            healthcheck: {test: a}               | /healthChecks/0/maxConsecutiveFailures | 3                | 3
+            healthcheck: {test: a}               | /healthChecks/0/maxConsecutiveFailures | 1000000          | 3
+            healthcheck: {interval: 2s}          | /healthChecks/0/command/value | : the HEALTHCHECK of the image | -
+            healthcheck: {disable: true}         | /healthChecks                          | -                | -
+            init: false                          | /healthChecks                          | -                | -
             healthcheck: {test: a}               | /healthChecks/0/delaySeconds           | 5                | 5
             volumes: ['/srv/a:/a']               | /container/volumes/0/mode              | RW               | RW
             volumes: ['/srv/a:/a', '/srv/b:/b:ro'] | /env/MOORAGE_CREATE_DIRECTORIES      | /a:/b            | -
@@ -91,6 +94,41 @@ class ComposeDefaultsTest {
                 + (chosen.isEmpty() ? "" : "x-moorage: {defaults: %s}".formatted(chosen)));
 
         assertThat(services).map(Service::composeDefaults).containsExactly(expected, expected);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            5 | init: false                  | healthy | : the HEALTHCHECK of the image | -      | -
+            4 | init: false                  | healthy | -                              | -      | waits only until
+            5 | healthcheck: {disable: true} | healthy | -                              | -      | waits only until
+            5 | healthcheck: {test: a}       | healthy | a                              | -      | -
+            5 | healthcheck: {test: a}       | started | a                              | /p/web | -
+            4 | healthcheck: {test: a}       | started | a                              | -      | not only started
+            """)
+    void shouldWaitForHealthOnlyOnRequest(
+            int release, String settings, String condition, String check, String started, String warning) {
+        var translation = new Translation(directory, release);
+
+        var web = translation.web(
+                settings, "  app: {image: a, depends_on: {web: {condition: service_%s}}}".formatted(condition));
+
+        var app = translation.translated.getLast().services().getLast().json();
+        assertThat(text(web.json().at("/healthChecks/0/command/value"))).isEqualTo(check);
+        assertThat(text(app.at("/labels/MOORAGE_STARTED_DEPENDENCIES"))).isEqualTo(started);
+        assertThat(translation.warnings.stream().filter(line -> line.contains("waits")))
+                .hasSize(warning.equals("-") ? 0 : 1)
+                .allMatch(line -> line.contains(warning));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"init: false, 1", "mem_limit: 2g, 0"})
+    void shouldNameTheMemoryLimitOfAJobThatSetsNone(String settings, int warnings) {
+        var translation = new Translation(directory, 5);
+
+        translation.web(settings, "  app: {image: a, depends_on: {web: {condition: service_completed_successfully}}}");
+
+        assertThat(translation.warnings.stream().filter(line -> line.contains("reserves 1024 MiB")))
+                .hasSize(warnings);
     }
 
     @Test

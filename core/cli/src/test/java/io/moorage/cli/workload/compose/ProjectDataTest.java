@@ -22,6 +22,19 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Running a Compose file must not lose data, or hand it to another project. */
 class ProjectDataTest {
     private static final String VOLUMES = "volumes: {a: , b: , renamed: {name: a}, c: {name: p_c}, p_c: {name: c}}";
+    private static final String PROJECT = """
+            name: p
+            volumes: {a: }
+            services:
+              db:
+                image: pg:16
+                container_name: a_db
+                expose: [5432]
+                environment: {PG_DB: shop, PG_PASSWORD: sesame, LEVEL: 1}
+                volumes: ['a:/d']
+              app: {image: 'h:5000/a:1'}
+              # more
+            """;
 
     @TempDir
     private Path directory;
@@ -118,16 +131,44 @@ class ProjectDataTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"a_db, false", "b_db, true"})
-    void shouldTellProjectsOfRelease04ApartByTheirContainerNames(String name, boolean rejected) {
-        var settings = "container_name: %s, expose: [5432], volumes: [a:/d]";
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+            pg:16      | pg:17@sha256:1  |
+            h:5000/a:1 | h:5000/a        |
+            LEVEL: 1   | LEVEL: 2        |
+            app:       | `# app:`        |
+            `# more`   | more: {image: m} |
+            a_db       | b_db            | is also named
+            pg:16      | mysql:8         | has the image 'pg'
+            h:5000/a:1 | h:5000/b:1      | has the image 'h:5000/a'
+            _DB: shop  | _DB: blog       | has another PG_DB
+            sesame     | other           | has another PG_PASSWORD
+            app:       | site:           | it has '/p/app'
+            """)
+    void shouldKeepTheVolumesOfRelease04FromAnotherProject(String before, String after, String difference) {
         var translation = new Translation(directory, 4);
-        translation.store(translation.web(settings.formatted("a_db"), VOLUMES));
-        var next = translation.web(settings.formatted(name), VOLUMES);
+        translation.services(PROJECT).forEach(translation::store);
+        var next = new UnrecordedProject(translation.project(), translation.services(PROJECT.replace(before, after)));
 
-        var failure = catchThrowable(() -> StoredProject.checkSource(next, "/b", true, translation.warnings::add));
+        var failure = catchThrowable(() -> next.check("/b", false));
 
-        assertThat(failure instanceof FailedException).isEqualTo(rejected);
+        if (difference == null) {
+            assertThat(failure).isNull();
+        } else {
+            assertThat(((FailedException) failure).why()).contains(difference).doesNotContain("sesame");
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"/a, mysql, false", "/b, pg, true"})
+    void shouldTakeTheSourceOfAProjectOfRelease04FromAnUpdatedService(String source, String image, boolean rejected) {
+        var translation = new Translation(directory, 4);
+        var first = translation.services(PROJECT);
+        first.getLast().correct("/labels/" + StoredProject.SOURCE_LABEL, "/a");
+        first.forEach(translation::store);
+        var next = new UnrecordedProject(translation.project(), translation.services(PROJECT.replace("pg", image)));
+
+        assertThat(catchThrowable(() -> next.check(source, true)) instanceof FailedException)
+                .isEqualTo(rejected);
     }
 
     @Test
@@ -187,6 +228,26 @@ class ProjectDataTest {
         assertThat(translation.web("volumes: ['./data:/data']").json().findValues("persistent"))
                 .isEmpty();
         assertThat(translation.warnings.getFirst()).contains("loses its data", "moor rm /p/web");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"mem, 1, false", "instances, 2, false", "mem, 2, true"})
+    void shouldNotRestartAServiceWhoseDataHasNoVolume(String field, int value, boolean rejected) throws IOException {
+        write("data/db/.gitkeep", "");
+        var translation = new Translation(directory, 4);
+        translation.store(translation.web("init: false"));
+        var web = translation.web("volumes: ['./data:/data/']");
+        var plan = Json.object();
+        plan.putObject("before").put(field, 1);
+        plan.putObject("after").put(field, value);
+
+        var data = translation.translated.getLast().unsavedData(web);
+
+        assertThat(data).contains("/data");
+        assertThat(
+                        catchThrowable(() -> Updates.checkUnsavedData(web, "/data", new Answer("POST", 200, plan, "")))
+                                instanceof FailedException)
+                .isEqualTo(rejected);
     }
 
     @ParameterizedTest

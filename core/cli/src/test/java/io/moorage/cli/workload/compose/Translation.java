@@ -16,6 +16,7 @@ import java.util.TreeMap;
 final class Translation {
     final List<String> warnings = new ArrayList<>();
     final Map<String, JsonNode> stored = new TreeMap<>();
+    final List<Project> translated = new ArrayList<>();
     private final Path directory;
     private final ClusterDefaults defaults;
 
@@ -40,12 +41,13 @@ final class Translation {
                 new LocalFiles(directory, directory),
                 Map.of(),
                 Instant.EPOCH,
-                group -> new StoredProject(stored, defaults, true),
+                group -> project(),
                 warnings::add);
         var services = new ArrayList<Service>();
         DefinitionFile.parse("compose.yaml", text, Optional.empty(), warnings::add, (documents, source) -> {
             if (Project.isCompose(documents, source)) {
-                services.addAll(new Project(documents.getFirst(), source, inputs).services());
+                translated.add(new Project(documents.getFirst(), source, inputs));
+                services.addAll(translated.getLast().services());
             }
             return Optional.<JsonNode>of(Json.object()
                             .arrayNode()
@@ -53,6 +55,10 @@ final class Translation {
                     .filter(all -> !all.isEmpty());
         });
         return services;
+    }
+
+    StoredProject project() {
+        return new StoredProject(stored, defaults, true);
     }
 
     /** Stores a service as the master would. */
