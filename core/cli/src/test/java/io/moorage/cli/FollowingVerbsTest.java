@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import io.moorage.cli.client.Json;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
@@ -13,6 +14,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Commands that follow work, in the races and failures that a real cluster does not produce on demand. */
 @Tag("system")
@@ -192,6 +195,85 @@ class FollowingVerbsTest {
         // then
         assertThat(terminal.run("drain", "one").output())
                 .containsSubsequence("The master is unavailable", "Reconnected", "is drained");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"404, ?idempotent=true", "200, ''"})
+    void shouldRepeatTheJobOfAFileAndNotTakeAnOlderJobForIt(int statusBefore, String query) throws IOException {
+        master.answer("GET " + BATCH + "/j", statusBefore, "{}")
+                .answer("POST " + BATCH, 503, NOT_READY)
+                .answer("POST " + BATCH, 200, "{\"id\":\"j\"}");
+
+        var result = runFile("{id: j, array: 1, command: x}");
+
+        assertThat(result.output()).as(result.errors()).contains("Created j");
+        assertThat(writes()).containsExactly("POST " + BATCH, "POST " + BATCH + query);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"200, 1", "404, 2"})
+    void shouldCreateAServiceAgainOnlyIfTheFailoverLostIt(int statusAfter, int writes) throws IOException {
+        var app = "GET /v2/apps/new";
+        master.answer(app, 404, "{}")
+                .answer(app, 404, "{}")
+                .answer(app, statusAfter, FakeMaster.recorded("app-new-waiting.json"))
+                .answer("POST /v2/apps", 503, NOT_READY)
+                .answer("POST /v2/apps", 201, "{}");
+
+        var result = runFile("{id: new, cmd: x, cpus: 0.1}");
+
+        assertThat(result.output()).as(result.errors()).contains("Created /new");
+        assertThat(result.errors()).contains("Reconnected");
+        assertThat(writes()).hasSize(writes);
+    }
+
+    @Test
+    void shouldNotSubmitAKindAgainThatTheFailoverKept() throws IOException {
+        var kind = "/moorage/v1/workloads/toy";
+        master.answer("GET /moorage/v1/workloads", 200, "{\"loading\":true}")
+                .answer("GET /moorage/v1/workloads", 200, "{\"kinds\":[{\"name\":\"toy\"}]}")
+                .answer("GET " + kind + "/t", 404, "{}")
+                .answer("GET " + kind + "/t", 200, "{\"id\":\"t\",\"definition\":{}}")
+                .answer("POST " + kind, 503, NOT_READY);
+
+        var result = runFile("{kind: toy, id: t}");
+
+        assertThat(result.output()).as(result.errors()).contains("Created toy:t");
+        assertThat(writes()).hasSize(1);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"R//PT1H, 2", "R1//PT1H, 1", "null, 1"})
+    void shouldSaveACronJobAgainUnlessThatRunsItAgain(String schedule, int writes) throws IOException {
+        master.answer("POST /v1/scheduler/iso8601", 503, NOT_READY).answer("POST /v1/scheduler/iso8601", 204, "");
+
+        runFile("{name: c, command: x, schedule: %s}".formatted(schedule));
+
+        assertThat(writes()).hasSize(writes);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"defaults, true", "clusterDefaults, false"})
+    void shouldWarnThatAnOldMasterHoldsNoInstance(String field, boolean warned) throws IOException {
+        master.answer("GET /moorage/v1/allocator", 200, "{\"%s\":\"0.4\"}".formatted(field))
+                .answer("POST /v2/apps", 201, "{}");
+
+        var result = runFile("{id: new, cmd: x, cpus: 0.1, onVolumeLoss: hold}");
+
+        assertThat(result.errors().contains("'onVolumeLoss' is ignored")).isEqualTo(warned);
+    }
+
+    private Terminal.Result runFile(String text) throws IOException {
+        return terminal.run(
+                "run",
+                "--detach",
+                Files.writeString(home.resolve("w.yaml"), text).toString());
+    }
+
+    private List<String> writes() {
+        return master.requests().stream()
+                .filter(request -> request.startsWith("POST"))
+                .toList();
     }
 
     /** Serves an app with one task. */

@@ -47,7 +47,8 @@ class WorkloadVerbsTest {
 
     @Test
     void shouldFollowUntilReadyAndPrintEndpoints() throws IOException {
-        master.answerNow("GET " + KIND + "/demo", 200, REPORT.formatted("STARTING", 1))
+        master.answerNow("GET " + KIND + "/demo", 404, "{}")
+                .answer("GET " + KIND + "/demo", 200, REPORT.formatted("STARTING", 1))
                 .answer("GET " + KIND + "/demo", 200, READY);
 
         assertThat(terminal.run("run", file("crew")).output()).isEqualTo("""
@@ -147,8 +148,11 @@ class WorkloadVerbsTest {
     void shouldNotCallAKindUnknownWhilePluginsLoad() throws IOException {
         master.answerNow("GET /moorage/v1/workloads", 200, "{\"kinds\":[],\"loading\":true}");
 
-        assertThat(terminal.run("run", file("crew")).exitCode()).isEqualTo(3);
         assertThat(terminal.run("describe", "demo").exitCode()).isEqualTo(3);
+        master.answer("GET /moorage/v1/workloads", 200, "{\"kinds\":[{\"name\":\"crew\"}]}");
+        var run = terminal.run("run", file("crew"));
+        assertThat(run.errors()).contains("still loading its plugins");
+        assertThat(run.exitCode()).isZero();
     }
 
     private String file(String kind) throws IOException {

@@ -1,10 +1,10 @@
 package io.moorage.cli.agents;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.moorage.api.scheduler.ClusterDefaults;
 import io.moorage.cli.client.ExitCode;
 import io.moorage.cli.client.FailedException;
 import io.moorage.cli.client.Json;
+import io.moorage.cli.client.MasterDefaults;
 import io.moorage.cli.client.Outage;
 import io.moorage.cli.client.Surroundings;
 import io.moorage.cli.command.AskingVerb;
@@ -128,14 +128,9 @@ public final class DrainVerb extends AskingVerb {
     private Duration defaultTimeout(AgentApi.DrainRequest request) {
         return request.deadlineSeconds()
                 .map(TIME_FOR_KILLS::plus)
-                .filter(wait -> wait.compareTo(TIMEOUT) > 0 && waitsForJobs())
+                .filter(wait -> wait.compareTo(TIMEOUT) > 0
+                        && MasterDefaults.read(master()).atLeast(5))
                 .orElse(TIMEOUT);
-    }
-
-    private boolean waitsForJobs() {
-        var allocator = master().get("/moorage/v1/allocator").json();
-        return ClusterDefaults.of(allocator.path("clusterDefaults").asText(), "")
-                .atLeast(5);
     }
 
     private JsonNode drained(String id, String name, long timeoutSeconds) throws InterruptedException {

@@ -10,6 +10,9 @@ public final class Outage {
     /** How long a command that follows work waits for a master, unless it has a timeout of its own. */
     public static final Duration FOLLOW_MAX = Duration.ofMinutes(5);
 
+    /** How long a submission is repeated. */
+    public static final Duration SUBMIT_MAX = Duration.ofMinutes(1);
+
     private static final Duration LOOK_EVERY = Duration.ofMillis(250);
 
     private final MasterClient master;

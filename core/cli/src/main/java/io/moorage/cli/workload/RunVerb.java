@@ -4,7 +4,9 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.moorage.cli.client.ExitCode;
 import io.moorage.cli.client.FailedException;
 import io.moorage.cli.client.Json;
+import io.moorage.cli.client.MasterClient;
 import io.moorage.cli.client.MasterDefaults;
+import io.moorage.cli.client.Outage;
 import io.moorage.cli.client.Surroundings;
 import io.moorage.cli.client.UserFile;
 import io.moorage.cli.command.AskingVerb;
@@ -27,6 +29,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
@@ -95,7 +98,7 @@ public final class RunVerb extends AskingVerb {
         definitions.forEach(this::removeIgnoredFields);
         definitions.forEach(new Workdirs(this, master(), !dryRun, replace)::resolve);
         var submissions = submissions(definitions);
-        var results = dryRun ? submissions.stream().map(Submission::preview).toList() : apply(submissions);
+        var results = dryRun ? submissions.stream().map(Submission::preview).toList() : apply(definitions, submissions);
         answer(
                 results.size() == 1
                         ? results.getFirst()
@@ -132,6 +135,15 @@ public final class RunVerb extends AskingVerb {
         }
     }
 
+    private void warnOfIgnoredHold(Definition definition) {
+        if (definition.json().path("onVolumeLoss").asText().equalsIgnoreCase("hold")
+                && !MasterDefaults.hasRelease05(master())) {
+            warn(
+                    "'onVolumeLoss' is ignored by masters before release 0.5, so '%s' starts empty if its volume is lost. Upgrade the masters and run the file again."
+                            .formatted(definition.id()));
+        }
+    }
+
     /** A Compose file describes its services completely, so it replaces them. */
     private ExitCode runCompose(ComposeRun compose, List<Definition> definitions) throws InterruptedException {
         replace = true;
@@ -141,7 +153,7 @@ public final class RunVerb extends AskingVerb {
         }
         var results = Json.object().arrayNode();
         for (var stage : compose.prepare(definitions, options.detach())) {
-            results.addAll(apply(submissions(stage)));
+            results.addAll(apply(stage, submissions(stage)));
         }
         compose.printAddresses();
         answer(results);
@@ -149,12 +161,15 @@ public final class RunVerb extends AskingVerb {
     }
 
     /** Validates every definition before submitting any, and submits all before waiting for any. */
-    private static List<JsonNode> apply(List<Submission> submissions) throws InterruptedException {
+    private List<JsonNode> apply(List<Definition> definitions, List<Submission> submissions)
+            throws InterruptedException {
         if (submissions.size() == 1) {
-            return List.of(submissions.getFirst().run());
+            return List.of(submissions.getFirst().run(repeating(definitions.getFirst())));
         }
-        submissions.forEach(Submission::validate);
-        submissions.forEach(Submission::submit);
+        submissions.forEach(submission -> repeat(submission::validate));
+        for (int i = 0; i < submissions.size(); i++) {
+            repeating(definitions.get(i)).accept(submissions.get(i)::submit);
+        }
         var results = new ArrayList<JsonNode>();
         for (var submission : submissions) {
             results.add(submission.await());
@@ -162,9 +177,29 @@ public final class RunVerb extends AskingVerb {
         return results;
     }
 
+    private Consumer<Runnable> repeating(Definition definition) {
+        return definition.runsAtEachSubmission() ? Runnable::run : this::repeat;
+    }
+
+    private void repeat(Runnable step) {
+        outage().bridge(() -> {
+            step.run();
+            return true;
+        });
+    }
+
+    private Outage outage() {
+        return new Outage(master(), Outage.SUBMIT_MAX, line -> warn(line.strip()));
+    }
+
     private List<Submission> submissions(List<Definition> definitions) {
-        var master = master();
         var watchTime = watchTime();
+        master().get("/health"); // Without any master, the command fails at once.
+        repeat(() -> definitions.forEach(this::warnOfIgnoredHold));
+        return outage().bridge(() -> submissions(master(), definitions, watchTime));
+    }
+
+    private List<Submission> submissions(MasterClient master, List<Definition> definitions, Duration watchTime) {
         var byKind = definitions.stream()
                 .collect(Collectors.groupingBy(
                         Definition::kindName, Collectors.toMap(Definition::id, Function.identity())));

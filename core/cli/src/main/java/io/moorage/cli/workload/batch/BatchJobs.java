@@ -16,7 +16,6 @@ import io.moorage.cli.workload.kind.RunHooks;
 import io.moorage.cli.workload.kind.RunRequest;
 import io.moorage.cli.workload.kind.Submission;
 import io.moorage.cli.workload.kind.Workload;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -33,7 +32,6 @@ public record BatchJobs(MasterClient master) implements BundledKind {
     /** The format is {@code JOB.MARK.INDEX.LAUNCH}. */
     private static final Pattern TASK_ID = Pattern.compile("(?<job>.+)\\.\\w+\\.(?<index>\\d{1,9})\\.\\d{1,9}");
 
-    private static final Duration SUBMISSION_OUTAGE_MAX = Duration.ofMinutes(1);
     private static final String REMEDY =
             "Check the jobs with 'moor batch list' and the frameworks with 'moor plugin list'.";
 
@@ -123,6 +121,14 @@ public record BatchJobs(MasterClient master) implements BundledKind {
         return new BatchJob(this, answer.json());
     }
 
+    boolean exists(String id) {
+        var answer = master.get(path(id));
+        if (answer.unavailable()) {
+            answer.orFail("Cannot read batch job '%s'.".formatted(id), REMEDY);
+        }
+        return answer.ok();
+    }
+
     Answer create(JsonNode definition, boolean dryRun) {
         return master.post(ROOT + (dryRun ? "?dryRun=true" : ""), Optional.of(definition));
     }
@@ -141,7 +147,7 @@ public record BatchJobs(MasterClient master) implements BundledKind {
     JsonNode submit(Function<Function<ObjectNode, Answer>, Answer> request, boolean named, Consumer<String> notices) {
         master.get("/health"); // Without any master, the command fails at once.
         var mayExist = new AtomicBoolean(named);
-        return new Outage(master, SUBMISSION_OUTAGE_MAX, notices).bridge(() -> {
+        return new Outage(master, Outage.SUBMIT_MAX, notices).bridge(() -> {
             boolean once = mayExist.getAndSet(true);
             var answer = request.apply(job -> once ? createOnce(job) : create(job, false));
             return answer.orFail(

@@ -22,6 +22,9 @@ final class BatchRun implements Submission {
     private Optional<String> never = Optional.empty();
     private BatchJob job;
 
+    /** Whether the job was absent before the first attempt to submit it. An older job must not pass for the new one. */
+    private Optional<Boolean> isNew = Optional.empty();
+
     BatchRun(BatchJobs jobs, RunRequest request) {
         this.jobs = jobs;
         this.request = request;
@@ -38,7 +41,7 @@ final class BatchRun implements Submission {
             after.removeIf(id ->
                     request.siblings().containsKey(id.asText()) && !id.asText().equals(definition.id()));
         }
-        send(json, true);
+        send(json, true, false);
     }
 
     @Override
@@ -77,7 +80,9 @@ final class BatchRun implements Submission {
 
     @Override
     public void submit() {
-        send(definition.json(), false);
+        boolean mayBeCreated = isNew.orElse(false);
+        isNew = isNew.or(() -> Optional.of(!jobs.exists(definition.id())));
+        send(definition.json(), false, mayBeCreated);
         verb.say(
                 corrected().isEmpty()
                         ? "Created %s: %s.".formatted(job.id(), tasks())
@@ -89,8 +94,8 @@ final class BatchRun implements Submission {
         return job.follow(verb, request.options().detach(), request.options().timeout());
     }
 
-    private void send(JsonNode json, boolean dryRun) {
-        Answer answer = jobs.create(json, dryRun);
+    private void send(JsonNode json, boolean dryRun, boolean mayBeCreated) {
+        Answer answer = mayBeCreated ? jobs.createOnce(json) : jobs.create(json, dryRun);
         if (answer.notFound()) {
             throw FailedException.refused(
                     "The master at %s cannot run batch jobs."

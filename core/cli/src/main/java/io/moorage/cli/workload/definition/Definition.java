@@ -77,6 +77,13 @@ public record Definition(Kind kind, ObjectNode json, String file, SourceMap sour
         return kind == Kind.BATCH && json.has("parameters");
     }
 
+    /** Returns whether this may be a one-off cron job, which runs again whenever it is saved. */
+    public boolean runsAtEachSubmission() {
+        return kind == Kind.CRON
+                && json.path("parents").isEmpty()
+                && json.path("schedule").asText("").strip().matches("(?is)|R\\d+//.*");
+    }
+
     /** Returns the kind that the definition names, or else the kind that its fields imply. */
     public String kindName() {
         return namesKind() ? json.get("kind").asText() : kind.name().toLowerCase(Locale.ROOT);

@@ -21,6 +21,9 @@ public final class KindRun implements Submission {
     private final RunHooks hooks;
     private String id;
 
+    /** Whether the workload was absent before the first attempt to submit it. */
+    private Optional<Boolean> isNew = Optional.empty();
+
     public KindRun(MasterClient master, RunRequest request, RunHooks hooks) {
         this.hooks = hooks;
         this.request = request;
@@ -64,6 +67,12 @@ public final class KindRun implements Submission {
 
     @Override
     public void submit() {
+        if (isNew.isEmpty()) {
+            isNew = Optional.of(stored().isEmpty());
+        } else if (isNew.get() && stored().isPresent()) {
+            printSubmitted(true);
+            return;
+        }
         printSubmitted(send(false).path("created").asBoolean());
     }
 

@@ -1,6 +1,7 @@
 package io.moorage.cli.workload.kind;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import java.util.function.Consumer;
 
 /** The steps of {@code moor run} for one definition. Steps print text and return the result for JSON output. */
 public interface Submission {
@@ -15,13 +16,15 @@ public interface Submission {
         return false;
     }
 
+    /** After a failure that leaves open whether the master has the definition, it can be called again and has no second effect. */
     void submit();
 
     /** Reports the outcome of {@link #submit}, waiting for it unless detached. */
     JsonNode await() throws InterruptedException;
 
-    default JsonNode run() throws InterruptedException {
-        submit();
+    /** Submits and waits. {@code repeating} runs a step again if a failover interrupts it. */
+    default JsonNode run(Consumer<Runnable> repeating) throws InterruptedException {
+        repeating.accept(this::submit);
         return await();
     }
 }

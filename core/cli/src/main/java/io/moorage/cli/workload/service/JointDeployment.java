@@ -7,11 +7,12 @@ import io.moorage.cli.client.Json;
 import io.moorage.cli.client.MasterClient;
 import io.moorage.cli.workload.kind.Cluster;
 import io.moorage.cli.workload.kind.Submission;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
 
 /** Submits the services of a file as one deployment, so that the master orders them by their dependencies. */
 public final class JointDeployment {
@@ -81,8 +82,7 @@ public final class JointDeployment {
         if (steps.isEmpty()) {
             var cluster = Cluster.read(master);
             check(master.post(path(false), Optional.of(body())));
-            runs.forEach(run -> steps.computeIfAbsent(run.submittedJointly(cluster), step -> new ArrayList<>())
-                    .add(run));
+            steps.putAll(runs.stream().collect(Collectors.groupingBy(run -> run.submittedJointly(cluster))));
         }
     }
 
@@ -128,11 +128,11 @@ public final class JointDeployment {
 
         /** The joint request does not check the fields that a definition has through its {@code kind}. */
         @Override
-        public JsonNode run() throws InterruptedException {
+        public JsonNode run(Consumer<Runnable> repeating) throws InterruptedException {
             if (service.request().definition().namesKind()) {
-                service.validate();
+                repeating.accept(service::validate);
             }
-            return Submission.super.run();
+            return Submission.super.run(repeating);
         }
     }
 }

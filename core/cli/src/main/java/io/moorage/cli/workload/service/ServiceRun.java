@@ -21,6 +21,7 @@ import io.moorage.cli.workload.kind.Suspension;
 import io.moorage.workload.spec.LoadBalancerLabels;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 
 /** Creates or updates a service for {@code moor run}. */
 final class ServiceRun implements AppSubmission {
@@ -35,6 +36,7 @@ final class ServiceRun implements AppSubmission {
     private Optional<String> never = Optional.empty();
     private Optional<JsonNode> validatedPlan = Optional.empty();
     private JsonNode response = Json.object();
+    private boolean sent;
 
     ServiceRun(Services services, RunRequest request) {
         this.services = services;
@@ -98,7 +100,10 @@ final class ServiceRun implements AppSubmission {
     public void submit() {
         never = Cluster.read(master).neverFits(merged());
         if (current.isEmpty()) {
-            response = check(services.create(definition.json())).json();
+            var created = sent ? services.app(id) : Optional.<App>empty();
+            sent = true;
+            response = created.map(App::json)
+                    .orElseGet(() -> check(services.create(definition.json())).json());
             printSubmitted();
         } else {
             var plan = dryRun();
@@ -154,9 +159,9 @@ final class ServiceRun implements AppSubmission {
     }
 
     @Override
-    public JsonNode run() throws InterruptedException {
+    public JsonNode run(Consumer<Runnable> repeating) throws InterruptedException {
         try (var follower = new AppFollower(services, id, options.timeout(), verb::say)) {
-            submit();
+            repeating.accept(this::submit);
             return follow(follower);
         }
     }
