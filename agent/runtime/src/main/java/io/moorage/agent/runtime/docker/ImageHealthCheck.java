@@ -14,15 +14,18 @@ final class ImageHealthCheck {
 
     private ImageHealthCheck() {}
 
-    /** Returns any other command as it is. */
+    /** Returns any other command as it is. An isolator's prefix stays before the command. */
     static List<String> resolve(DockerEngine engine, String name, List<String> argv) throws IOException {
-        if (!argv.equals(REQUEST)) {
+        int prefix = argv.size() - REQUEST.size();
+        if (prefix < 0 || !argv.subList(prefix, argv.size()).equals(REQUEST)) {
             return argv;
         }
         try {
-            return command(engine.json("/containers/" + name + "/json")
+            var config = engine.json("/containers/" + name + "/json")
                     .optional("Config")
-                    .orElseThrow(() -> new IOException("the Docker engine does not describe the container")));
+                    .orElseThrow(() -> new IOException("the Docker engine does not describe the container"));
+            return Stream.concat(argv.stream().limit(prefix), command(config).stream())
+                    .toList();
         } catch (EngineUnavailableException | DockerException e) {
             throw new IOException("cannot read the image's HEALTHCHECK: " + e.getMessage(), e);
         }

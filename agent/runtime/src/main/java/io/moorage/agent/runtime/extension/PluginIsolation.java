@@ -70,7 +70,7 @@ public final class PluginIsolation {
         return attached;
     }
 
-    /** Returns probes that run inside isolated and revocable containers, and in the sandbox on the host for all others. */
+    /** Returns probes that run inside isolated and revocable containers and those with an image, and on the host for all others. */
     public CommandProbes probes() {
         return probes(new SandboxCommands(users));
     }
@@ -83,7 +83,7 @@ public final class PluginIsolation {
                     && !container.differsFromHost()
                     && !RevocableContainers.includes(config)
                     && !container.variables().anyIn(command.environment());
-            if (plain && !users.switchesToRoleUser(config.task())) {
+            if (plain && !config.hasImage() && !users.switchesToRoleUser(config.task())) {
                 return onHost.run(config, command, timeout);
             }
             var runtime = runtimes.stream()
@@ -91,6 +91,15 @@ public final class PluginIsolation {
                     .findFirst()
                     .orElseThrow();
             var inside = new ContainerCommands(runtime, container == null ? 0 : container.pid());
+            if (config.hasImage()) {
+                var result = inside.run(config, command, timeout);
+                // Earlier releases ran such a check on the host, so it may need a program that the image lacks. There
+                // it has
+                // the agent's rights, which a task of another user must not get.
+                boolean mayUseHost =
+                        plain && config.task().command().user().orElse("").matches("|root");
+                return mayUseHost && result.programMissing() ? onHost.run(config, command, timeout) : result;
+            }
             // Only the account is missing on the host, so a task that cannot be entered is still checked.
             return plain ? inside.runOr(onHost, config, command, timeout) : inside.run(config, command, timeout);
         };
