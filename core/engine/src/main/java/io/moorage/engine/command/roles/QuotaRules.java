@@ -57,10 +57,11 @@ final class QuotaRules {
 
     /** What is promised to the roles below a role is part of what it is promised, and of what it may hold. */
     private Optional<String> promisesBelow() {
+        var resources = resources();
         for (var entry : wanted.entrySet()) {
             var role = entry.getKey();
             var quota = entry.getValue();
-            for (var resource : resources()) {
+            for (var resource : resources) {
                 long below = promisedBelow(role, resource);
                 boolean promises = quota.guarantee(resource) > 0;
                 if (below > (promises ? quota.guarantee(resource) : quota.limit(resource))) {

@@ -27,6 +27,7 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 
 /** Agents of a scene have 4 cpus and 1024 MiB each. */
 class QuotaTest {
@@ -414,6 +415,23 @@ class QuotaTest {
         // then
         assertThat(refusal().sentence())
                 .contains("Cannot configure more roles (1 requested): 20000 already have a quota or weight");
+    }
+
+    /** Comparing every role with every other would block the master's loop for minutes. */
+    @Test
+    @Timeout(value = 30, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+    void shouldSetGuaranteesForTheMostRolesAtOnce() {
+        // given
+        var most = new TreeMap<Role, Quota>(Role.BY_TREE);
+        for (int i = 0; i < DecidedRoles.MAX; i++) {
+            most.put(new Role("r" + i), guarantee(1));
+        }
+
+        // when
+        scene.submit(new SetQuotas(TICKET, most, true));
+
+        // then
+        assertThat(scene.state().decided().roles()).hasSize(DecidedRoles.MAX);
     }
 
     /** So that the log says who held what when. */
