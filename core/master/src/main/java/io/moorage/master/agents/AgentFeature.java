@@ -38,7 +38,12 @@ public final class AgentFeature implements Feature {
         new AgentRoutes().mount(routes);
         trust.ifPresentOrElse(
                 held -> new EnrolmentRoutes(
-                                master.vertx(), master.loop(), entrance, new Enrolment(held), InstantSource.system())
+                                master.vertx(),
+                                master.loop(),
+                                master.peers(),
+                                entrance,
+                                new Enrolment(held),
+                                InstantSource.system())
                         .mount(routes),
                 () -> routes.addUnavailable(
                         StatusApi.GET_AUTHORITY, AgentLinkApi.JOIN_CLUSTER, AgentLinkApi.RENEW_CERTIFICATE));

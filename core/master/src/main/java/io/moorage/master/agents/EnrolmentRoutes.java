@@ -2,6 +2,7 @@ package io.moorage.master.agents;
 
 import io.moorage.endpoints.BoundedBody;
 import io.moorage.master.loop.MasterLoop;
+import io.moorage.master.peers.Peers;
 import io.moorage.master.server.Answers;
 import io.moorage.master.server.AuditLog;
 import io.moorage.master.server.Feature;
@@ -22,7 +23,8 @@ import java.util.function.BiFunction;
  * Where agents get their certificates. Nobody has a principal yet who comes here: a join token or a certificate says who may. Only a master
  * with a cluster secret has these routes.
  */
-record EnrolmentRoutes(Vertx vertx, MasterLoop loop, AgentEntrance entrance, Enrolment enrolment, InstantSource clock)
+record EnrolmentRoutes(
+        Vertx vertx, MasterLoop loop, Peers peers, AgentEntrance entrance, Enrolment enrolment, InstantSource clock)
         implements Feature {
     private static final int BODY_BYTES_MAX = 8 * 1024;
 
@@ -76,6 +78,8 @@ record EnrolmentRoutes(Vertx vertx, MasterLoop loop, AgentEntrance entrance, Enr
     /** The body is not for the audit log: a token may be good for more than one. */
     private void answer(RoutingContext context, BiFunction<JsonObject, Instant, Enrolment.Answer> question) {
         if (!loop.published().leads()) {
+            // A standby cannot forward the request, because the certificate covers the address that it comes from.
+            peers.otherLeader().ifPresent(leader -> context.response().putHeader("x-moor-leader", leader.toString()));
             Answers.later(context, "This master is not the leader.");
             return;
         }

@@ -21,6 +21,8 @@ import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Base64;
+import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import javax.net.ssl.HttpsURLConnection;
@@ -35,6 +37,9 @@ final class Joining {
     private final Surroundings surroundings;
     private final String text;
     private final JoinToken token;
+
+    /** The token's masters, and the leaders that they have named. */
+    private final Set<String> masters = new LinkedHashSet<>();
 
     Joining(Surroundings surroundings, String text) {
         this.surroundings = surroundings;
@@ -66,9 +71,10 @@ final class Joining {
                         "publicKey",
                         Base64.getEncoder().encodeToString(key.getPublic().getEncoded()));
         var context = new KnownAuthorities(Set.of(token.fingerprint()), surroundings.clock()).context();
+        masters.addAll(token.masters());
         var last = "";
         for (int round = 0; round < ROUNDS_MAX; round++) {
-            for (var master : token.masters()) {
+            for (var master : List.copyOf(masters)) {
                 try {
                     var answer = ask(context.getSocketFactory(), source, master, body);
                     if (answer.isPresent()) {
@@ -86,7 +92,7 @@ final class Joining {
                     last = "%s: %s.".formatted(master, unreachable.getMessage());
                 }
             }
-            if (round == 0) {
+            if (round == (masters.size() > token.masters().size() ? 1 : 0)) {
                 surroundings.err().println("Cannot join yet; retrying. " + ControlCharacters.escape(last));
             }
             Thread.sleep(PAUSE_MILLIS);
@@ -112,8 +118,8 @@ final class Joining {
         return identity;
     }
 
-    private static Optional<JsonNode> ask(
-            SSLSocketFactory sockets, Optional<InetAddress> source, String master, JsonNode body) throws IOException {
+    private Optional<JsonNode> ask(SSLSocketFactory sockets, Optional<InetAddress> source, String master, JsonNode body)
+            throws IOException {
         if (source.isPresent() && isRouted(source.get(), master)) {
             return ask(new BoundSockets(sockets, source.get()), master, body);
         }
@@ -133,7 +139,7 @@ final class Joining {
     }
 
     /** Empty if that master does not lead. */
-    private static Optional<JsonNode> ask(SSLSocketFactory sockets, String master, JsonNode body) throws IOException {
+    private Optional<JsonNode> ask(SSLSocketFactory sockets, String master, JsonNode body) throws IOException {
         var connection = (HttpsURLConnection) URI.create("https://" + master + "/moorage/v1/cluster/join")
                 .toURL()
                 .openConnection();
@@ -150,6 +156,7 @@ final class Joining {
         }
         int status = connection.getResponseCode();
         if (status == HttpURLConnection.HTTP_UNAVAILABLE) {
+            Optional.ofNullable(connection.getHeaderField("x-moor-leader")).ifPresent(masters::add);
             return Optional.empty();
         }
         try (var in = status == HttpURLConnection.HTTP_OK ? connection.getInputStream() : connection.getErrorStream()) {
