@@ -25,7 +25,7 @@ run_bench() {
   local flags=() start_cache server
   find_app benchmarks
   find_start_cache
-  add_jvm_flags bench
+  if [ "${2:-}" = rehearse ]; then add_jvm_flags rehearse; else add_jvm_flags bench; fi
   add_class_archive_flags
   add_final_flags
   for server in up master proxy; do
