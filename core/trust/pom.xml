@@ -17,5 +17,11 @@
       <groupId>org.bouncycastle</groupId>
       <artifactId>bcpkix-jdk18on</artifactId>
     </dependency>
+    <!-- Native AES-GCM and SHA-256 for Linux, macOS and Windows. The JDK's are fast only with the C2 compiler. -->
+    <dependency>
+      <groupId>org.conscrypt</groupId>
+      <artifactId>conscrypt-openjdk-uber</artifactId>
+      <version>2.9.0</version>
+    </dependency>
   </dependencies>
 </project>

@@ -5,11 +5,11 @@
 # and opening the servers' jars would take longer than the command. ClientClassPathTest checks both lists.
 CLIENT_COMMANDS='agents batch bundles deactivate deployments describe diff drain events exec explain fields files frameworks history init jobs
   kill login logout logs maintenance mark-gone masters pause priority promote ps quota reactivate reserve restart resume rm rollback run
-  port-forward scale secret shares signal top unreserve usage volume weight'
+  port-forward scale secret shares signal store top unreserve usage volume weight'
 CLIENT_JARS='moorage-cli moorage-api moorage-codec moorage-endpoints moorage-engine moorage-link moorage-protocol moorage-trust
   moorage-workload moorage-zookeeper jackson-annotations-2 jackson-core-2 jackson-databind-2 jackson-dataformat-cbor-2
   jackson-datatype-jdk8-2 jackson-datatype-jsr310-2 jspecify pcollections pf4j picocli snakeyaml-engine
-  commons-compress commons-io commons-lang3'
+  commons-compress commons-io commons-lang3 conscrypt-openjdk-uber'
 
 is_client_command() {
   local name
@@ -50,6 +50,8 @@ add_client_flags() {
     # The arithmetic of a handshake is hot from its first call.
     flags+=('-XX:CompileCommand=CompileThresholdScaling,sun.security.util.math.intpoly.*::*,0.05')
   fi
+  # The manifest of moor.jar allows this for all other commands.
+  [ "$java_version" -lt 24 ] || flags+=(--enable-native-access=ALL-UNNAMED)
 }
 
 # Sets client_cache and client_class_path; both are empty if there can be no cache. The file's name depends on the jars and

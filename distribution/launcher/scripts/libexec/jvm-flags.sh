@@ -11,9 +11,10 @@
 #          They compile a method after 16 calls; with the default, the first 256 launches would run in the interpreter.
 #          The heap starts small, because a large one fills up before its first collection, which costs 55 MB.
 #          With C1's small default code cache, up would run a full collection during its first launch.
+# rehearse In addition to those of bench. A replay has so much hot code that, with full inlining, C2 compiles for minutes.
 # small    A master with one or two CPUs. There, C2 and its profiling double the CPU time of a burst on a new leader.
 # cli      Every other command but bench and rehearse. It compiles only hot methods, chiefly the arithmetic of TLS. At exit, it does
-#          not wait 300 ms for a thread that reads events.
+#          not wait 300 ms for a thread that reads events. A small young generation keeps a transfer from touching much memory.
 JVM_FLAG_TABLE='
 all      21   -Djava.util.concurrent.ForkJoinPool.common.parallelism=4
 all      23   --sun-misc-unsafe-memory-access=allow
@@ -23,13 +24,14 @@ server   21   -Dio.netty.jfr.enabled=false -XX:+UnlockDiagnosticVMOptions -XX:Ar
 up       21   -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -Xms32m -XX:ReservedCodeCacheSize=128m
 up       21   -XX:Tier0InvokeNotifyFreqLog=3 -XX:Tier3InvocationThreshold=16 -XX:Tier3MinInvocationThreshold=16
 bench    21   -XX:+UseSerialGC -XX:NewSize=512m
+rehearse 21   -XX:MaxInlineLevel=6 -XX:FreqInlineSize=120 -XX:InlineSmallCode=1000
 agent    21   -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -Xms32m
 agent    21   -XX:Tier0InvokeNotifyFreqLog=3 -XX:Tier3InvocationThreshold=16 -XX:Tier3MinInvocationThreshold=16
 master   21   -XX:+UseG1GC -XX:MaxGCPauseMillis=50
 small    21   -XX:TieredStopAtLevel=1
 small    21   -XX:Tier0InvokeNotifyFreqLog=3 -XX:Tier3InvocationThreshold=16 -XX:Tier3MinInvocationThreshold=16
 proxy    21   -XX:+UseSerialGC -Xms32m
-cli      21   -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:-UsePerfData
+cli      21   -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:-UsePerfData -XX:MaxNewSize=32m
 cli      21   -XX:Tier3InvocationThreshold=1500 -XX:Tier3MinInvocationThreshold=750 -XX:Tier3CompileThreshold=6000
 cli      21   -XX:CompileCommand=quiet -XX:CompileCommand=inline,java.lang.Math::multiplyHigh
 cli      21   -XX:CompileCommand=inline,java.lang.Math::unsignedMultiplyHigh
@@ -39,7 +41,7 @@ cli      22   -XX:UserThreadWaitAttemptsAtExit=0
 # Appends the flags of command $1 to the caller's array flags.
 add_jvm_flags() {
   local command=$1 kind=cli group=all size=all selector from rest flag
-  case $command in ingress) command=proxy ;; rehearse) command=bench ;; esac
+  case $command in ingress) command=proxy ;; rehearse) command=bench group=rehearse ;; esac
   case $command in up | agent | master | proxy | bench) kind=$command ;; esac
   case $command in up | agent | master | proxy) group=server ;; esac
   if [ "$command" = master ]; then

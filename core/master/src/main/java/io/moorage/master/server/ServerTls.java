@@ -5,6 +5,7 @@ import io.moorage.trust.AuthorityFormat;
 import io.moorage.trust.CertificateFiles;
 import io.moorage.trust.IdentityKeys;
 import io.moorage.trust.MasterTrust;
+import io.moorage.trust.NativeCrypto;
 import io.moorage.trust.OperatorCertificate;
 import io.netty.handler.ssl.SslContextBuilder;
 import io.netty.handler.ssl.SslProvider;
@@ -46,6 +47,7 @@ final class ServerTls {
             LOG.warn(
                     "Strict clients such as Python 3.13 reject this cluster's CA certificate. Reissue it with 'moor cluster rotate'.");
         }
+        NativeCrypto.install();
         var keys = config.certificate().isPresent()
                 ? operatorKeys(vertx, config.certificate().get(), trust)
                 : trust.keys();
