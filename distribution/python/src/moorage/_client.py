@@ -27,7 +27,7 @@ if TYPE_CHECKING:
     from typing_extensions import Unpack
 
 POLL_SECONDS = 0.25
-PART_BYTES = 256 << 10
+PART_BYTES = 8 << 20
 ARCHIVE = ".moorage-outputs.tar"
 
 
@@ -246,7 +246,7 @@ class Job:
         path = (result.file_prefix or "") + path
 
         def get(start: int, length: int) -> Response:
-            query = {"path": path, "offset": start, "length": length, "agent": result.agent_id}
+            query = {"path": path, "offset": start, "length": length, "agent": result.agent_id, "stream": "true"}
             target = url("tasks", self._framework_id, result.task_id or "", "file", **query)
             return self._transport.request("GET", target, patience=0)
 

@@ -5,6 +5,9 @@ import { saveFile } from '../data/save-file';
 
 const TIMEOUT_MILLIS = 15_000;
 const DOWNLOAD_BYTES_MAX = 2 ** 30;
+const DOWNLOAD_PART_BYTES = 2 ** 22;
+/** More than this is requested as a stream. */
+const CHUNK_BYTES = 2 ** 18;
 
 /** The tar file of a task's declared outputs. */
 export const OUTPUTS_FILE = '.moorage-outputs.tar';
@@ -36,8 +39,8 @@ export const sandboxPath = (route: 'file' | 'files', { frameworkId, taskId, agen
 export const baseName = (path: string): string => path.slice(path.lastIndexOf('/') + 1);
 
 export async function readChunk(place: Place, path: string, offset: number, length: number): Promise<Chunk> {
-  const response = await request(withQuery(sandboxPath('file', place, path), { offset, length }), {
-    signal: AbortSignal.timeout(TIMEOUT_MILLIS),
+  const response = await request(withQuery(sandboxPath('file', place, path), { offset, length, stream: length > CHUNK_BYTES ? 'true' : undefined }), {
+    signal: AbortSignal.timeout(TIMEOUT_MILLIS * Math.max(1, Math.ceil(length / CHUNK_BYTES))),
   });
   if (!response.ok) throw new ApiError(response.status, await response.json().catch(() => ({})));
   const header = (name: string) => Number(response.headers.get(name));
@@ -50,7 +53,7 @@ export async function download(place: Place, path: string, name = baseName(path)
   if (fileSize - first > DOWNLOAD_BYTES_MAX) throw new Error('The console downloads files of up to 1 GiB. Copy this file with moor files.');
   const parts: Blob[] = [];
   for (let next = first; next < fileSize;) {
-    const { offset, bytes } = await readChunk(place, path, next, fileSize - next);
+    const { offset, bytes } = await readChunk(place, path, next, Math.min(fileSize - next, DOWNLOAD_PART_BYTES));
     if (bytes.length === 0 || offset !== next) throw new Error('The file was truncated during the download. Try again.');
     parts.push(new Blob([bytes]));
     next += bytes.length;

@@ -5,6 +5,7 @@ import { useRights } from '../data/rights';
 import { formatResource } from '../format';
 import type { VolumePage, VolumeRow } from '../schema';
 import { Bundles } from './bundles';
+import { Store } from './store';
 
 /** The volumes of one instance differ only in the number at the end of their IDs, and are changed together. */
 async function change(action: string, volume: VolumeRow, fields: object = {}) {
@@ -60,6 +61,7 @@ export function VolumesPage() {
       <PageHeader title="Volumes" description="Persistent volumes. Those of a removed service are kept until they expire." />
       <ServerTable title="Volumes" path={listPath('volumes')} defaultSort="id" columns={COLUMNS} rowKey={(row) => `${row.agentId} ${row.role} ${row.id}`} empty="No volumes."
       />
+      <Store />
       <Bundles />
     </>
   );

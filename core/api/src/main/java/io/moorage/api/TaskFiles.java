@@ -18,7 +18,7 @@ public record TaskFiles(List<Input> inputs, List<String> outputs) {
     /** The name of the tar archive of a task's outputs in its sandbox. */
     public static final String ARCHIVE = ".moorage-outputs.tar";
 
-    public static final long ARCHIVE_BYTES_MAX = 4L << 30;
+    public static final long ARCHIVE_BYTES_MAX = 64L << 30;
 
     /**
      * A task with this label set to {@code true} does not fail because an output is missing. Agents before 0.5 ignore it; see

@@ -36,6 +36,7 @@ import io.moorage.cli.tasks.TopVerb;
 import io.moorage.cli.usage.UsageVerb;
 import io.moorage.cli.volumes.VolumeVerb;
 import io.moorage.cli.workdir.BundlesVerb;
+import io.moorage.cli.workdir.StoreVerb;
 import io.moorage.cli.workload.DescribeVerb;
 import io.moorage.cli.workload.KillVerb;
 import io.moorage.cli.workload.PsVerb;
@@ -55,6 +56,7 @@ import io.moorage.cli.workload.deployments.RestartVerb;
 import io.moorage.cli.workload.deployments.RollbackVerb;
 import io.moorage.hosting.HostTimeZones;
 import io.moorage.trust.HostCertificates;
+import io.moorage.trust.NativeCrypto;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -109,6 +111,7 @@ public final class Moor {
     }
 
     private static void setUpHost() {
+        NativeCrypto.install();
         HostCertificates.install();
         HostTimeZones.install();
     }
@@ -246,6 +249,7 @@ public final class Moor {
         verbs.put("exec", ExecVerb::new);
         verbs.put("port-forward", PortForwardVerb::new);
         verbs.put("bundles", BundlesVerb::new);
+        verbs.put("store", StoreVerb::new);
         verbs.put("scale", ScaleVerb::new);
         verbs.put("restart", RestartVerb::new);
         verbs.put("deployments", DeploymentsVerb::new);

@@ -13,6 +13,12 @@ public final class LinkProtocol {
     /** How many bytes of a file one {@link ToMaster.FileContent} carries at most. */
     public static final int FILE_CHUNK_BYTES_MAX = 256 * 1024;
 
+    /** More bytes than these go on a connection of their own, if both sides can. For fewer, its handshake would cost more. */
+    public static final int TRANSFER_BYTES_MIN = 64 * 1024;
+
+    /** Where an agent sends or receives a file, with a {@code ticket} parameter. */
+    public static final String TRANSFER_PATH = "/moorage/v1/transfer";
+
     /** How many statuses one {@link ToMaster.StatusUpdates} carries at most. */
     public static final int UPDATES_MAX = 1_000;
 

@@ -213,10 +213,28 @@ public sealed interface ToAgent extends LinkMessage {
             int length,
 
             @Compatible("An older agent also serves a file with several hard links.")
-            Boolean forArchive)
+            Boolean forArchive,
+
+            @Compatible("An older agent sends only the requested piece, on the link.")
+            Optional<Upload> upload)
             implements ToAgent {
+        /** Lets the agent send the file up to {@code end} on a connection of its own, with this ticket, instead of a response. */
+        public record Upload(String ticket, long end) {}
+
         public ReadFile {
             forArchive = Boolean.TRUE.equals(forArchive);
+            upload = upload == null ? Optional.empty() : upload;
+        }
+
+        public ReadFile(
+                long requestId,
+                FrameworkId frameworkId,
+                TaskId taskId,
+                String path,
+                long offset,
+                int length,
+                Boolean forArchive) {
+            this(requestId, frameworkId, taskId, path, offset, length, forArchive, Optional.empty());
         }
 
         public ReadFile(long requestId, FrameworkId frameworkId, TaskId taskId, String path, long offset, int length) {
@@ -314,7 +332,29 @@ public sealed interface ToAgent extends LinkMessage {
     /** The response to {@link ToMaster.ReadInput} or {@link ToMaster.ReadBundle}. The data is empty at the end of the input. */
     @TypeName("InputData")
     @Requires("task-files")
-    record InputData(long requestId, Availability availability, Blob data) implements ToAgent {
+    record InputData(
+            long requestId,
+            Availability availability,
+            Blob data,
+
+            @Compatible("Only an agent that asks for a download gets one.")
+            Optional<Download> download)
+            implements ToAgent {
+        /** A path on the master's port that has all remaining bytes, in place of the data. The grant is empty if the path has a ticket. */
+        public record Download(String path, String grant) {}
+
+        public InputData {
+            download = download == null ? Optional.empty() : download;
+        }
+
+        public InputData(long requestId, Availability availability, Blob data) {
+            this(requestId, availability, data, Optional.empty());
+        }
+
+        public InputData(long requestId, Download download) {
+            this(requestId, Availability.READ, Blob.EMPTY, Optional.of(download));
+        }
+
         /** Whether the input could be read. */
         public enum Availability {
             READ,

@@ -240,7 +240,23 @@ public sealed interface ToMaster extends LinkMessage {
     /** Requests a part of an input of a starting task. {@code input} is a position in the task's list of inputs. */
     @TypeName("ReadInput")
     @Requires("task-files")
-    record ReadInput(long requestId, TaskKey task, int input, long offset) implements ToMaster {}
+    record ReadInput(
+            long requestId,
+            TaskKey task,
+            int input,
+            long offset,
+
+            @Compatible("An older master responds with a piece of the input.")
+            Boolean download)
+            implements ToMaster {
+        public ReadInput {
+            download = Boolean.TRUE.equals(download);
+        }
+
+        public ReadInput(long requestId, TaskKey task, int input, long offset) {
+            this(requestId, task, input, offset, false);
+        }
+    }
 
     /**
      * Requests a range of a bundle's manifest, or of one of its parts, for a starting task of the role. The response is
@@ -248,7 +264,24 @@ public sealed interface ToMaster extends LinkMessage {
      */
     @TypeName("ReadBundle")
     @Requires(Capabilities.BUNDLES)
-    record ReadBundle(long requestId, Role role, boolean manifest, String sha256, long offset) implements ToMaster {}
+    record ReadBundle(
+            long requestId,
+            Role role,
+            boolean manifest,
+            String sha256,
+            long offset,
+
+            @Compatible("An older master responds with a piece of the object.")
+            Boolean download)
+            implements ToMaster {
+        public ReadBundle {
+            download = Boolean.TRUE.equals(download);
+        }
+
+        public ReadBundle(long requestId, Role role, boolean manifest, String sha256, long offset) {
+            this(requestId, role, manifest, sha256, offset, false);
+        }
+    }
 
     /** The usage of the tasks that ran throughout the last interval. A lost report is not sent again. */
     @TypeName("UsageReport")

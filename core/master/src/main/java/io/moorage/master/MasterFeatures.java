@@ -77,6 +77,10 @@ import io.moorage.master.server.Standby;
 import io.moorage.master.state.StateRoute;
 import io.moorage.master.status.Readiness;
 import io.moorage.master.status.StatusRoutes;
+import io.moorage.master.stores.Grants;
+import io.moorage.master.stores.StoreArea;
+import io.moorage.master.stores.StoreGate;
+import io.moorage.master.stores.StoreThreads;
 import io.moorage.master.taskhistory.HistoryRoutes;
 import io.moorage.master.taskhistory.TaskHistory;
 import io.moorage.master.tokens.AccessRoute;
@@ -101,6 +105,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /** Creates the loop and the features of a master in the order of their dependencies. */
 final class MasterFeatures {
@@ -132,6 +137,8 @@ final class MasterFeatures {
     private final Chronicle chronicle;
     private final Secrets secrets;
     private final Bundles bundles;
+    private final StoreThreads storeThreads;
+    private final StoreGate storeGate;
     private final ProviderZips providerZips;
     private final NodeProviders providers;
     private final UsageReports usageReports;
@@ -220,7 +227,14 @@ final class MasterFeatures {
                         history,
                         agents.links().files()));
         archive.ifPresent(target -> agents.links().archiveLogsWith(target::rotate));
-        bundles = new Bundles(context, retention.bundles(), resources.bundleStore());
+        var grants = new Grants(resources.tokens(), clock);
+        storeThreads = new StoreThreads(vertx);
+        bundles = new Bundles(context, retention.bundles(), resources.bundleStore(), grants, storeThreads);
+        storeGate = new StoreGate(
+                context,
+                grants,
+                storeThreads,
+                Stream.<StoreArea>concat(Stream.of(bundles), archive.stream()).toList());
         agents.links().readBundlesWith(bundles::read);
         publication = config.zooKeeper()
                 .map(zooKeeper -> new LeaderPublication(
@@ -330,7 +344,8 @@ final class MasterFeatures {
                 new BackupRoutes(context, resources.data().plugins(), workloads, volumes),
                 new UsageReportRoutes(context, links.usage(), chronicle.evictions(), usage.store(), usageReports),
                 new ExplainRoutes(context),
-                new BundleRoutes(context, bundles),
+                new BundleRoutes(context, bundles, storeGate),
+                storeGate,
                 new ExecRoutes(context, links),
                 new FileRoutes(
                         vertx, new TaskFileSource(context, links.files(), history, archive.map(Archive::reader))),
@@ -396,6 +411,7 @@ final class MasterFeatures {
         usage.close();
         archive.ifPresent(Archive::close);
         bundles.close();
+        storeThreads.close();
         history.close();
         plugins.host().close();
         providers.close();

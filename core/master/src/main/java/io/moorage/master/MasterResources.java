@@ -10,6 +10,7 @@ import io.moorage.master.server.AuditLog;
 import io.moorage.master.stores.StoreZips;
 import io.moorage.trust.Keyring;
 import io.moorage.trust.MasterTrust;
+import io.moorage.trust.NativeCrypto;
 import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
 import io.vertx.core.file.FileSystemOptions;
@@ -45,6 +46,7 @@ record MasterResources(
     static MasterResources open(MasterConfig config, Optional<MasterTrust> trust, Master.RegistryMaker registryMaker)
             throws IOException {
         var data = DataDirectory.open(config.dataDir());
+        NativeCrypto.useSpareDirectory(config.dataDir());
         var stores = new ExternalStores();
         var vertx = Vertx.vertx(new VertxOptions()
                 .setFileSystemOptions(

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.moorage.hosting.link.HostProtocol;
 import io.moorage.hosting.link.ToHost;
 import io.moorage.link.ExecFrame;
+import io.moorage.link.LinkProtocol;
 import io.moorage.protocol.Operation;
 import io.moorage.testing.Await;
 import io.vertx.core.json.JsonObject;
@@ -64,6 +65,9 @@ class EveryRouteTest {
             "/moorage/v1/cluster/renewal",
             // Its ticket comes from an authorized request.
             ExecFrame.PATH,
+            LinkProtocol.TRANSFER_PATH,
+            // It needs a grant.
+            "/moorage/v1/store/objects/x",
             // Their first message says who they are.
             "/moorage/v1/agent",
             HostProtocol.PATH);

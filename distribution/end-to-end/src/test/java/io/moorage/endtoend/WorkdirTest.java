@@ -227,7 +227,7 @@ class WorkdirTest {
     private static long uploads() throws IOException {
         var log = cluster.data().resolve("master/audit.log");
         return Files.readAllLines(log).stream()
-                .filter(line -> line.contains("/bundle-parts/") && line.contains("\"status\":200"))
+                .filter(line -> line.contains("/store/grants") && line.contains("\"status\":200"))
                 .count();
     }
 }

@@ -46,6 +46,7 @@ import io.moorage.link.Capabilities;
 import io.moorage.link.ToAgent;
 import io.moorage.link.ToMaster;
 import io.moorage.link.Withdrawal;
+import io.moorage.trust.NativeCrypto;
 import io.moorage.zookeeper.LeaderDetector;
 import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
@@ -53,6 +54,7 @@ import io.vertx.core.file.FileSystemOptions;
 import io.vertx.core.http.WebSocketBase;
 import io.vertx.ext.web.Router;
 import java.io.IOException;
+import java.io.InputStream;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.time.Instant;
@@ -107,7 +109,7 @@ public final class Agent implements AutoCloseable {
     private final Duration recovery;
     private final MasterRequests requests = new MasterRequests();
     private final InputRequests inputs;
-    private final BundleRequests bundles = new BundleRequests(requests);
+    private final BundleRequests bundles;
     private final LogRotation rotation;
     private final AddressReceiver addresses = new AddressReceiver();
     // The lock of the addresses guards these two.
@@ -156,7 +158,7 @@ public final class Agent implements AutoCloseable {
             throws IOException, InterruptedException {
         this.settings = settings;
         this.health = health;
-        inputs = new InputRequests(requests, settings.workDirectory());
+        NativeCrypto.useSpareDirectory(settings.dataDirectory());
         rotation = new LogRotation(requests, settings.dataDirectory());
         var random = new SecureRandom();
         closers.push(DataLock.take(settings.dataDirectory()));
@@ -182,6 +184,9 @@ public final class Agent implements AutoCloseable {
         var identity = settings.identity().isEmpty()
                 ? Optional.<AgentIdentity>empty()
                 : Optional.of(new AgentIdentity(vertx, settings.identity().get(), InstantSource.system()));
+        var transfers = new MasterHttp(this::connectedMaster, identity);
+        inputs = new InputRequests(requests, transfers, settings.workDirectory());
+        bundles = new BundleRequests(requests, transfers);
         var masters = new KnownMasters(settings.masters(), settings.lookup(), settings.dataDirectory());
         var place = settings.httpPlace(identity);
         http = AgentHttp.listen(vertx, place);
@@ -226,7 +231,10 @@ public final class Agent implements AutoCloseable {
         http.tell(forExecutors.apply(
                 metrics.mount(AgentRoutes.router(vertx, described, host, gate(askedMasters), containerCalls))));
         var desk = new SandboxDesk(
-                settings.workDirectory(), () -> loop.image().agentId(), task -> history.sandbox(loop.image(), task));
+                settings.workDirectory(),
+                () -> loop.image().agentId(),
+                task -> history.sandbox(loop.image(), task),
+                transfers);
         link = new MasterLink(
                 vertx, masters, settings.masterSilence(), new Random(random.nextLong()), identity, new Ears(desk));
         closers.push(link);
@@ -245,6 +253,10 @@ public final class Agent implements AutoCloseable {
                         leader -> link.published(AgentSettings.Address.parse(leader.authority())),
                         problem -> LOG.warn("{}", problem))
                 .start();
+    }
+
+    private Optional<AgentSettings.Address> connectedMaster() {
+        return link.master();
     }
 
     private CallerGate gate(AskedMasters masters) {
@@ -369,9 +381,9 @@ public final class Agent implements AutoCloseable {
         return loop.offer(new AgentInput.FilesChanged(container, paths));
     }
 
-    /** Returns a part of an input of a starting container, or empty if the input is lost. Blocks. */
-    public Optional<Blob> readInput(ContainerConfig container, int input, long offset) throws InterruptedException {
-        return inputs.read(container, input, offset);
+    /** Returns an input of a starting container. This method or a read throws a {@code NoSuchFileException} if it is lost. Blocks. */
+    public InputStream openInput(ContainerConfig container, int input) throws IOException {
+        return inputs.open(container, input);
     }
 
     public BundleRequests bundles() {

@@ -4,6 +4,8 @@ import io.moorage.agent.daemon.AgentSettings.Address;
 import io.moorage.trust.Certificates;
 import io.moorage.trust.Identity;
 import io.moorage.trust.IdentityKeys;
+import io.moorage.trust.KnownAuthorities;
+import io.moorage.trust.NativeCrypto;
 import io.moorage.trust.PeerRole;
 import io.moorage.trust.Readmission;
 import io.moorage.trust.TrustedPeers;
@@ -22,9 +24,12 @@ import java.nio.file.Path;
 import java.security.KeyPair;
 import java.time.InstantSource;
 import java.util.Base64;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import javax.net.ssl.HttpsURLConnection;
+import javax.net.ssl.SSLSocketFactory;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -42,6 +47,7 @@ final class AgentIdentity {
     private final AtomicBoolean asking = new AtomicBoolean();
     private volatile HttpClient client;
     private volatile Identity present;
+    private Optional<SSLSocketFactory> sockets = Optional.empty();
     /** Cleared by any renewal, because an older master would issue another certificate without key identifiers. */
     private volatile boolean outdated;
 
@@ -50,6 +56,7 @@ final class AgentIdentity {
         this.vertx = vertx;
         this.file = file;
         this.clock = clock;
+        NativeCrypto.install();
         present = Identity.read(file);
         outdated = !present.identifiesAuthorityKey();
         if (!clock.instant().isBefore(present.expires())) {
@@ -74,6 +81,18 @@ final class AgentIdentity {
                 .setKeyCertOptions(KeyCertOptions.wrap(new IdentityKeys(() -> present)))
                 .setTrustOptions(TrustOptions.wrap(masters))
                 .setEnabledSecureTransportProtocols(Set.of("TLSv1.3"));
+    }
+
+    /** Makes the connection accept only masters of this cluster. It shows no certificate. */
+    synchronized void secure(HttpsURLConnection connection) {
+        if (sockets.isEmpty()) {
+            sockets = Optional.of(new KnownAuthorities(Set.of(Certificates.fingerprint(present.authority())), clock)
+                    .context()
+                    .getSocketFactory());
+        }
+        connection.setSSLSocketFactory(sockets.get());
+        // The certificate identifies a master by its role, not by its host name.
+        connection.setHostnameVerifier((name, session) -> true);
     }
 
     /**

@@ -6,40 +6,56 @@ import io.moorage.link.Capabilities;
 import io.moorage.link.LinkProtocol;
 import io.moorage.link.ToAgent;
 import io.moorage.link.ToMaster;
+import io.moorage.trust.VerifiedStream;
+import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.time.Duration;
 import java.util.Optional;
-import java.util.concurrent.Callable;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.Executors;
 import java.util.concurrent.Semaphore;
-import java.util.stream.IntStream;
 
 /** Reads the manifests and parts of bundles from the master. Thread-safe. */
 public final class BundleRequests {
-    private static final int CHUNK_BYTES = LinkProtocol.FILE_CHUNK_BYTES_MAX;
+
+    private static final int BUFFER_BYTES = 64 * 1024;
     private static final int MANIFEST_BYTES_MAX = 100 * BundleManifest.PARTS_MAX;
     private static final Duration RETRY_INTERVAL = Duration.ofMillis(100);
     private static final Duration OUTAGE_MAX = Duration.ofMinutes(10);
 
-    /** Limits the objects in memory. */
-    private final Semaphore downloads = new Semaphore(4, true);
+    /** Limits the connections to the master. */
+    private final Semaphore downloads = new Semaphore(8, true);
 
     /** Limits the data that can delay launches and kills on the link. */
     private final Semaphore inFlight = new Semaphore(8, true);
 
     private final MasterRequests master;
+    private final MasterHttp http;
 
-    BundleRequests(MasterRequests master) {
+    BundleRequests(MasterRequests master, MasterHttp http) {
         this.master = master;
+        this.http = http;
     }
 
-    /** Returns a whole object. {@code partBytes} is absent for a manifest. Blocks. */
-    public byte[] read(Role role, String sha256, Optional<Integer> partBytes) throws IOException, InterruptedException {
+    /** Copies a whole object, and fails before its last bytes if it is damaged. {@code partBytes} is absent for a manifest. Blocks. */
+    public void copy(Role role, String sha256, Optional<Integer> partBytes, OutputStream out)
+            throws IOException, InterruptedException {
+        if (partBytes.isEmpty()) {
+            var manifest = readManifest(role, sha256);
+            new VerifiedStream(new ByteArrayInputStream(manifest), manifest.length, sha256).transferTo(out);
+            return;
+        }
+        int size = partBytes.get();
+        var part = new MasterDownload(
+                http,
+                (offset, download) -> request(
+                        role, false, sha256, offset, download && size - offset > LinkProtocol.TRANSFER_BYTES_MIN));
         downloads.acquire();
-        try {
-            return partBytes.isPresent() ? readPart(role, sha256, partBytes.get()) : readManifest(role, sha256);
+        try (var verified = new VerifiedStream(part, size, sha256)) {
+            var buffer = new byte[BUFFER_BYTES];
+            for (int count; (count = verified.readNBytes(buffer, 0, buffer.length)) > 0; ) {
+                out.write(buffer, 0, count);
+            }
         } finally {
             downloads.release();
         }
@@ -49,30 +65,14 @@ public final class BundleRequests {
         var content = new ByteArrayOutputStream();
         byte[] chunk;
         do {
-            chunk = readChunk(role, true, sha256, content.size());
+            chunk = request(role, true, sha256, content.size(), false).data().toBytes();
             content.writeBytes(chunk);
-        } while (chunk.length == CHUNK_BYTES && content.size() < MANIFEST_BYTES_MAX);
-        return content.toByteArray();
-    }
-
-    /** Requests all chunks at once, because a remote store is slow to respond to each. */
-    private byte[] readPart(Role role, String sha256, int size) throws IOException, InterruptedException {
-        var chunks = IntStream.iterate(0, offset -> offset < size, offset -> offset + CHUNK_BYTES)
-                .<Callable<byte[]>>mapToObj(offset -> () -> readChunk(role, false, sha256, offset))
-                .toList();
-        var content = new ByteArrayOutputStream(size);
-        try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
-            for (var chunk : threads.invokeAll(chunks)) {
-                content.writeBytes(chunk.get());
-            }
-        } catch (ExecutionException e) {
-            throw e.getCause() instanceof IOException cause ? cause : new IOException(e);
-        }
+        } while (chunk.length == LinkProtocol.FILE_CHUNK_BYTES_MAX && content.size() < MANIFEST_BYTES_MAX);
         return content.toByteArray();
     }
 
     /** Retries through a failover, and while the store is down. */
-    private byte[] readChunk(Role role, boolean manifest, String sha256, long offset)
+    private ToAgent.InputData request(Role role, boolean manifest, String sha256, long offset, boolean download)
             throws IOException, InterruptedException {
         long deadline = System.nanoTime() + OUTAGE_MAX.toNanos();
         while (true) {
@@ -83,14 +83,15 @@ public final class BundleRequests {
             inFlight.acquire();
             try {
                 response = master.send(
-                        id -> new ToMaster.ReadBundle(id, role, manifest, sha256, offset), ToAgent.InputData.class);
+                        id -> new ToMaster.ReadBundle(id, role, manifest, sha256, offset, download),
+                        ToAgent.InputData.class);
             } finally {
                 inFlight.release();
             }
             var availability =
                     response.map(ToAgent.InputData::availability).orElse(ToAgent.InputData.Availability.RETRY);
             if (availability == ToAgent.InputData.Availability.READ) {
-                return response.orElseThrow().data().toBytes();
+                return response.orElseThrow();
             }
             if (availability == ToAgent.InputData.Availability.LOST || System.nanoTime() - deadline > 0) {
                 throw new IOException(response.map(one -> one.data().toUtf8()).orElse("no master is reachable"));

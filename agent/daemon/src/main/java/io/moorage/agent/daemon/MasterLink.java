@@ -102,7 +102,7 @@ final class MasterLink implements AutoCloseable {
     private final WebSocketClient client;
     private final Optional<AgentIdentity> identity;
     private final Random jitter;
-    private @Nullable Open open;
+    private volatile @Nullable Open open;
     private Optional<Address> redirected = Optional.empty();
     private Duration pause = ExponentialBackoff.RECONNECT.first();
     private int next;
@@ -202,6 +202,11 @@ final class MasterLink implements AutoCloseable {
             identity.ifPresent(held -> vertx.setPeriodic(RENEWAL_LOOK.toMillis(), timer -> renew(held)));
             dial();
         });
+    }
+
+    /** Returns the master that is connected. */
+    Optional<Address> master() {
+        return Optional.ofNullable(open).map(current -> current.master);
     }
 
     /** Sends if that connection still stands; a connection that takes up too little is closed. */

@@ -19,10 +19,16 @@ final class SandboxDesk {
 
     private final Semaphore free = new Semaphore(READS_MAX);
     private final SandboxFiles files;
+    private final FileSender sender;
     private final Supplier<Optional<AgentId>> agentId;
 
-    SandboxDesk(Path workDirectory, Supplier<Optional<AgentId>> agentId, Function<TaskKey, Optional<Path>> inExecutor) {
+    SandboxDesk(
+            Path workDirectory,
+            Supplier<Optional<AgentId>> agentId,
+            Function<TaskKey, Optional<Path>> inExecutor,
+            MasterHttp master) {
         files = new SandboxFiles(workDirectory, inExecutor);
+        sender = new FileSender(files, master);
         this.agentId = agentId;
     }
 
@@ -35,7 +41,11 @@ final class SandboxDesk {
         }
         Thread.ofVirtual().name("sandbox-read").start(() -> {
             try {
-                answer.accept(read(id.orElseThrow(), message));
+                // If the master has not seen a failed upload, it still waits for a response.
+                Runnable respond = () -> answer.accept(read(id.orElseThrow(), message));
+                if (!(message instanceof ToAgent.ReadFile file && sender.start(id.orElseThrow(), file, respond))) {
+                    respond.run();
+                }
             } finally {
                 free.release();
             }

@@ -36,7 +36,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
-import java.util.function.LongSupplier;
 
 /**
  * Reads what lies in sandboxes, by {@link FileSteps}, for tasks write there as they like. Blocks; not for loops.
@@ -55,25 +54,27 @@ final class SandboxFiles {
 
     ToMaster.FileContent read(AgentId agentId, ToAgent.ReadFile request) {
         try {
-            var sandbox = newest(agentId, request.frameworkId(), request.taskId());
-            var steps = steps(request.path());
-            if (steps.equals(List.of(LogMarks.FILE))) {
-                return read(FileChannel.open(LogTimes.file(sandbox)), request, () -> 0);
-            }
-            if (request.forArchive() && steps.size() == 1) {
-                return read(
-                        SparseFile.openUnshared(sandbox.resolve(steps.getFirst())),
-                        request,
-                        () -> TaskLog.firstOffset(sandbox, steps));
-            }
-            return FileSteps.reach(
-                    sandbox,
-                    steps,
-                    (folder, name) -> read(folder, name, request, () -> TaskLog.firstOffset(sandbox, steps)));
+            return read(open(agentId, request), request);
         } catch (IOException e) {
             return new ToMaster.FileContent(
                     request.requestId(), request.offset(), -1, Blob.EMPTY, sentence("read", request.path(), e));
         }
+    }
+
+    /** Opens the requested file. The caller closes its channel. */
+    PublishedFiles.Open open(AgentId agentId, ToAgent.ReadFile request) throws IOException {
+        var sandbox = newest(agentId, request.frameworkId(), request.taskId());
+        var steps = steps(request.path());
+        SeekableByteChannel channel;
+        if (steps.equals(List.of(LogMarks.FILE))) {
+            channel = FileChannel.open(LogTimes.file(sandbox));
+        } else if (request.forArchive() && steps.size() == 1) {
+            channel = SparseFile.openUnshared(sandbox.resolve(steps.getFirst()));
+        } else {
+            channel = FileSteps.reach(sandbox, steps, SandboxFiles::openRegular);
+        }
+        return new PublishedFiles.Open(
+                request.path(), channel.size(), channel, () -> TaskLog.firstOffset(sandbox, steps));
     }
 
     ToMaster.FileListing browse(AgentId agentId, ToAgent.BrowseFiles request) {
@@ -117,26 +118,19 @@ final class SandboxFiles {
         return steps;
     }
 
-    private static ToMaster.FileContent read(
-            SecureDirectoryStream<Path> folder, Path name, ToAgent.ReadFile request, LongSupplier firstOffset)
-            throws IOException {
+    private static SeekableByteChannel openRegular(SecureDirectoryStream<Path> folder, Path name) throws IOException {
         var attributes = attributes(folder, name);
         if (!attributes.isRegularFile()) {
             throw new Unreadable(attributes.isDirectory() ? "is a directory" : "not a regular file");
         }
-        return read(
-                folder.newByteChannel(name, Set.of(StandardOpenOption.READ, LinkOption.NOFOLLOW_LINKS)),
-                request,
-                firstOffset);
+        return folder.newByteChannel(name, Set.of(StandardOpenOption.READ, LinkOption.NOFOLLOW_LINKS));
     }
 
-    private static ToMaster.FileContent read(
-            SeekableByteChannel channel, ToAgent.ReadFile request, LongSupplier firstOffset) throws IOException {
+    private static ToMaster.FileContent read(PublishedFiles.Open file, ToAgent.ReadFile request) throws IOException {
+        var channel = file.channel();
         try (channel) {
-            var part = new PublishedFiles.Open(request.path(), channel.size(), channel, firstOffset)
-                    .read(
-                            Math.max(0, request.offset()),
-                            Math.clamp(request.length(), 0, LinkProtocol.FILE_CHUNK_BYTES_MAX));
+            var part = file.read(
+                    Math.max(0, request.offset()), Math.clamp(request.length(), 0, LinkProtocol.FILE_CHUNK_BYTES_MAX));
             return new ToMaster.FileContent(request.requestId(), part.offset(), part.size(), part.data(), "");
         }
     }

@@ -80,6 +80,10 @@ public final class Authorities {
         return sockets;
     }
 
+    synchronized void renewSockets() {
+        sockets = Optional.empty();
+    }
+
     /** For those that cannot do without. */
     public Set<String> known() {
         var known = fingerprints();

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.moorage.api.Blob;
 import io.moorage.api.scheduler.Request;
 import io.moorage.trust.HostCertificates;
+import io.moorage.trust.NativeCrypto;
 import io.moorage.zookeeper.ZooKeeperAddress;
 import java.io.IOException;
 import java.io.InputStream;
@@ -20,9 +21,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javax.net.ssl.HttpsURLConnection;
+import javax.net.ssl.SSLSocketFactory;
 
 /**
  * Requests to one master. It uses the JDK's old HttpURLConnection: its first request takes 45-110 ms of a verb's time, the
@@ -169,18 +172,28 @@ public final class MasterClient {
         return ask("PUT", path, Optional.of(body));
     }
 
-    /** Sends a binary body. */
-    public Answer put(String path, byte[] body) {
-        return UnforwardedWrites.repeat(() -> putOnce(path, body));
+    /** Streams a binary body, with a grant in place of the token if there is one. A failure to read it is an {@link UncheckedIOException}. */
+    public Answer put(String path, Optional<String> grant, long length, Supplier<InputStream> body) {
+        return UnforwardedWrites.repeat(() -> {
+            var connection = open("PUT", path, SLOW_READ_MILLIS_MAX);
+            grant.ifPresent(granted -> connection.setRequestProperty("Authorization", "Bearer " + granted));
+            connection.setInstanceFollowRedirects(false);
+            try (var in = body.get()) {
+                RequestBody.stream(connection, length, in);
+                return answer("PUT " + path, connection);
+            } catch (IOException broken) {
+                throw unreachable(broken);
+            }
+        });
     }
 
-    private Answer putOnce(String path, byte[] body) {
-        var connection = open("PUT", path, SLOW_READ_MILLIS_MAX);
-        try {
-            write(connection, "application/octet-stream", body);
-            return answer("PUT " + path, connection);
-        } catch (IOException broken) {
-            throw unreachable(broken);
+    /** Makes the next requests use connections with native cryptography, which is not worth its start-up time for small ones. */
+    public void prepareForTransfer() {
+        if (address().secure() && NativeCrypto.install()) {
+            NativeCrypto.useSpareDirectory(Surroundings.ofThisProcess().moorHome());
+            // Open connections are reused only within one factory.
+            authorities.ifPresent(Authorities::renewSockets);
+            HttpsURLConnection.setDefaultSSLSocketFactory((SSLSocketFactory) SSLSocketFactory.getDefault());
         }
     }
 
@@ -242,6 +255,7 @@ public final class MasterClient {
 
     /** Posts an empty request and streams the response, which the master may take minutes to prepare. */
     public InputStream download(String path, String what, String remedy) {
+        prepareForTransfer();
         return bytes(open("POST", path, SLOW_READ_MILLIS_MAX), path, what, remedy);
     }
 
@@ -269,6 +283,16 @@ public final class MasterClient {
         }
     }
 
+    /** Streams a sandbox file; the path requests the given offset. */
+    public FileStream fileStream(String path, long offset, String what, String remedy) {
+        var connection = open("GET", path, READ_MILLIS_MAX);
+        var in = bytes(connection, path, what, remedy);
+        return new FileStream(
+                connection.getHeaderFieldLong("x-moor-offset", offset),
+                connection.getHeaderFieldLong("x-moor-size", Long.MAX_VALUE),
+                in);
+    }
+
     /** Opens a WebSocket. The path carries its own ticket, so no token is sent. */
     public WebSocket webSocket(String path, WebSocket.Listener listener) {
         try {
@@ -285,6 +309,7 @@ public final class MasterClient {
     /** A client has a thread of its own, so the connections of a forwarded port share one. */
     private synchronized HttpClient webSockets() {
         if (webSockets.isEmpty()) {
+            prepareForTransfer();
             var client = HttpClient.newBuilder();
             authorities
                     .filter(known -> address().secure())

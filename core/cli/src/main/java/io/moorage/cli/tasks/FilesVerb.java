@@ -62,7 +62,7 @@ public final class FilesVerb extends AskingVerb {
         } else if (json()) {
             answer(json.put("size", size.get()));
         } else {
-            sandbox.copy(path, surroundings().out());
+            sandbox.copy(path, this);
         }
         return ExitCode.OK;
     }
@@ -110,7 +110,7 @@ public final class FilesVerb extends AskingVerb {
     }
 
     private ExitCode copy(Sandbox sandbox, String path, boolean directory, ObjectNode json) {
-        var copy = new SandboxCopy(sandbox, message -> warn(ControlCharacters.escapeLine(message)));
+        var copy = new SandboxCopy(sandbox, this, message -> warn(ControlCharacters.escapeLine(message)));
         var created = copy.run(path, directory, target.orElseThrow());
         say("Copied %d %s (%d bytes) to %s."
                 .formatted(copy.files(), copy.files() == 1 ? "file" : "files", copy.bytes(), created));

@@ -132,7 +132,8 @@ public final class LogsVerb extends AskingVerb {
             return;
         }
         var log = logs().getFirst();
-        try (var in = sandbox.file(log).from(start(sandbox, marks(sandbox)).applyAsLong(log))) {
+        try (var in = sandbox.file(log, this::warn)
+                .from(start(sandbox, marks(sandbox)).applyAsLong(log))) {
             TerminalText.copy(in, surroundings().out());
         } catch (IOException over) {
             throw sandbox.interrupted(over);

@@ -2,6 +2,7 @@ package io.moorage.cli.tasks;
 
 import io.moorage.cli.client.ExitCode;
 import io.moorage.cli.client.FailedException;
+import io.moorage.cli.command.Verb;
 import io.moorage.cli.tasks.client.Sandbox;
 import io.moorage.cli.text.ControlCharacters;
 import io.moorage.protocol.api.TaskApi;
@@ -23,13 +24,15 @@ final class SandboxCopy {
     static final int ENTRIES_MAX = 100_000;
 
     private final Sandbox sandbox;
+    private final Verb verb;
     private final Consumer<String> warnings;
     private int entries;
     private int files;
     private int failures;
     private long bytes;
 
-    SandboxCopy(Sandbox sandbox, Consumer<String> warnings) {
+    SandboxCopy(Sandbox sandbox, Verb verb, Consumer<String> warnings) {
+        this.verb = verb;
         this.sandbox = sandbox;
         this.warnings = warnings;
     }
@@ -70,7 +73,7 @@ final class SandboxCopy {
             copyFile(path, local);
             return;
         }
-        var listing = sandbox.list(path).files();
+        var listing = sandbox.throughOutage(warnings, () -> sandbox.list(path)).files();
         entries += listing.size();
         if (entries > ENTRIES_MAX) {
             throw new IOException("the directory has more than %d entries".formatted(ENTRIES_MAX));
@@ -114,7 +117,7 @@ final class SandboxCopy {
     private void copyFile(String path, Path local) throws IOException {
         var out = Files.newOutputStream(local, StandardOpenOption.CREATE_NEW);
         try (out;
-                var in = sandbox.file(path).from(0)) {
+                var in = sandbox.download(path, verb)) {
             bytes += in.transferTo(out);
         } catch (IOException | FailedException e) {
             Files.deleteIfExists(local); // A partial file would look complete.

@@ -30,6 +30,10 @@ public final class TerminalText {
         return isTerminal(1);
     }
 
+    static boolean showsErrors() {
+        return isTerminal(2);
+    }
+
     /** Returns whether this process's standard input is a terminal. */
     public static boolean readsKeyboard() {
         return isTerminal(0);

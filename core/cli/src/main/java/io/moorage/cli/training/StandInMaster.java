@@ -92,10 +92,8 @@ public final class StandInMaster implements AutoCloseable {
         try (exchange) {
             exchange.getRequestBody().readAllBytes();
             var body = responses.path(exchange.getRequestURI().getPath());
-            // A sandbox file is read until a part is empty.
-            boolean pastEnd =
-                    String.valueOf(exchange.getRequestURI().getQuery()).matches(".*offset=[1-9].*");
-            var bytes = (pastEnd ? "" : Json.compact(body)).getBytes(StandardCharsets.UTF_8);
+            var bytes = Json.compact(body).getBytes(StandardCharsets.UTF_8);
+            exchange.getResponseHeaders().set("x-moor-size", Integer.toString(bytes.length));
             exchange.sendResponseHeaders(body.isMissingNode() ? 404 : 200, bytes.length);
             exchange.getResponseBody().write(bytes);
         }

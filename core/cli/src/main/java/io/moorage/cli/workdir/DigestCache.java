@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.LongConsumer;
 
 /** The parts of a directory's segments at its last upload, so that unchanged files are not read again. Losing it costs only time. */
 final class DigestCache {
@@ -35,13 +36,14 @@ final class DigestCache {
     }
 
     /** Returns a segment's parts, and reads its files unless they are known. Thread-safe. */
-    List<BundleManifest.Part> partsOf(Segment segment) throws IOException {
+    List<BundleManifest.Part> partsOf(Segment segment, LongConsumer progress) throws IOException {
         var version = segment.version();
         var parts = new ArrayList<>(version.map(stored::get).orElse(List.of()));
-        long bytes = segment.entries().stream().mapToLong(LocalEntry::bytes).sum();
-        if (parts.stream().mapToLong(BundleManifest.Part::size).sum() != bytes) {
+        if (parts.stream().mapToLong(BundleManifest.Part::size).sum() == segment.bytes()) {
+            progress.accept(segment.bytes());
+        } else {
             parts.clear();
-            segment.read(content -> parts.add(BundleManifest.Part.of(content)));
+            parts.addAll(segment.hash(progress));
         }
         version.ifPresent(key -> current.put(key, parts));
         return parts;

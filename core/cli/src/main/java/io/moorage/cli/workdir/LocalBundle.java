@@ -9,10 +9,13 @@ import io.moorage.cli.client.FailedException;
 import io.moorage.cli.client.MasterClient;
 import io.moorage.cli.client.Outage;
 import io.moorage.cli.command.Verb;
+import io.moorage.cli.text.Progress;
 import io.moorage.cli.text.Words;
 import io.moorage.protocol.api.BundleApi;
+import io.moorage.trust.NativeCrypto;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.net.HttpURLConnection;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -27,6 +30,7 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executors;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -40,6 +44,7 @@ public final class LocalBundle {
     private static final long ANNOUNCED_BYTES = 16 << 20;
     private static final Duration OUTAGE_MAX = Duration.ofMinutes(1);
 
+    private final AtomicBoolean inOutage = new AtomicBoolean();
     private final Verb verb;
     private final MasterClient master;
     private final String failure;
@@ -67,8 +72,13 @@ public final class LocalBundle {
         } catch (IOException | UncheckedIOException | IllegalArgumentException e) {
             throw unreadable(e);
         }
-        parts = inParallel(
-                segments.stream().<Callable<List<BundleManifest.Part>>>map(segment -> () -> cache.partsOf(segment)));
+        try (var progress = new Progress(
+                verb.surroundings().err(),
+                "Reading",
+                segments.stream().mapToLong(Segment::bytes).sum())) {
+            parts = inParallel(segments.stream()
+                    .<Callable<List<BundleManifest.Part>>>map(segment -> () -> cache.partsOf(segment, progress::add)));
+        }
         cache.save();
     }
 
@@ -123,37 +133,50 @@ public final class LocalBundle {
         if (bytes >= ANNOUNCED_BYTES) {
             verb.surroundings().err().println("Uploading %s.".formatted(size(bytes)));
         }
-        inParallel(IntStream.range(0, segments.size())
-                .filter(i -> parts.get(i).stream().anyMatch(part -> missing.contains(part.sha256())))
-                .<Callable<Integer>>mapToObj(i -> () -> {
-                    var expected = parts.get(i).iterator();
-                    segments.get(i).read(content -> {
-                        var digest = expected.hasNext() ? expected.next().sha256() : "";
-                        if (missing.remove(digest)) {
-                            sendPart(role, digest, content);
-                        }
-                    });
-                    return i;
-                }));
+        if (bytes >= NativeCrypto.WORTHWHILE_BYTES) {
+            master.prepareForTransfer();
+        }
+        var uploader = new PartUploader(master, role);
+        try (var progress = new Progress(verb.surroundings().err(), "Uploading", bytes)) {
+            inParallel(IntStream.range(0, segments.size())
+                    .boxed()
+                    .flatMap(i -> IntStream.range(0, parts.get(i).size())
+                            .filter(index ->
+                                    missing.remove(parts.get(i).get(index).sha256()))
+                            .<Callable<Integer>>mapToObj(index -> () -> {
+                                var part = parts.get(i).get(index);
+                                send(() -> unchanged(uploader.send(
+                                        part, () -> segments.get(i).open(index))));
+                                progress.add(part.size());
+                                return index;
+                            })));
+        }
     }
 
-    private void sendPart(String role, String digest, byte[] content) throws IOException {
-        if (!BundleManifest.digest(content).equals(digest)) {
+    /** The master verifies each part, so it is not hashed again here. */
+    private Answer unchanged(Answer answer) {
+        if (answer.status() == HttpURLConnection.HTTP_BAD_REQUEST
+                && answer.reason().contains("SHA-256")) {
             cache.clear();
-            throw new IOException("a file changed while it was being uploaded");
+            throw unreadable(new IOException("a file changed while it was being uploaded"));
         }
-        var url = ApiRequest.of(BundleApi.PUT_BUNDLE_PART, digest)
-                .query("role", role)
-                .url();
-        send(() -> master.put(url, content));
+        return answer;
     }
 
     private Answer send(Supplier<Answer> request) {
-        return new Outage(master, OUTAGE_MAX, line -> verb.warn(line.strip()))
+        return new Outage(master, OUTAGE_MAX, this::reportOutage)
                 .bridge(() -> request.get()
                         .orFail(
                                 failure,
                                 "List and remove bundles with 'moor bundles', or leave files out with .moorignore."));
+    }
+
+    /** All threads notice the same outage. */
+    private void reportOutage(String line) {
+        boolean begins = !line.contains("Reconnected");
+        if (inOutage.getAndSet(begins) != begins) {
+            verb.warn(line.strip());
+        }
     }
 
     private BundleApi.BundleLimits readLimits() {
@@ -211,11 +234,10 @@ public final class LocalBundle {
     }
 
     private FailedException unreadable(Throwable cause) {
-        var why = switch (cause) {
-            case UncheckedIOException wrapped -> String.valueOf(wrapped.getCause());
+        var why = switch (cause instanceof UncheckedIOException wrapped ? wrapped.getCause() : cause) {
             case AccessDeniedException denied -> "you may not read '%s'".formatted(denied.getFile());
             case NoSuchFileException gone -> "'%s' was deleted meanwhile".formatted(gone.getFile());
-            default -> String.valueOf(cause.getMessage());
+            case Throwable other -> String.valueOf(other.getMessage());
         };
         return FailedException.refused(
                 failure, "Cannot read it: %s.".formatted(why), "Retry, or leave files out with .moorignore.");

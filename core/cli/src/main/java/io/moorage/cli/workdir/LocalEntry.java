@@ -1,8 +1,11 @@
 package io.moorage.cli.workdir;
 
 import io.moorage.api.bundle.BundleEntry;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
-import java.io.OutputStream;
+import java.io.InputStream;
+import java.io.SequenceInputStream;
+import java.nio.channels.Channels;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
@@ -16,18 +19,25 @@ import java.util.Optional;
  * @param version a text that changes with the file's content; empty if a change could go unnoticed
  */
 record LocalEntry(BundleEntry header, Path file, String target, Optional<String> version) {
-    /** Writes the header and the content. */
-    void writeTo(OutputStream out) throws IOException {
-        out.write(header.encode());
-        if (header.type() == BundleEntry.Type.LINK) {
-            out.write(target.getBytes(StandardCharsets.UTF_8));
-        } else if (header.type() != BundleEntry.Type.DIRECTORY) {
-            try (var in = Files.newInputStream(file, LinkOption.NOFOLLOW_LINKS)) {
-                if (in.transferTo(out) != header.size()) {
-                    throw new IOException("'%s' changed while it was being read".formatted(file));
-                }
-            }
+    /** Returns the header and the content, from an offset. */
+    InputStream open(long offset) throws IOException {
+        var encoded = header.encode();
+        var start = new ByteArrayInputStream(encoded);
+        return new SequenceInputStream(start, content(offset - start.skip(offset)));
+    }
+
+    private InputStream content(long offset) throws IOException {
+        if (header.type() == BundleEntry.Type.LINK || header.type() == BundleEntry.Type.DIRECTORY) {
+            var text = new ByteArrayInputStream(target.getBytes(StandardCharsets.UTF_8));
+            text.skipNBytes(offset);
+            return text;
         }
+        var channel = Files.newByteChannel(file, LinkOption.NOFOLLOW_LINKS);
+        if (channel.size() != header.size()) {
+            channel.close();
+            throw new IOException("'%s' changed while it was being read".formatted(file));
+        }
+        return Channels.newInputStream(channel.position(offset));
     }
 
     long bytes() {

@@ -1,18 +1,22 @@
 package io.moorage.cli.workdir;
 
 import io.moorage.api.bundle.BundleEntry;
+import io.moorage.api.bundle.OutputChecksum;
 import io.moorage.cli.client.FailedException;
 import java.io.BufferedInputStream;
+import java.io.BufferedOutputStream;
 import java.io.EOFException;
 import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -37,6 +41,7 @@ public record OutputCopy(Path directory, List<String> outputs, boolean overwrite
     static final String DIRECTORY_PREFIX = "moor-outputs-";
 
     private static final int ENTRIES_MAX = 1_000_000;
+    private static final int BUFFER_BYTES = 128 << 10;
 
     /** Hard links and sparse files take almost no room in an archive, but are written in full. */
     private static final long EXPANDED_BYTES_MAX = 64L << 30;
@@ -79,8 +84,9 @@ public record OutputCopy(Path directory, List<String> outputs, boolean overwrite
                 var own =
                         Files.createDirectory(versions.resolve(archive.getKey().toString()));
                 List<String> extracted;
-                try (var content = archive.getValue().get()) {
+                try (var content = OutputChecksum.verifying(archive.getValue().get())) {
                     extracted = extract(content, own, expandedMax);
+                    content.transferTo(OutputStream.nullOutputStream()); // The checksum follows the padding.
                 }
                 var different = merge(own, extracted, staging);
                 extracted.stream().filter(path -> !different.contains(path)).forEach(paths::add);
@@ -198,7 +204,11 @@ public record OutputCopy(Path directory, List<String> outputs, boolean overwrite
                     "Skipped '%s': it is a special file, or a link that leads out of the directory.".formatted(path));
             return false;
         } else {
-            Files.copy(content, file);
+            try (var out = new BufferedOutputStream(
+                    Files.newOutputStream(file, StandardOpenOption.CREATE_NEW),
+                    Math.clamp(entry.getSize(), 1, BUFFER_BYTES))) {
+                content.transferTo(out);
+            }
             var unused = (entry.getMode() & 0100) != 0 && file.toFile().setExecutable(true, false);
         }
         return true;

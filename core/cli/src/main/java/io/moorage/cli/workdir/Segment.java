@@ -1,13 +1,17 @@
 package io.moorage.cli.workdir;
 
 import io.moorage.api.bundle.BundleManifest;
-import java.io.ByteArrayOutputStream;
+import io.moorage.trust.NativeCrypto;
 import java.io.IOException;
-import java.io.OutputStream;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.LongConsumer;
+import java.util.stream.IntStream;
 import java.util.zip.CRC32;
 
 /**
@@ -17,10 +21,7 @@ import java.util.zip.CRC32;
 record Segment(List<LocalEntry> entries) {
     private static final int BYTES_TYPICAL = 1 << 20;
 
-    /** Receives the parts of a segment. */
-    interface PartConsumer {
-        void accept(byte[] content) throws IOException;
-    }
+    private static final int BUFFER_BYTES = 64 << 10;
 
     /** A large file is a segment of its own. A small one ends a segment with a probability that grows with its size. */
     static List<Segment> split(List<LocalEntry> entries) {
@@ -59,31 +60,40 @@ record Segment(List<LocalEntry> entries) {
         return Optional.of(BundleManifest.digest(text.toString().getBytes(StandardCharsets.UTF_8)));
     }
 
-    /** Reads the files, and passes on one part at a time. */
-    void read(PartConsumer parts) throws IOException {
-        var pending = new ByteArrayOutputStream();
-        var out = new OutputStream() {
-            @Override
-            public void write(int one) throws IOException {
-                write(new byte[] {(byte) one}, 0, 1);
-            }
+    long bytes() {
+        return entries.stream().mapToLong(LocalEntry::bytes).sum();
+    }
 
-            @Override
-            public void write(byte[] bytes, int offset, int length) throws IOException {
-                for (int done = 0; done < length; ) {
-                    if (pending.size() == BundleManifest.PART_BYTES_MAX) {
-                        parts.accept(pending.toByteArray());
-                        pending.reset();
-                    }
-                    int count = Math.min(length - done, BundleManifest.PART_BYTES_MAX - pending.size());
-                    pending.write(bytes, offset + done, count);
-                    done += count;
-                }
-            }
-        };
-        for (var entry : entries) {
-            entry.writeTo(out);
+    /** Returns the content of the part with this index. */
+    InputStream open(int part) {
+        long offset = (long) part * BundleManifest.PART_BYTES_MAX;
+        return new SegmentStream(entries, offset, Math.min(BundleManifest.PART_BYTES_MAX, bytes() - offset));
+    }
+
+    /** Reads the files and returns the parts, which it hashes in parallel. */
+    List<BundleManifest.Part> hash(LongConsumer progress) throws IOException {
+        try {
+            return IntStream.range(0, (int) Math.ceilDiv(bytes(), BundleManifest.PART_BYTES_MAX))
+                    .parallel()
+                    .mapToObj(part -> hash(part, progress))
+                    .toList();
+        } catch (UncheckedIOException e) {
+            throw e.getCause();
         }
-        parts.accept(pending.toByteArray());
+    }
+
+    private BundleManifest.Part hash(int part, LongConsumer progress) {
+        var digest = NativeCrypto.sha256(bytes());
+        var buffer = new byte[BUFFER_BYTES];
+        int size = 0;
+        try (var in = open(part)) {
+            for (int count; (count = in.readNBytes(buffer, 0, buffer.length)) > 0; size += count) {
+                digest.update(buffer, 0, count);
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        progress.accept(size);
+        return new BundleManifest.Part(HexFormat.of().formatHex(digest.digest()), size);
     }
 }

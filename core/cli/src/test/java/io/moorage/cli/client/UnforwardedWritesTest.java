@@ -3,6 +3,7 @@ package io.moorage.cli.client;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.moorage.cli.FakeMaster;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
@@ -32,7 +33,9 @@ class UnforwardedWritesTest {
         master.answer("PUT /part", 503, PAUSED).answer("PUT /part", 200, "{}");
 
         assertThat(client.post("/job", Optional.of(Json.object())).status()).isEqualTo(201);
-        assertThat(client.put("/part", new byte[] {'x'}).status()).isEqualTo(200);
+        assertThat(client.put("/part", Optional.empty(), 1, () -> new ByteArrayInputStream(new byte[] {'x'}))
+                        .status())
+                .isEqualTo(200);
         assertThat(master.bodies()).containsExactly("{}", "{}", "x", "x");
     }
 

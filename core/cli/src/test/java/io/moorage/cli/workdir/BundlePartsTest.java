@@ -7,11 +7,14 @@ import io.moorage.api.bundle.BundleEntry;
 import io.moorage.api.bundle.BundleManifest;
 import io.moorage.testing.Await;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -62,6 +65,28 @@ class BundlePartsTest {
                 .containsExactly(BundleManifest.PART_BYTES_MAX, 16);
     }
 
+    @ParameterizedTest
+    @ValueSource(longs = {1, 2, 3, 4, 5})
+    void shouldReadAnyRangeOfASegment(long seed) throws IOException {
+        var random = new Random(seed);
+        Files.createDirectory(root.resolve("directory"));
+        Files.createSymbolicLink(root.resolve("link"), Path.of("file0"));
+        for (int i = 0; i < 5; i++) {
+            Files.writeString(root.resolve("file" + i), "content".repeat(random.nextInt(4)));
+        }
+        var segment = segment(Instant.MAX);
+        var whole = segment.open(0).readAllBytes();
+        assertThat(whole).hasSize((int) segment.bytes()).containsSequence("file0".getBytes(StandardCharsets.UTF_8));
+
+        for (int from = 0; from < whole.length; from++) {
+            int to = random.nextInt(from, whole.length + 1);
+            assertThat(new SegmentStream(segment.entries(), from, to - from))
+                    .hasBinaryContent(Arrays.copyOfRange(whole, from, to));
+        }
+        Files.writeString(root.resolve("file1"), "longer", StandardOpenOption.APPEND);
+        assertThatThrownBy(() -> parts(segment)).hasMessageContaining("changed while it was being read");
+    }
+
     @Test
     void shouldNoticeAnEditThatKeepsTheSizeAndTheModificationTime() throws IOException {
         var file = Files.writeString(root.resolve("a"), "one");
@@ -105,7 +130,7 @@ class BundlePartsTest {
 
     private List<BundleManifest.Part> parts(Segment segment) throws IOException {
         var cache = new DigestCache(home, root);
-        var parts = cache.partsOf(segment);
+        var parts = cache.partsOf(segment, bytes -> {});
         cache.save();
         return parts;
     }

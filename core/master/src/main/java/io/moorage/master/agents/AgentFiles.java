@@ -7,6 +7,8 @@ import io.moorage.api.TaskKey;
 import io.moorage.link.LinkProtocol;
 import io.moorage.link.ToAgent;
 import io.moorage.link.ToMaster;
+import io.moorage.master.transfers.FileRange;
+import io.moorage.master.transfers.Tickets;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
@@ -28,6 +30,8 @@ public final class AgentFiles {
     private final Function<AgentId, Optional<AgentSession>> sessions;
     private final Map<Long, Pending> pending = new ConcurrentHashMap<>();
     private final AtomicLong numbers = new AtomicLong();
+
+    private final Tickets tickets;
 
     private record Pending(long session, Promise<ToMaster> answer) {}
 
@@ -56,6 +60,7 @@ public final class AgentFiles {
         this.vertx = vertx;
         this.timeout = timeout;
         this.sessions = sessions;
+        tickets = new Tickets(vertx);
     }
 
     /** Length is cut to {@link LinkProtocol#FILE_CHUNK_BYTES_MAX}. */
@@ -73,6 +78,42 @@ public final class AgentFiles {
                         agentId,
                         id -> new ToAgent.ReadFile(id, task.frameworkId(), task.taskId(), path, offset, length, true))
                 .map(ToMaster.FileContent.class::cast);
+    }
+
+    /**
+     * Reads a file from the offset, at most up to {@code end}. The agent sends it on a connection of its own, so that it cannot delay
+     * the link. The result is only a chunk if little remains, or if the agent is old or busy.
+     */
+    public Future<FileRange> stream(
+            AgentId agentId, TaskKey task, String path, long offset, long end, boolean forArchive) {
+        Promise<FileRange> result = Promise.promise();
+        var requestId = new AtomicLong();
+        var ticket = tickets.issue(
+                request -> {
+                    var range = FileRange.of(request, offset);
+                    if (!result.tryComplete(range)) {
+                        range.close();
+                    }
+                    fail(requestId.get(), "The agent has sent the file.");
+                },
+                () -> {});
+        int length = Math.clamp(end - offset, 0, LinkProtocol.FILE_CHUNK_BYTES_MAX);
+        var upload = Optional.of(new ToAgent.ReadFile.Upload(ticket, end));
+        ask(agentId, id -> {
+                    requestId.set(id);
+                    return new ToAgent.ReadFile(
+                            id, task.frameworkId(), task.taskId(), path, offset, length, forArchive, upload);
+                })
+                .map(chunk -> FileRange.of((ToMaster.FileContent) chunk))
+                .andThen(done -> tickets.revoke(ticket))
+                .onSuccess(result::tryComplete)
+                .onFailure(result::tryFail);
+        return result.future();
+    }
+
+    /** Returns the tickets of {@link LinkProtocol#TRANSFER_PATH}. */
+    Tickets tickets() {
+        return tickets;
     }
 
     public Future<ToMaster.FileListing> browse(AgentId agentId, FrameworkId frameworkId, TaskId taskId, String path) {

@@ -1,6 +1,7 @@
 package io.moorage.master.agents;
 
 import io.moorage.master.server.Answers;
+import io.moorage.master.server.AuditLog;
 import io.moorage.master.server.Feature;
 import io.moorage.master.server.Routes;
 import io.moorage.master.server.WebSockets;
@@ -18,6 +19,15 @@ record AgentLinkRoutes(AgentLinks links, AgentEntrance entrance) implements Feat
     @Override
     public void mount(Routes routes) {
         routes.add(AgentLinkApi.CONNECT_AGENT, this::connect);
+        routes.add(AgentLinkApi.SEND_FILE, this::transfer);
+        routes.add(AgentLinkApi.RECEIVE_FILE, this::transfer);
+    }
+
+    private void transfer(RoutingContext context) {
+        AuditLog.omit(context); // It changes nothing.
+        if (!links.files().tickets().redeem(context.request())) {
+            Answers.refuse(context, 403, "The transfer's ticket is unknown, expired or already used.");
+        }
     }
 
     private void connect(RoutingContext context) {

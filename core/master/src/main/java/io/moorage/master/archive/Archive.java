@@ -2,6 +2,7 @@ package io.moorage.master.archive;
 
 import io.moorage.api.AgentId;
 import io.moorage.api.Epoch;
+import io.moorage.api.Role;
 import io.moorage.api.store.ObjectStore;
 import io.moorage.engine.command.Command;
 import io.moorage.link.ToAgent;
@@ -9,8 +10,11 @@ import io.moorage.link.ToMaster;
 import io.moorage.master.agents.AgentFiles;
 import io.moorage.master.loop.MasterLoop;
 import io.moorage.master.server.MasterContext;
+import io.moorage.master.stores.StoreArea;
+import io.moorage.master.stores.WatchedStore;
 import io.moorage.master.taskhistory.PeriodicWork;
 import io.moorage.master.taskhistory.TaskHistory;
+import io.moorage.protocol.api.StoreApi;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
@@ -21,10 +25,11 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ExecutorService;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /** A master's archive: it starts uploads, reports their progress to the engine, and deletes what has left the history. */
-public final class Archive implements AutoCloseable {
+public final class Archive implements StoreArea, AutoCloseable {
     private static final Duration CHECK_INTERVAL = Duration.ofMillis(500);
     private static final Duration DELETE_INTERVAL = Duration.ofSeconds(10);
     private static final Duration FAILURE_SHOWN = Duration.ofSeconds(20);
@@ -69,6 +74,29 @@ public final class Archive implements AutoCloseable {
         return reader;
     }
 
+    @Override
+    public String name() {
+        return "archive";
+    }
+
+    @Override
+    public List<StoreApi.StoreAreaUse> usage(Predicate<Role> visible) throws IOException {
+        var limits = history.config();
+        var deletion = "With the task's history, after %d days%s."
+                .formatted(
+                        limits.ageMax().toDays(), limits.archiveQuotaBytes().isPresent() ? " or beyond the quota" : "");
+        return history.archivedBytes().stream()
+                .filter(tenant -> visible.test(new Role(tenant.getKey())))
+                .map(tenant -> new StoreApi.StoreAreaUse(
+                        name(), tenant.getKey(), tenant.getValue(), limits.archiveQuotaBytes(), deletion))
+                .toList();
+    }
+
+    @Override
+    public Optional<String> stall() {
+        return WatchedStore.stall(store, "--archive");
+    }
+
     /** Makes the engine of a new leadership wait for uploads. */
     public void began(Epoch epoch) {
         loop.insist(epoch, new Command.ArchiveProgress(0, Set.of()));
@@ -87,9 +115,9 @@ public final class Archive implements AutoCloseable {
     /** Returns why uploads or deletions are delayed, if they are. */
     public Optional<String> problem() {
         var now = Instant.now();
-        return uploads.lastFailure()
-                .filter(failure -> failure.at().plus(FAILURE_SHOWN).isAfter(now))
-                .map(failure -> "Uploads to the archive fail: " + failure.message())
+        return stall().or(() -> uploads.lastFailure()
+                        .filter(failure -> failure.at().plus(FAILURE_SHOWN).isAfter(now))
+                        .map(failure -> "Uploads to the archive fail: " + failure.message()))
                 .or(() -> backlogs.stream()
                         .filter(backlog -> uploads.isConnected(backlog.agentId()))
                         .map(TaskHistory.Backlog::oldest)

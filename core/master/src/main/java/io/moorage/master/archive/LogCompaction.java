@@ -4,6 +4,8 @@ import io.moorage.api.Blob;
 import io.moorage.api.store.ObjectStore;
 import io.moorage.link.ToMaster;
 import io.moorage.master.archive.StoredTask.Part;
+import io.moorage.master.transfers.FileRange;
+import io.moorage.master.transfers.SandboxStream;
 import java.io.IOException;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -54,9 +56,9 @@ record LogCompaction(ObjectStore store, StoredTask stored, String log) {
         return parts.subList(first, parts.size());
     }
 
-    private ToMaster.FileContent read(List<Part> parts, long offset) throws IOException {
+    private FileRange read(List<Part> parts, long offset) throws IOException {
         var part = parts.stream().filter(one -> one.end() > offset).findFirst().orElseThrow();
         var data = store.read(stored.key(part.name()), offset - part.offset(), READ_BYTES);
-        return new ToMaster.FileContent(0, offset, part.end(), Blob.of(data), "");
+        return FileRange.of(new ToMaster.FileContent(0, offset, part.end(), Blob.of(data), ""));
     }
 }

@@ -3,6 +3,7 @@ package io.moorage.master.archive;
 import io.moorage.api.TaskFiles;
 import io.moorage.codec.RecordCodec;
 import io.moorage.endpoints.FileSteps;
+import io.moorage.master.transfers.SandboxStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;

@@ -1,11 +1,14 @@
 package io.moorage.master.archive;
 
+import io.moorage.api.Blob;
 import io.moorage.api.TaskFiles;
 import io.moorage.api.store.ObjectStore;
 import io.moorage.endpoints.LogMarks;
 import io.moorage.link.LinkProtocol;
 import io.moorage.link.ToMaster;
 import io.moorage.master.taskhistory.UploadState;
+import io.moorage.master.transfers.FileRange;
+import io.moorage.master.transfers.SandboxStream;
 import io.moorage.protocol.api.HistoryApi.TaskRun;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -38,10 +41,16 @@ final class TaskUpload {
     private final TaskRun run;
     private final Sandbox sandbox;
     private final Set<String> unreadable = new HashSet<>();
+    private long storedBytes;
 
     /** Reads a chunk of a file of the task's sandbox. */
     interface Sandbox {
         ToMaster.FileContent read(String path, long offset, int length) throws IOException;
+
+        /** Reads from the offset, at most up to {@code end}. */
+        default FileRange stream(String path, long offset, long end) throws IOException {
+            return FileRange.of(read(path, offset, CHUNK_BYTES));
+        }
     }
 
     TaskUpload(ObjectStore store, TaskRun run, Sandbox sandbox) {
@@ -53,6 +62,11 @@ final class TaskUpload {
     /** Uploads the files of a task that has ended. */
     UploadState finish() throws IOException {
         var stored = StoredTask.list(store, run);
+        storedBytes = stored.sizes().getOrDefault(StoredTask.OUTPUTS, 0L)
+                + StoredTask.LOGS.stream()
+                        .flatMap(log -> stored.parts(log).stream())
+                        .mapToLong(StoredTask.Part::size)
+                        .sum();
         log(stored, "stdout", true);
         if (!run.request().outputs().isEmpty() && !stored.sizes().containsKey(StoredTask.OUTPUT_INDEX)) {
             outputs(stored);
@@ -65,6 +79,11 @@ final class TaskUpload {
         return StoredTask.LOGS.stream().anyMatch(log -> unreadable.contains(log) && !stored.isWhole(log))
                 ? UploadState.LOST
                 : UploadState.STORED;
+    }
+
+    /** Returns the size of the task's files in the store, after {@link #finish}. */
+    long storedBytes() {
+        return storedBytes;
     }
 
     /** Uploads what a running task has logged so far, and returns the offset up to which its agent may trim the log. */
@@ -132,10 +151,7 @@ final class TaskUpload {
             long offset = next.get().offset();
             from = Math.min(size, offset + PART_BYTES_MAX);
             ended = last && from == size;
-            store.put(
-                    stored.key(StoredTask.partName(log, base + offset, base + from, ended)),
-                    stream(log, next.get(), from),
-                    from - offset);
+            copy(log, next.get(), from, stored.key(StoredTask.partName(log, base + offset, base + from, ended)));
             next = from < size ? start(log, from) : Optional.empty();
         }
         // An empty part ends a log, or tells an empty log from one that was not uploaded.
@@ -183,12 +199,16 @@ final class TaskUpload {
         var first = start(TaskFiles.ARCHIVE, 0).filter(content -> content.size() <= TaskFiles.ARCHIVE_BYTES_MAX);
         if (first.isPresent()) {
             long size = first.get().size();
+            var key = stored.key(StoredTask.OUTPUTS);
             if (!stored.sizes().containsKey(StoredTask.OUTPUTS)) {
-                store.put(stored.key(StoredTask.OUTPUTS), stream(TaskFiles.ARCHIVE, first.get(), size), size);
+                copy(TaskFiles.ARCHIVE, first.get(), size, key);
             }
-            put(
-                    stored.key(StoredTask.OUTPUT_INDEX),
-                    OutputIndex.CODEC.encode(OutputIndex.of(stream(TaskFiles.ARCHIVE, first.get(), size))));
+            var copy = new SandboxStream(
+                    offset -> FileRange.of(new ToMaster.FileContent(
+                            0, offset, size, Blob.of(store.read(key, offset, CHUNK_BYTES)), "")),
+                    FileRange.of(first.get()),
+                    size);
+            put(stored.key(StoredTask.OUTPUT_INDEX), OutputIndex.CODEC.encode(OutputIndex.of(copy)));
         }
     }
 
@@ -210,11 +230,15 @@ final class TaskUpload {
         return Optional.of(content).filter(read -> read.error().isEmpty());
     }
 
-    private SandboxStream stream(String path, ToMaster.FileContent first, long end) {
-        return new SandboxStream(offset -> sandbox.read(path, offset, CHUNK_BYTES), first, end);
+    private void copy(String path, ToMaster.FileContent first, long end, String key) throws IOException {
+        try (var content = new SandboxStream(offset -> sandbox.stream(path, offset, end), FileRange.of(first), end)) {
+            store.put(key, content, end - first.offset());
+            storedBytes += end - first.offset();
+        }
     }
 
     private void put(String key, byte[] content) throws IOException {
         store.put(key, new ByteArrayInputStream(content), content.length);
+        storedBytes += content.length;
     }
 }

@@ -12,7 +12,10 @@ import io.moorage.master.agents.AgentFiles;
 import io.moorage.master.loop.Published;
 import io.moorage.master.taskhistory.HistoryEntry;
 import io.moorage.master.taskhistory.TaskHistory;
+import io.moorage.master.taskhistory.UploadResult;
 import io.moorage.master.taskhistory.UploadState;
+import io.moorage.master.transfers.FileRange;
+import io.moorage.master.transfers.SandboxStream;
 import io.moorage.protocol.api.HistoryApi.TaskRun;
 import java.io.IOException;
 import java.io.InterruptedIOException;
@@ -20,11 +23,9 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.HashSet;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.Semaphore;
@@ -153,7 +154,7 @@ final class Uploads implements LogCheckpoints.Uploader, AutoCloseable {
     /** A large file occupies one slot, while the others go on with later tasks. */
     private void uploadAll(AgentId agentId) throws IOException, InterruptedException {
         var slots = new Semaphore(PER_AGENT_MAX);
-        var results = new ConcurrentHashMap<HistoryEntry.Task, UploadState>();
+        var results = new ConcurrentHashMap<HistoryEntry.Task, UploadResult>();
         var attempted = new HashSet<HistoryEntry.Task>();
         try {
             while (isConnected(agentId) || isGone(agentId)) {
@@ -178,7 +179,7 @@ final class Uploads implements LogCheckpoints.Uploader, AutoCloseable {
         Thread.sleep(attempted.isEmpty() ? Duration.ZERO : RETRY_PAUSE);
     }
 
-    private Set<HistoryEntry.Task> record(Map<HistoryEntry.Task, UploadState> results) throws IOException {
+    private Set<HistoryEntry.Task> record(Map<HistoryEntry.Task, UploadResult> results) throws IOException {
         var done = Map.copyOf(results);
         if (!done.isEmpty()) {
             history.uploaded(done);
@@ -187,7 +188,7 @@ final class Uploads implements LogCheckpoints.Uploader, AutoCloseable {
         return done.keySet();
     }
 
-    private void submit(HistoryEntry.Task task, Map<HistoryEntry.Task, UploadState> results, Semaphore slots) {
+    private void submit(HistoryEntry.Task task, Map<HistoryEntry.Task, UploadResult> results, Semaphore slots) {
         try {
             threads.execute(() -> {
                 try {
@@ -205,12 +206,15 @@ final class Uploads implements LogCheckpoints.Uploader, AutoCloseable {
     }
 
     /** Returns empty if the task is still stopping, as the tasks of a removed framework are. */
-    private Optional<UploadState> finish(TaskRun run) throws IOException {
+    private Optional<UploadResult> finish(TaskRun run) throws IOException {
         var agentId = new AgentId(run.agentId());
         var key = key(run);
         // An agent serves only the latest sandbox of a task ID.
         if (isGone(agentId) || history.relaunched(run)) {
-            return Optional.of(StoredTask.list(store, run).isWhole() ? UploadState.STORED : UploadState.LOST);
+            var stored = StoredTask.list(store, run);
+            return Optional.of(new UploadResult(
+                    stored.isWhole() ? UploadState.STORED : UploadState.LOST,
+                    stored.sizes().values().stream().mapToLong(Long::longValue).sum()));
         }
         var live = published
                 .get()
@@ -219,7 +223,7 @@ final class Uploads implements LogCheckpoints.Uploader, AutoCloseable {
                 .map(agent -> agent.tasks().get(key));
         return live.filter(task -> !task.latest().terminal()).isPresent()
                 ? Optional.empty()
-                : Optional.of(upload(run, TaskUpload::finish));
+                : Optional.of(upload(run, upload -> new UploadResult(upload.finish(), upload.storedBytes())));
     }
 
     /** Runs one upload of a task at a time, because each continues from what the last one stored. */
@@ -250,18 +254,15 @@ final class Uploads implements LogCheckpoints.Uploader, AutoCloseable {
     }
 
     private TaskUpload.Sandbox sandbox(AgentId agentId, TaskKey task) {
-        return (path, offset, length) -> {
-            try {
-                return files.readForArchive(agentId, task, path, offset, length)
-                        .toCompletionStage()
-                        .toCompletableFuture()
-                        .get();
-            } catch (ExecutionException e) {
-                throw new IOException(
-                        Objects.requireNonNullElse(e.getCause(), e).getMessage(), e);
-            } catch (InterruptedException e) {
-                Thread.currentThread().interrupt();
-                throw new InterruptedIOException("the master is stopping");
+        return new TaskUpload.Sandbox() {
+            @Override
+            public ToMaster.FileContent read(String path, long offset, int length) throws IOException {
+                return SandboxStream.await(files.readForArchive(agentId, task, path, offset, length));
+            }
+
+            @Override
+            public FileRange stream(String path, long offset, long end) throws IOException {
+                return SandboxStream.await(files.stream(agentId, task, path, offset, end, true));
             }
         };
     }

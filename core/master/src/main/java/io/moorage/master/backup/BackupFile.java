@@ -19,6 +19,7 @@ import java.security.DigestOutputStream;
 import java.security.MessageDigest;
 import java.time.Instant;
 import java.util.List;
+import java.util.zip.Deflater;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipInputStream;
 import java.util.zip.ZipOutputStream;
@@ -59,6 +60,7 @@ public final class BackupFile {
                 zip.putNextEntry(new ZipEntry("registry/" + number));
                 zip.write(commands.next());
             }
+            zip.setLevel(Deflater.NO_COMPRESSION); // Plugins are compressed already.
             for (var plugin : plugins.zips()) {
                 copy(plugin, zip);
             }

@@ -6,6 +6,7 @@ import io.moorage.api.store.ObjectStore;
 import io.moorage.master.server.HttpException;
 import io.moorage.protocol.api.BundleApi;
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -37,11 +38,14 @@ final class BundleCatalog {
 
     private final ReentrantLock lock = new ReentrantLock();
     private final Map<Role, RoleBundles> roles = new HashMap<>();
+    private final List<Upload> uploads = new ArrayList<>();
     private final BundleConfig config;
     private final ObjectStore store;
     private final InUse inUse;
     private final InstantSource clock;
     private boolean loaded;
+
+    private record Upload(Role role, long bytes) {}
 
     /** Finds the bundles that definitions or tasks refer to. */
     interface InUse {
@@ -88,48 +92,56 @@ final class BundleCatalog {
         });
     }
 
-    /** Stores a part. Uploads that run at the same time can together exceed the quota by their sizes. */
-    void putPart(Account account, String sha256, byte[] content) throws IOException {
-        var part = BundleManifest.Part.of(content);
-        if (!part.sha256().equals(sha256)) {
-            throw new IllegalArgumentException(
-                    "The part's SHA-256 is '%s', not the one in the path.".formatted(part.sha256()));
-        }
+    /** Stores a part unless it exists. Its size counts against the quota while it arrives. */
+    void putPart(Account account, BundleManifest.Part part, InputStream content) throws IOException {
+        var upload = new Upload(account.role(), RoleBundles.charged(part.size()));
         var own = locked(() -> {
             var found = of(account.role());
             if (found.missing(new BundleManifest(account.role(), List.of(part)), clock.instant())
                     .isEmpty()) {
                 return Optional.<RoleBundles>empty();
             }
-            makeRoom(account, RoleBundles.charged(part.size()));
-            return Optional.of(prepared(found));
+            makeRoom(account, upload.bytes());
+            prepared(found);
+            uploads.add(upload);
+            return Optional.of(found);
         });
         if (own.isPresent()) {
-            own.get().writePart(part, content);
-            locked(() -> {
-                of(account.role()).addPart(part, clock.instant());
-                return part;
-            });
+            try {
+                own.get().writePart(part, content);
+                locked(() -> {
+                    of(account.role()).addPart(part, clock.instant());
+                    return part;
+                });
+            } finally {
+                locked(() -> uploads.remove(upload));
+            }
         }
+    }
+
+    /** Returns the bytes that count against the quota, by role. */
+    List<BundleApi.BundleRole> usage(Predicate<Role> visible) throws IOException {
+        return locked(() -> shown(visible).stream()
+                .map(one -> new BundleApi.BundleRole(one.role().value(), one.usedBytes()))
+                .toList());
+    }
+
+    private List<RoleBundles> shown(Predicate<Role> visible) {
+        return roles.values().stream()
+                .filter(one -> one.usedBytes() > 0 && visible.test(one.role()))
+                .sorted(Comparator.comparing(RoleBundles::role, Role.BY_TREE))
+                .toList();
     }
 
     BundleApi.BundleList list(Predicate<Role> visible) throws IOException {
         return locked(() -> {
-            var shown = roles.values().stream()
-                    .filter(one -> one.usedBytes() > 0 && visible.test(one.role()))
-                    .sorted(Comparator.comparing(RoleBundles::role, Role.BY_TREE))
-                    .toList();
+            var shown = shown(visible);
             var used = shown.isEmpty() ? Set.<String>of() : inUse.digests();
             var bundles = new ArrayList<BundleApi.Bundle>();
             shown.forEach(one -> new TreeMap<>(one.bundles())
                     .forEach((digest, bytes) -> bundles.add(new BundleApi.Bundle(
                             BundleManifest.idOf(digest), one.role().value(), bytes, used.contains(digest)))));
-            return new BundleApi.BundleList(
-                    bundles,
-                    shown.stream()
-                            .map(one -> new BundleApi.BundleRole(one.role().value(), one.usedBytes()))
-                            .toList(),
-                    config.quotaBytes());
+            return new BundleApi.BundleList(bundles, usage(visible), config.quotaBytes());
         });
     }
 
@@ -207,9 +219,13 @@ final class BundleCatalog {
 
     private long used(Account account) {
         return roles.values().stream()
-                .filter(one -> account.tenant().test(one.role()))
-                .mapToLong(RoleBundles::usedBytes)
-                .sum();
+                        .filter(one -> account.tenant().test(one.role()))
+                        .mapToLong(RoleBundles::usedBytes)
+                        .sum()
+                + uploads.stream()
+                        .filter(upload -> account.tenant().test(upload.role()))
+                        .mapToLong(Upload::bytes)
+                        .sum();
     }
 
     /** A role enters the index only with its first object, because a tenant can name any number of child roles. */

@@ -11,20 +11,20 @@ import io.moorage.master.server.Feature;
 import io.moorage.master.server.HttpException;
 import io.moorage.master.server.MasterContext;
 import io.moorage.master.server.Routes;
+import io.moorage.master.stores.Grant;
+import io.moorage.master.stores.StoreGate;
+import io.moorage.master.stores.StoreThreads;
 import io.moorage.protocol.Empty;
 import io.moorage.protocol.api.BundleApi;
 import io.vertx.core.json.JsonObject;
 import io.vertx.ext.web.RoutingContext;
-import java.io.IOException;
+import java.io.ByteArrayInputStream;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** The routes that upload, list, compare and remove bundles. None returns their content. */
 public final class BundleRoutes implements Feature {
-    private static final Logger LOG = LoggerFactory.getLogger(BundleRoutes.class);
 
     /** Each holds a part in memory, or a thread. */
     private static final int REQUESTS_PER_CALLER_MAX = 16;
@@ -32,8 +32,10 @@ public final class BundleRoutes implements Feature {
     private final Map<String, Integer> requests = new ConcurrentHashMap<>();
     private final MasterContext master;
     private final Bundles bundles;
+    private final StoreGate gate;
 
-    public BundleRoutes(MasterContext master, Bundles bundles) {
+    public BundleRoutes(MasterContext master, Bundles bundles, StoreGate gate) {
+        this.gate = gate;
         this.master = master;
         this.bundles = bundles;
     }
@@ -54,7 +56,7 @@ public final class BundleRoutes implements Feature {
                 return;
             }
             count(call.context());
-            respond(call.context(), catalog -> catalog.list(role -> sees(call.caller(), role)));
+            respond(call.context(), catalog -> catalog.list(role -> bundles.sees(call.caller(), role)));
         });
         routes.handle(BundleApi.COMPARE_BUNDLES, this::compare);
         routes.handle(BundleApi.CREATE_BUNDLE, this::create);
@@ -63,7 +65,7 @@ public final class BundleRoutes implements Feature {
             boolean force = call.context().queryParam("force").contains("true");
             count(call.context());
             respond(call.context(), catalog -> {
-                catalog.remove(call.parameter("id"), force, role -> mayWrite(call.caller(), role));
+                catalog.remove(call.parameter("id"), force, role -> bundles.mayWrite(call.caller(), role));
                 return new Empty();
             });
         });
@@ -77,11 +79,12 @@ public final class BundleRoutes implements Feature {
             throw BundleCatalog.missing(from);
         }
         count(call.context());
-        respond(call.context(), catalog -> catalog.compare(from, to, role -> mayWrite(call.caller(), role)));
+        respond(call.context(), catalog -> catalog.compare(from, to, role -> bundles.mayWrite(call.caller(), role)));
     }
 
     private void create(Call<BundleApi.BundleParts, BundleApi.BundleUpload> call) {
-        var account = account(call.context());
+        var grant = authorize(call.context());
+        var account = new BundleCatalog.Account(grant.role(), grant::sharesQuotaWith);
         var manifest = new BundleManifest(
                 account.role(),
                 call.body().parts().stream()
@@ -101,48 +104,27 @@ public final class BundleRoutes implements Feature {
     }
 
     private void putPart(RoutingContext context) {
-        var account = account(context);
-        var sha256 = context.pathParam("sha256");
+        var grant = authorize(context);
+        var name = Bundles.PARTS + context.pathParam("sha256");
         count(context);
+        if (context.request().headers().contains("content-length")) {
+            gate.write(context, grant, name);
+            return;
+        }
         BoundedBody.readBytes(
                 master.vertx(),
                 context.request(),
                 BundleManifest.PART_BYTES_MAX,
                 content -> respond(context, catalog -> {
-                    catalog.putPart(account, sha256, content.getBytes());
+                    bundles.write(grant, name, content.length(), new ByteArrayInputStream(content.getBytes()));
                     return new Empty();
                 }));
     }
 
-    /** Authorizes an upload. The roles of a confined token share one quota with their child roles. */
-    private BundleCatalog.Account account(RoutingContext context) {
-        var caller = Caller.of(context);
-        var role = context.queryParam("role").stream()
-                .findFirst()
-                .map(Role::new)
-                .orElseGet(master.authority().requester(caller)::defaultRole);
-        if (!mayWrite(caller, role)) {
-            throw new HttpException(
-                    403,
-                    "You cannot store bundles in role '%s'. %s".formatted(role.value(), caller.writeDenialAdvice()));
-        }
-        bundles.requireUsableStore();
-        var tenant = caller.roles().stream().filter(role::within).findFirst();
-        return new BundleCatalog.Account(
-                role, other -> tenant.map(other::within).orElse(other.equals(role)));
-    }
-
-    private boolean sees(Caller caller, Role role) {
-        return master.authority().requester(caller).owns(role)
-                && master.authority().sight(caller).role(role);
-    }
-
-    /** A caller who can submit no workload has no use for a bundle. */
-    private boolean mayWrite(Caller caller, Role role) {
-        return !caller.readOnly()
-                && sees(caller, role)
-                && master.loop().published().state().decided().plugins().keySet().stream()
-                        .anyMatch(plugin -> master.authority().mayUse(caller, plugin, false));
+    private Grant authorize(RoutingContext context) {
+        return bundles.authorizeUpload(
+                Caller.of(context),
+                context.queryParam("role").stream().findFirst().map(Role::new));
     }
 
     /** Counts the request until it ends, or rejects it. */
@@ -158,14 +140,8 @@ public final class BundleRoutes implements Feature {
     }
 
     private void respond(RoutingContext context, Bundles.Work<? extends Record> work) {
-        bundles.submit(work).onSuccess(body -> Answers.json(context, 200, body)).onFailure(error -> {
-            if (error instanceof IOException) {
-                // The cause can name the store's location, which is not for tenants.
-                LOG.warn("Cannot use the store of bundles: {}", error.toString());
-                Answers.later(context, "The master cannot use the store of bundles. Its log has the cause.");
-            } else {
-                context.fail(error);
-            }
-        });
+        bundles.submit(work)
+                .onSuccess(body -> Answers.json(context, 200, body))
+                .onFailure(error -> StoreThreads.fail(context, error));
     }
 }

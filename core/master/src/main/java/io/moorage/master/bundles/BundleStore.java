@@ -3,6 +3,7 @@ package io.moorage.master.bundles;
 import io.moorage.api.store.ObjectKeys;
 import io.moorage.api.store.ObjectStore;
 import io.moorage.master.stores.StoreZips;
+import io.moorage.master.stores.WatchedStore;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -20,7 +21,8 @@ public final class BundleStore implements AutoCloseable {
     private final Optional<ObjectStore> shared;
     private final Path ownDirectory;
     private final Opener opener;
-    private Optional<StoreZips> opened = Optional.empty();
+    private final String name;
+    private volatile Optional<StoreZips> opened = Optional.empty();
     private volatile boolean moved;
 
     /** Loads the store of a location. */
@@ -36,8 +38,13 @@ public final class BundleStore implements AutoCloseable {
         if (config.location().isPresent()) {
             opened = Optional.of(opener.open(config.location().get()));
         }
+        name = opened.isPresent() ? "--bundles" : archive.isPresent() ? "--archive" : "the master's data directory";
         shared = opened.map(StoreZips::store).or(() -> archive);
         moved = shared.isEmpty() || !Files.isDirectory(this.ownDirectory.resolve("bundles"));
+    }
+
+    Optional<String> stall() {
+        return shared.or(() -> opened.map(StoreZips::store)).flatMap(store -> WatchedStore.stall(store, name));
     }
 
     boolean isShared() {

@@ -3,41 +3,50 @@ package io.moorage.master.bundles;
 import io.moorage.api.AgentId;
 import io.moorage.api.Blob;
 import io.moorage.api.Epoch;
+import io.moorage.api.Role;
 import io.moorage.api.bundle.BundleManifest;
+import io.moorage.api.store.ObjectStore;
 import io.moorage.engine.command.tasks.BundleAccess;
 import io.moorage.link.LinkProtocol;
 import io.moorage.link.ToAgent;
 import io.moorage.link.ToAgent.InputData.Availability;
 import io.moorage.link.ToMaster;
+import io.moorage.master.identity.Caller;
 import io.moorage.master.server.HttpException;
 import io.moorage.master.server.MasterContext;
+import io.moorage.master.stores.Grant;
+import io.moorage.master.stores.Grants;
+import io.moorage.master.stores.StoreArea;
+import io.moorage.master.stores.StoreThreads;
 import io.moorage.master.taskhistory.PeriodicWork;
+import io.moorage.protocol.api.StoreApi;
 import io.vertx.core.Future;
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.file.NoSuchFileException;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.Callable;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
+import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** A master's bundles: it keeps the leader's catalog, serves agents, and deletes unused bundles. Thread-safe. */
-public final class Bundles implements AutoCloseable {
+public final class Bundles implements StoreArea.Open, AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Bundles.class);
     private static final String NOT_SHARED =
             "Several masters need a shared store for bundles. Ask an operator to give all masters --archive or --bundles";
+    static final String PARTS = "parts/";
+
     private static final Duration CHECK_INTERVAL = Duration.ofSeconds(5);
     private static final Duration SWEEP_INTERVAL = Duration.ofMinutes(10);
 
-    private final ExecutorService threads = Executors.newCachedThreadPool(
-            Thread.ofPlatform().daemon().name("bundles").factory());
+    private final StoreThreads threads;
+    private final Grants grants;
     private final MasterContext master;
     private final BundleConfig config;
     private final BundleStore store;
@@ -45,7 +54,9 @@ public final class Bundles implements AutoCloseable {
     private Optional<Map.Entry<Epoch, BundleCatalog>> current = Optional.empty();
     private Instant nextSweep = Instant.now().plus(SWEEP_INTERVAL);
 
-    public Bundles(MasterContext master, BundleConfig config, BundleStore store) {
+    public Bundles(MasterContext master, BundleConfig config, BundleStore store, Grants grants, StoreThreads threads) {
+        this.grants = grants;
+        this.threads = threads;
         this.master = master;
         this.config = config;
         this.store = store;
@@ -72,6 +83,88 @@ public final class Bundles implements AutoCloseable {
         return !store.isShared() && !master.peers().others().isEmpty();
     }
 
+    @Override
+    public String name() {
+        return "bundles";
+    }
+
+    @Override
+    public List<StoreApi.StoreAreaUse> usage(Predicate<Role> visible) throws IOException {
+        return hasNone()
+                ? List.of()
+                : catalog().usage(visible).stream()
+                        .map(use -> new StoreApi.StoreAreaUse(
+                                name(),
+                                use.role(),
+                                use.bytes(),
+                                Optional.of(config.quotaBytes()),
+                                "A day after the last use, or sooner to make room."))
+                        .toList();
+    }
+
+    @Override
+    public Optional<String> stall() {
+        return store.stall();
+    }
+
+    /** The roles of a confined token share one quota with their child roles. */
+    @Override
+    public Grant authorizeUpload(Caller caller, Optional<Role> named) {
+        var role = named.orElseGet(master.authority().requester(caller)::defaultRole);
+        if (!mayWrite(caller, role)) {
+            throw new HttpException(
+                    403,
+                    "You cannot store bundles in role '%s'. %s".formatted(role.value(), caller.writeDenialAdvice()));
+        }
+        requireUsableStore();
+        return new Grant(
+                name(), role, caller.roles().stream().filter(role::within).findFirst(), true);
+    }
+
+    boolean sees(Caller caller, Role role) {
+        return master.authority().requester(caller).owns(role)
+                && master.authority().sight(caller).role(role);
+    }
+
+    /** A caller who can submit no workload has no use for a bundle. */
+    boolean mayWrite(Caller caller, Role role) {
+        return !caller.readOnly()
+                && sees(caller, role)
+                && master.loop().published().state().decided().plugins().keySet().stream()
+                        .anyMatch(plugin -> master.authority().mayUse(caller, plugin, false));
+    }
+
+    @Override
+    public ObjectStore store() throws IOException {
+        return store.get();
+    }
+
+    @Override
+    public String key(Role role, String name) {
+        return BundleKeys.of(role).part(digestOf(name));
+    }
+
+    @Override
+    public void write(Grant grant, String name, long size, InputStream content) throws IOException {
+        if (size > BundleManifest.PART_BYTES_MAX) {
+            throw new HttpException(
+                    413, "The request body must be at most %d bytes.".formatted(BundleManifest.PART_BYTES_MAX));
+        }
+        catalog()
+                .putPart(
+                        new BundleCatalog.Account(grant.role(), grant::sharesQuotaWith),
+                        new BundleManifest.Part(digestOf(name), (int) size),
+                        content);
+    }
+
+    private static String digestOf(String name) {
+        if (!name.startsWith(PARTS) || !BundleManifest.isDigest(name.substring(PARTS.length()))) {
+            throw new IllegalArgumentException(
+                    "A part is named by its SHA-256 in lower-case hexadecimal, after '%s'.".formatted(PARTS));
+        }
+        return name.substring(PARTS.length());
+    }
+
     /** Work on the catalog. */
     interface Work<T> {
         T run(BundleCatalog catalog) throws IOException;
@@ -79,12 +172,13 @@ public final class Bundles implements AutoCloseable {
 
     /** Runs the work on another thread. The result arrives on the caller's context. */
     <T> Future<T> submit(Work<T> work) {
-        return run(() -> work.run(catalog()));
+        return threads.submit(this, () -> work.run(catalog()));
     }
 
     /** Responds to an agent. The future always succeeds. */
     public Future<ToAgent> read(AgentId requester, ToMaster.ReadBundle request) {
-        return run(() -> readNow(requester, request));
+        return threads.submit(this, () -> readNow(requester, request))
+                .otherwise(error -> failure(request, Availability.RETRY, String.valueOf(error.getMessage())));
     }
 
     private ToAgent readNow(AgentId requester, ToMaster.ReadBundle request) {
@@ -96,6 +190,11 @@ public final class Bundles implements AutoCloseable {
         try {
             if (!BundleManifest.isDigest(request.sha256()) || request.offset() < 0) {
                 return failure(request, Availability.LOST, "the request is invalid");
+            }
+            if (request.download() && !request.manifest()) {
+                var path = StoreApi.READ_STORE_OBJECT.url(PARTS + request.sha256()) + "?offset=" + request.offset();
+                var grant = grants.issue(Grant.toRead(name(), request.role())).grant();
+                return new ToAgent.InputData(request.requestId(), new ToAgent.InputData.Download(path, grant));
             }
             var key = request.manifest() ? keys.manifest(request.sha256()) : keys.part(request.sha256());
             var data = store.get().read(key, request.offset(), LinkProtocol.FILE_CHUNK_BYTES_MAX);
@@ -122,19 +221,7 @@ public final class Bundles implements AutoCloseable {
     public Optional<String> problem() {
         return lacksSharedStore() && store.hasOwnBundles()
                 ? Optional.of("Only one master can read the stored bundles. Give all masters --archive or --bundles.")
-                : upkeep.problem();
-    }
-
-    private <T> Future<T> run(Callable<T> work) {
-        var result = new CompletableFuture<T>();
-        threads.execute(() -> {
-            try {
-                result.complete(work.call());
-            } catch (Exception e) {
-                result.completeExceptionally(e);
-            }
-        });
-        return Future.fromCompletionStage(result, master.vertx().getOrCreateContext());
+                : stall().or(upkeep::problem);
     }
 
     /** Another leader may have changed the store, so each leadership has its own catalog. */
@@ -180,6 +267,5 @@ public final class Bundles implements AutoCloseable {
     @Override
     public void close() {
         upkeep.close();
-        threads.shutdownNow();
     }
 }

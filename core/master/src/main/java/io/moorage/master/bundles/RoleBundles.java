@@ -3,8 +3,10 @@ package io.moorage.master.bundles;
 import io.moorage.api.Role;
 import io.moorage.api.bundle.BundleManifest;
 import io.moorage.api.store.ObjectStore;
+import io.moorage.trust.VerifiedStream;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.Collections;
@@ -108,8 +110,19 @@ final class RoleBundles {
     }
 
     /** Writes a part without changing the index. Thread-safe. */
-    void writePart(BundleManifest.Part part, byte[] content) throws IOException {
-        write(keys.part(part.sha256()), content);
+    void writePart(BundleManifest.Part part, InputStream content) throws IOException {
+        var verified = new VerifiedStream(content, part.size(), part.sha256());
+        try {
+            store.put(keys.part(part.sha256()), verified, part.size());
+        } catch (IOException e) {
+            if (verified.mismatch().isPresent()) {
+                throw new IllegalArgumentException(
+                        "The part's SHA-256 is '%s', not the one in the path."
+                                .formatted(verified.mismatch().get()),
+                        e);
+            }
+            throw e;
+        }
     }
 
     void addPart(BundleManifest.Part part, Instant now) {

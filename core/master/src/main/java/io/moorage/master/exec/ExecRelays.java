@@ -1,13 +1,10 @@
 package io.moorage.master.exec;
 
+import io.moorage.master.transfers.Tickets;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.http.WebSocketBase;
-import java.time.Duration;
-import java.util.Map;
 import java.util.Optional;
-import java.util.UUID;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
@@ -19,16 +16,14 @@ import java.util.function.Predicate;
  */
 public final class ExecRelays {
     public static final int SESSIONS_MAX = 1_000;
-    private static final Duration TICKET_LIFETIME = Duration.ofSeconds(30);
 
-    private final Map<String, Ticket> tickets = new ConcurrentHashMap<>();
+    private final Tickets tickets;
     private final Semaphore free = new Semaphore(SESSIONS_MAX);
     private final Vertx vertx;
 
-    private record Ticket(Consumer<WebSocketBase> connected, Runnable expired) {}
-
     public ExecRelays(Vertx vertx) {
         this.vertx = vertx;
+        tickets = new Tickets(vertx);
     }
 
     /**
@@ -55,24 +50,12 @@ public final class ExecRelays {
 
     /** Upgrades the request to a WebSocket. Returns false, without responding, if its ticket is not valid. */
     public boolean redeem(HttpServerRequest request) {
-        var ticket = tickets.remove(request.getParam("ticket", ""));
-        if (ticket == null) {
-            return false;
-        }
-        request.toWebSocket()
-                .onSuccess(ticket.connected()::accept)
-                .onFailure(error -> ticket.expired().run());
-        return true;
+        return tickets.redeem(request);
     }
 
     private String issue(Consumer<WebSocketBase> connected, Runnable expired) {
-        var secret = UUID.randomUUID().toString();
-        tickets.put(secret, new Ticket(connected, expired));
-        vertx.setTimer(TICKET_LIFETIME.toMillis(), timer -> {
-            if (tickets.remove(secret) != null) {
-                expired.run();
-            }
-        });
-        return secret;
+        return tickets.issue(
+                request -> request.toWebSocket().onSuccess(connected::accept).onFailure(error -> expired.run()),
+                expired);
     }
 }

@@ -13,6 +13,8 @@ import io.moorage.master.server.Answers;
 import io.moorage.master.server.Feature;
 import io.moorage.master.server.HttpException;
 import io.moorage.master.server.Routes;
+import io.moorage.master.transfers.ResponseBytes;
+import io.moorage.master.transfers.SandboxStream;
 import io.moorage.protocol.api.TaskApi;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -21,6 +23,7 @@ import io.vertx.core.http.HttpServerResponse;
 import io.vertx.core.json.JsonObject;
 import io.vertx.ext.web.RoutingContext;
 import java.util.Optional;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /** Lists and reads the files of tasks. */
@@ -30,9 +33,13 @@ public final class FileRoutes implements Feature {
     /** Files followed at once. */
     private static final int FOLLOWERS_MAX = 500;
 
+    /** Each holds up to 3 MiB. */
+    private static final int STREAMS_MAX = 256;
+
     private final Vertx vertx;
     private final TaskFileSource files;
     private final AtomicInteger followers = new AtomicInteger();
+    private final Semaphore streams = new Semaphore(STREAMS_MAX);
 
     public FileRoutes(Vertx vertx, TaskFileSource files) {
         this.vertx = vertx;
@@ -71,9 +78,47 @@ public final class FileRoutes implements Feature {
             place.onSuccess(found -> follow(context, found, offset)).onFailure(error -> refuse(context, error));
             return;
         }
+        if ("true".equals(context.request().getParam("stream"))) {
+            long bytes = number(context, "length", Long.MAX_VALUE - offset, Long.MAX_VALUE - offset);
+            place.onSuccess(found -> stream(context, found, offset, bytes)).onFailure(error -> refuse(context, error));
+            return;
+        }
         place.compose(found -> files.read(found, offset, (int) length))
                 .onSuccess(content -> answerContent(context.response(), content))
                 .onFailure(error -> refuse(context, error));
+    }
+
+    /** Beyond the limit of streams it sends one chunk, so that readers who stall cannot lock others out. */
+    private void stream(RoutingContext context, TaskFileSource.Place place, long offset, long length) {
+        if (!streams.tryAcquire()) {
+            files.read(place, offset, (int) Math.min(length, LinkProtocol.FILE_CHUNK_BYTES_MAX))
+                    .onSuccess(content -> answerContent(context.response(), content))
+                    .onFailure(error -> refuse(context, error));
+            return;
+        }
+        files.stream(place, offset, offset + length)
+                .onComplete(
+                        first -> {
+                            var head = first.head();
+                            if (!head.error().isEmpty()) {
+                                streams.release();
+                                answerContent(context.response(), head);
+                                return;
+                            }
+                            long bytes = Math.clamp(head.size() - head.offset(), 0, length);
+                            long end = head.offset() + bytes;
+                            context.response()
+                                    .headers()
+                                    .set("x-moor-offset", Long.toString(head.offset()))
+                                    .set("x-moor-size", Long.toString(head.size()));
+                            var content = new SandboxStream(
+                                    next -> SandboxStream.await(files.stream(place, next, end)), first, end);
+                            ResponseBytes.send(context.request(), bytes, content, streams::release);
+                        },
+                        error -> {
+                            streams.release();
+                            refuse(context, error);
+                        });
     }
 
     private void follow(RoutingContext context, TaskFileSource.Place place, long offset) {

@@ -11,6 +11,7 @@ import io.moorage.master.server.HttpException;
 import io.moorage.master.server.MasterContext;
 import io.moorage.master.taskhistory.HistoryEntry;
 import io.moorage.master.taskhistory.TaskHistory;
+import io.moorage.master.transfers.FileRange;
 import io.moorage.protocol.api.HistoryApi.TaskRun;
 import io.vertx.core.Future;
 import java.io.IOException;
@@ -24,6 +25,8 @@ import java.util.stream.Stream;
 /** Finds and reads the files of a task: in its sandbox while that exists, and otherwise in the archive. */
 public final class TaskFileSource {
     private static final Set<String> LOGS = Set.of("stdout", "stderr");
+
+    private static final int ARCHIVE_READ_BYTES = 1 << 20;
 
     private final MasterContext master;
     private final AgentFiles files;
@@ -88,10 +91,33 @@ public final class TaskFileSource {
 
     Future<ToMaster.FileContent> read(Place place, long offset, int length) {
         var task = place.task();
+        return complete(
+                place,
+                offset,
+                length,
+                files.read(place.agentId(), task.frameworkId(), task.taskId(), place.path(), offset, length));
+    }
+
+    /** Reads as much from the offset up to {@code end} as the sandbox or the archive gives at once. */
+    Future<FileRange> stream(Place place, long offset, long end) {
+        var fromAgent = files.stream(place.agentId(), place.task(), place.path(), offset, end, false);
+        return fromAgent.transform(result ->
+                result.succeeded() && result.result().isStream()
+                        ? fromAgent
+                        : complete(
+                                        place,
+                                        offset,
+                                        Math.clamp(end - offset, 0, ARCHIVE_READ_BYTES),
+                                        fromAgent.map(FileRange::head))
+                                .map(FileRange::of));
+    }
+
+    /** Takes from the archive what the agent's response lacks. */
+    private Future<ToMaster.FileContent> complete(
+            Place place, long offset, int length, Future<ToMaster.FileContent> fromAgent) {
         return orArchived(
                 place,
-                files.read(place.agentId(), task.frameworkId(), task.taskId(), place.path(), offset, length)
-                        .compose(content -> withRotated(place, offset, length, content)),
+                fromAgent.compose(content -> withRotated(place, offset, length, content)),
                 ToMaster.FileContent::error,
                 (reader, run) -> reader.read(run, normalized(place.path()), offset, length));
     }
@@ -141,16 +167,30 @@ public final class TaskFileSource {
                             && !error.apply(result.result()).contains(ToMaster.FileContent.NO_SANDBOX))) {
                 return withCause(place, fromAgent, "");
             }
-            return archived(
-                            place,
-                            (reader, run) -> run.end().isPresent()
-                                    ? read.apply(reader, run)
-                                    : Future.succeededFuture(Optional.<T>empty()))
+            return archived(place, (reader, run) -> {
+                        // The agent has more than an unfinished upload, and is expected back.
+                        boolean wait = result.failed() && isPending(run) && !isGone(place.agentId());
+                        return run.end().isEmpty() || (wait && isAwaited(place.agentId()))
+                                ? Future.succeededFuture(Optional.<T>empty())
+                                : read.apply(reader, run)
+                                        .map(found -> found.filter(content ->
+                                                !wait || error.apply(content).isEmpty()));
+                    })
                     .compose(found -> found.map(Future::succeededFuture)
                             .orElseGet(() -> isGone(place.agentId())
                                     ? Future.failedFuture(gone(place))
                                     : withCause(place, fromAgent, ", and " + notArchived())));
         });
+    }
+
+    private static boolean isPending(TaskRun run) {
+        return run.archive().filter("pending"::equals).isPresent();
+    }
+
+    /** Returns whether the agent has not yet had the time to reconnect after a failover. */
+    private boolean isAwaited(AgentId agentId) {
+        var published = master.loop().published();
+        return !published.leads() || published.state().live().awaited().containsKey(agentId);
     }
 
     /** Blames a failed read on the agent if this leader has lost it, rather than waits for it after a failover. */

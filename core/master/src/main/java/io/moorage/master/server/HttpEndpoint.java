@@ -24,6 +24,7 @@ public final class HttpEndpoint {
     static final int HEADER_BYTES_MAX = 16 * 1024;
     static final int LINE_BYTES_MAX = 8 * 1024;
     static final int IDLE_SECONDS = 180;
+    private static final int CHUNK_BYTES_MAX = 64 * 1024;
     private static final int BIND_SECONDS = 300;
     /** Servers with the same ID share a free port, which those with port 0 do not. */
     private static final AtomicInteger ANY_PORT = new AtomicInteger();
@@ -43,6 +44,7 @@ public final class HttpEndpoint {
             throws IOException {
         var options = new HttpServerOptions()
                 .setMaxHeaderSize(HEADER_BYTES_MAX)
+                .setMaxChunkSize(CHUNK_BYTES_MAX)
                 .setMaxInitialLineLength(LINE_BYTES_MAX)
                 // Header bounds do not hold for clear-text HTTP/2 requests, and nobody needs it on one host.
                 .setHttp2ClearTextEnabled(false)

@@ -1,8 +1,17 @@
 package io.moorage.master.taskhistory;
 
 import java.time.Duration;
+import java.util.Optional;
 
-/** The limits of the task history. Tasks are deleted when either is exceeded. With an age of zero, nothing is recorded. */
-public record HistoryConfig(Duration ageMax, long bytesMax) {
+/**
+ * The limits of the task history. Tasks are deleted when any is exceeded. With an age of zero, nothing is recorded.
+ *
+ * @param archiveQuotaBytes the size of one top-level role's files in the archive
+ */
+public record HistoryConfig(Duration ageMax, long bytesMax, Optional<Long> archiveQuotaBytes) {
     public static final HistoryConfig DEFAULT = new HistoryConfig(Duration.ofDays(30), 2L << 30);
+
+    public HistoryConfig(Duration ageMax, long bytesMax) {
+        this(ageMax, bytesMax, Optional.empty());
+    }
 }

@@ -52,6 +52,12 @@ final class HistoryDatabase implements AutoCloseable {
             INSERT INTO self VALUES (random() & 0x7fffffffffffffff | 1);
             """;
 
+    /** The size of a task's files in the archive. Release 0.4 ignores the column, so the format stays. */
+    private static final String ARCHIVED_BYTES = """
+            ALTER TABLE entries ADD COLUMN bytes INT DEFAULT 0;
+            CREATE INDEX by_bytes ON entries (tenant, ended, bytes) WHERE bytes > 0;
+            """;
+
     private final Path file;
     private final Session writer = new Session();
     private final Session reader = new Session();
@@ -108,6 +114,9 @@ final class HistoryDatabase implements AutoCloseable {
             db.script("BEGIN; %s PRAGMA user_version = %d; COMMIT;".formatted(SCHEMA, FORMAT));
         } else if (format > FORMAT) {
             throw new IOException("'%s' has format %d, which needs a later release".formatted(file, format));
+        }
+        if (db.number("SELECT count(*) FROM pragma_table_info('entries') WHERE name = 'bytes'") == 0) {
+            db.script("BEGIN; %s COMMIT;".formatted(ARCHIVED_BYTES));
         }
         id = db.number("SELECT id FROM self");
     }

@@ -1,10 +1,12 @@
 package io.moorage.master.taskhistory;
 
+import io.moorage.api.format.Compatible;
 import io.moorage.api.format.TypeName;
 import io.moorage.master.usage.UsageOwner;
 import io.moorage.protocol.api.HistoryApi.CapacityChange;
 import io.moorage.protocol.api.HistoryApi.TaskRun;
 import java.time.Instant;
+import java.util.Optional;
 
 /** A record of the history, as it is stored and copied between masters. */
 public sealed interface HistoryEntry {
@@ -15,7 +17,23 @@ public sealed interface HistoryEntry {
      * @param revision grows with each change of the record
      */
     @TypeName("Task")
-    record Task(UsageOwner owner, TaskRun run, boolean terminal, long revision) implements HistoryEntry {
+    record Task(
+            UsageOwner owner,
+            TaskRun run,
+            boolean terminal,
+            long revision,
+
+            @Compatible("An older master has no quota for the archive.")
+            Optional<Long> archivedBytes)
+            implements HistoryEntry {
+        public Task {
+            archivedBytes = archivedBytes == null ? Optional.empty() : archivedBytes;
+        }
+
+        public Task(UsageOwner owner, TaskRun run, boolean terminal, long revision) {
+            this(owner, run, terminal, revision, Optional.empty());
+        }
+
         /** Orders the records of one launch. An agent's report replaces any presumption. */
         long version() {
             return terminal ? revision + (1L << 60) : revision;
@@ -26,7 +44,16 @@ public sealed interface HistoryEntry {
         }
 
         Task with(TaskRun changed) {
-            return new Task(owner, changed, terminal, revision + 1);
+            return new Task(owner, changed, terminal, revision + 1, archivedBytes);
+        }
+
+        Task with(UploadResult upload) {
+            return new Task(
+                    owner,
+                    run.withArchive(Optional.of(upload.state().text())),
+                    terminal,
+                    revision + 1,
+                    Optional.of(upload.bytes()));
         }
     }
 

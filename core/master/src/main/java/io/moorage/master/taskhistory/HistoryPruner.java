@@ -2,7 +2,10 @@ package io.moorage.master.taskhistory;
 
 import java.io.IOException;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
+import java.util.Map;
 
 /**
  * Deletes the records that exceed the history's limits, within one transaction. The masters' files differ in size, so only the leader
@@ -26,12 +29,22 @@ record HistoryPruner(Sqlite db, long self, boolean leads, boolean archived) {
             SELECT task.seq FROM cutoffs CROSS JOIN entries AS task INDEXED BY by_tenant
             WHERE task.tenant = cutoffs.tenant AND task.ended <= cutoffs.ended LIMIT %d""".formatted(BATCH_SIZE);
 
+    /** The archive's quota spares tasks that ended this recently, so that their outputs can be fetched. */
+    static final Duration KEPT_AT_LEAST = Duration.ofHours(1);
+
+    /** The end of the last task that must go to free a number of bytes. */
+    private static final String FREEING = """
+            SELECT max(ended) FROM (SELECT ended, sum(bytes) OVER (ORDER BY ended ROWS UNBOUNDED PRECEDING) - bytes AS freed
+            FROM entries INDEXED BY by_bytes WHERE bytes > 0 AND tenant = ? AND ended < ?) WHERE freed < ?""";
+
     private record Tenant(String name, long tasks) {}
 
     /** Deletes some tasks, and returns whether there may be more. The last call deletes the other old records. */
     boolean prune(HistoryConfig limits, Instant now) throws SQLException, IOException {
         long oldest = now.minus(limits.ageMax()).toEpochMilli();
-        if (delete(TOO_OLD, oldest) || delete(CUT_OFF) || (leads && shortenLargestTenant(limits.bytesMax()))) {
+        if (delete(TOO_OLD, oldest)
+                || delete(CUT_OFF)
+                || (leads && (shortenLargestTenant(limits.bytesMax()) || enforceArchiveQuota(limits, now)))) {
             return true;
         }
         // The last change of capacity before that time still holds then, unless it is a removal.
@@ -66,6 +79,31 @@ record HistoryPruner(Sqlite db, long self, boolean leads, boolean archived) {
                 Math.clamp(count, 1, BATCH_SIZE));
         new HistoryWriter(db, self)
                 .put(new HistoryEntry.Cutoff(largest.name(), Instant.ofEpochMilli(through)), self, false);
+        return delete(CUT_OFF);
+    }
+
+    static List<Map.Entry<String, Long>> archivedBytes(Sqlite db) throws SQLException, IOException {
+        return db.query(
+                "SELECT tenant, sum(bytes) FROM entries INDEXED BY by_bytes WHERE bytes > 0 AND tenant IS NOT NULL GROUP BY tenant",
+                row -> Map.entry(row.getString(1), row.getLong(2)));
+    }
+
+    /** Returns whether a role has lost tasks. */
+    private boolean enforceArchiveQuota(HistoryConfig limits, Instant now) throws SQLException, IOException {
+        if (limits.archiveQuotaBytes().isEmpty()) {
+            return false;
+        }
+        for (var tenant : archivedBytes(db)) {
+            long excess = tenant.getValue() - limits.archiveQuotaBytes().get();
+            long through = excess <= 0
+                    ? 0
+                    : db.number(
+                            FREEING, tenant.getKey(), now.minus(KEPT_AT_LEAST).toEpochMilli(), excess);
+            if (through > 0) {
+                new HistoryWriter(db, self)
+                        .put(new HistoryEntry.Cutoff(tenant.getKey(), Instant.ofEpochMilli(through)), self, false);
+            }
+        }
         return delete(CUT_OFF);
     }
 

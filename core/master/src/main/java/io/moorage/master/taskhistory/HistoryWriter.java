@@ -29,8 +29,8 @@ final class HistoryWriter implements RecordStore {
 
     /** An agent cannot run a task ID twice at once, so a later launch outdates a record that never ended. */
     private static final String INSERT = """
-            INSERT OR REPLACE INTO entries (subject, framework, agent, launched, version, origin, ended, owner, family, workload, kind, failed, pending, tenant, body)
-            SELECT ?1, ?2, ?3, ?4, ?5, ?6, ?7, ?8, ?9, ?10, ?11, ?12, ?13, ?14, ?15 WHERE NOT EXISTS (SELECT 1 FROM entries WHERE %s
+            INSERT OR REPLACE INTO entries (subject, framework, agent, launched, version, origin, ended, owner, family, workload, kind, failed, pending, tenant, body, bytes)
+            SELECT ?1, ?2, ?3, ?4, ?5, ?6, ?7, ?8, ?9, ?10, ?11, ?12, ?13, ?14, ?15, ?16 WHERE NOT EXISTS (SELECT 1 FROM entries WHERE %s
                 AND launched >= ?4 AND CASE WHEN launched = ?4 THEN version >= ?5 ELSE ?7 = %d END)
             """.formatted(SAME_TASK, RUNNING);
 
@@ -76,7 +76,8 @@ final class HistoryWriter implements RecordStore {
                         run.failed(),
                         task.awaitsUpload(),
                         run.end().isPresent() ? run.role().split("/", 2)[0] : null,
-                        body);
+                        body,
+                        task.archivedBytes().orElse(0L));
                 if (foreign) {
                     db.update(DELETE_OUTDATED, run.id(), run.frameworkId(), run.agentId(), launched);
                 }
@@ -100,20 +101,37 @@ final class HistoryWriter implements RecordStore {
                         change.amounts().isEmpty(),
                         false,
                         null,
-                        body);
+                        body,
+                        0);
             }
             case HistoryEntry.Cutoff cutoff -> {
                 var role = cutoff.role();
                 long at = cutoff.through().toEpochMilli();
                 db.update(
-                        INSERT, "cutoff/" + role, "", "", 0, at, origin, at, 0, "", role, "", false, false, null, body);
+                        INSERT,
+                        "cutoff/" + role,
+                        "",
+                        "",
+                        0,
+                        at,
+                        origin,
+                        at,
+                        0,
+                        "",
+                        role,
+                        "",
+                        false,
+                        false,
+                        null,
+                        body,
+                        0);
             }
         }
     }
 
     /** Has no effect if the record has changed since it was read, so that it is uploaded again. */
-    void uploaded(HistoryEntry.Task task, UploadState state) throws SQLException, IOException {
-        put(task.with(task.run().withArchive(Optional.of(state.text()))), self, false);
+    void uploaded(HistoryEntry.Task task, UploadResult result) throws SQLException, IOException {
+        put(task.with(result), self, false);
     }
 
     /** Records as lost the tasks that ended while no leader was recording. */

@@ -152,7 +152,7 @@ public final class TaskHistory implements AutoCloseable {
         });
     }
 
-    public void uploaded(Map<HistoryEntry.Task, UploadState> results) throws IOException {
+    public void uploaded(Map<HistoryEntry.Task, UploadResult> results) throws IOException {
         database.write(db -> {
             var writer = new HistoryWriter(db, database.id());
             for (var result : results.entrySet()) {
@@ -160,6 +160,15 @@ public final class TaskHistory implements AutoCloseable {
             }
             return results;
         });
+    }
+
+    /** Returns the size of the finished tasks' files in the archive, by top-level role. */
+    public List<Map.Entry<String, Long>> archivedBytes() throws IOException {
+        return database.read(HistoryPruner::archivedBytes);
+    }
+
+    public HistoryConfig config() {
+        return config;
     }
 
     /** Returns the tasks that left the history first and may still have files in the archive, by their places in that queue. */

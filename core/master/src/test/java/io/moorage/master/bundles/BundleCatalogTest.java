@@ -10,6 +10,7 @@ import io.moorage.api.bundle.BundleManifest.Part;
 import io.moorage.api.store.ObjectStore;
 import io.moorage.master.server.HttpException;
 import io.moorage.protocol.api.BundleApi;
+import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -57,9 +58,10 @@ class BundleCatalogTest {
     @Test
     void shouldRejectALargeBundleAndAFalseDigest() {
         assertRejected(413, "has 3.0 MiB, and the limit is 2.0 MiB", () -> upload(TEAM, 1, 2, 3));
-        assertThatThrownBy(() -> catalog.putPart(account(TEAM), "0".repeat(64), content(1)))
+        assertThatThrownBy(() -> catalog.putPart(
+                        account(TEAM), new Part("0".repeat(64), MIB), new ByteArrayInputStream(content(1))))
                 .hasMessageContaining("SHA-256");
-        assertThat(objects).isEmpty();
+        assertThat(storedParts()).isEmpty();
     }
 
     @Test
@@ -71,11 +73,33 @@ class BundleCatalogTest {
         var child = new Role("team/b");
 
         assertRejected(413, "quota of 3.5 MiB", () -> upload(child, 6));
-        assertRejected(
-                413, "quota", () -> catalog.putPart(account(child), BundleManifest.digest(content(6)), content(6)));
+        assertRejected(413, "quota", () -> put(child, content(6)));
 
         now = now.plus(BundleCatalog.KEPT_AT_LEAST).plusSeconds(1);
         assertThat(List.of(used.id(), other.id(), upload(child, 6).id())).containsExactlyInAnyOrderElementsOf(listed());
+    }
+
+    @Test
+    void shouldCountPartsThatAreArrivingAndReleaseThoseThatFail() throws IOException {
+        upload(TEAM, 1, 2);
+        var stalled = new InputStream() {
+            @Override
+            public int read() throws IOException {
+                assertRejected(413, "quota", () -> put(TEAM, content(4)));
+                throw new IOException("the client has gone");
+            }
+
+            @Override
+            public int read(byte[] target, int offset, int length) throws IOException {
+                return read();
+            }
+        };
+
+        assertThatThrownBy(() -> catalog.putPart(account(TEAM), Part.of(content(3)), stalled))
+                .hasMessage("the client has gone");
+
+        put(TEAM, content(4));
+        assertThat(storedParts()).containsExactlyInAnyOrder(1, 2, 4);
     }
 
     @Test
@@ -171,11 +195,15 @@ class BundleCatalogTest {
 
     private String store(byte[]... parts) throws IOException {
         for (var part : parts) {
-            catalog.putPart(account(TEAM), BundleManifest.digest(part), part);
+            put(TEAM, part);
         }
         var manifest = new BundleManifest(TEAM, Stream.of(parts).map(Part::of).toList());
         assertThat(catalog.create(account(TEAM), manifest)).isEmpty();
         return manifest.id();
+    }
+
+    private void put(Role role, byte[] part) throws IOException {
+        catalog.putPart(account(role), Part.of(part), new ByteArrayInputStream(part));
     }
 
     private BundleCatalog newLeader() {
@@ -191,7 +219,7 @@ class BundleCatalogTest {
         var manifest = manifest(role, parts);
         catalog.create(account(role), manifest);
         for (int part : parts) {
-            catalog.putPart(account(role), BundleManifest.digest(content(part)), content(part));
+            put(role, content(part));
         }
         assertThat(catalog.create(account(role), manifest)).isEmpty();
         return manifest;

@@ -6,6 +6,7 @@ import static io.moorage.api.TaskState.TASK_RUNNING;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.moorage.api.FrameworkId;
 import io.moorage.api.Quota;
 import io.moorage.api.Resources;
 import io.moorage.api.Role;
@@ -38,6 +39,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -195,7 +197,8 @@ class TaskHistoryTest {
         var task = launch("t");
         agent.says(framework.id(), task.taskId(), TASK_FAILED);
         assertThat(history.backlogs()).map(TaskHistory.Backlog::tasks).containsExactly(1L);
-        history.uploaded(Map.of(history.awaitingUpload(agent.id(), 10).getFirst(), UploadState.STORED));
+        history.uploaded(
+                Map.of(history.awaitingUpload(agent.id(), 10).getFirst(), new UploadResult(UploadState.STORED, 1)));
 
         restart();
         scene.advance(Duration.ofSeconds(1));
@@ -329,6 +332,31 @@ class TaskHistoryTest {
     }
 
     @Test
+    void shouldDeleteTheOldestTasksOfARoleBeyondItsArchiveQuotaButNoRecentOne() throws IOException {
+        var model = openSmall();
+        addTasks(model, 0, 10, number -> number < 2 ? "web" : "ml/user" + number, 0);
+        var sizes = new HashMap<HistoryEntry.Task, UploadResult>();
+        for (int number = 0; number < 10; number++) {
+            var key = new TaskKey(new FrameworkId(model.frameworkId()), new TaskId("t" + number));
+            sizes.put(history.find(key, Optional.empty()).orElseThrow(), new UploadResult(UploadState.STORED, 100));
+        }
+        history.uploaded(sizes);
+        history.close();
+        open(new HistoryConfig(Duration.ofDays(1), Long.MAX_VALUE, Optional.of(350L)));
+        scene.takeOver();
+
+        history.prune();
+        assertThat(history.archivedBytes()).containsExactly(Map.entry("ml", 800L), Map.entry("web", 200L));
+        scene.advance(HistoryPruner.KEPT_AT_LEAST.plusSeconds(1));
+        history.prune();
+
+        assertThat(history.archivedBytes()).containsExactly(Map.entry("ml", 300L), Map.entry("web", 200L));
+        assertThat(history.expired(10))
+                .map(task -> task.getValue().run().id())
+                .containsExactlyInAnyOrder("t2", "t3", "t4", "t5", "t6");
+    }
+
+    @Test
     void shouldShortenOnlyTheTopLevelRoleWithTheMostTasks() throws IOException {
         var model = openSmall();
         // A later version of a record is not another task.
@@ -445,7 +473,7 @@ class TaskHistoryTest {
         scene.advance(Duration.ofSeconds(5));
         Files.delete(directory.resolve("history"));
 
-        history.uploaded(Map.of(unwritten, UploadState.STORED));
+        history.uploaded(Map.of(unwritten, new UploadResult(UploadState.STORED, 1)));
 
         assertThat(only().archive()).contains("stored");
         assertThat(history.unwritten().all()).isEmpty();

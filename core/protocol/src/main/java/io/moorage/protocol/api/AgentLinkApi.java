@@ -7,9 +7,11 @@ import static io.moorage.protocol.Permission.READ;
 import static io.moorage.protocol.Permission.WRITE;
 import static io.moorage.protocol.StandbyMode.REDIRECT;
 
+import io.moorage.protocol.Content;
 import io.moorage.protocol.Empty;
 import io.moorage.protocol.Operation;
 import io.moorage.protocol.Parameter;
+import io.moorage.protocol.StandbyMode;
 import io.moorage.protocol.json.Field;
 import java.util.List;
 import java.util.Optional;
@@ -26,6 +28,19 @@ public final class AgentLinkApi {
             .with(Parameter.integer("after", "").required())
             .or(204, "No election took place within 20 seconds.")
             .returns(Leader.class);
+
+    public static final Operation<Void, Void> SEND_FILE = Operation.put(
+                    "/transfer", OWN_CREDENTIAL, "Send a sandbox file that the master has requested")
+            .onStandby(StandbyMode.FORWARD)
+            .with(Parameter.text("ticket", "").required())
+            .accepts(Content.media("application/octet-stream"))
+            .returns(204, "The file has arrived.");
+
+    public static final Operation<Empty, Void> RECEIVE_FILE = Operation.get(
+                    "/transfer", OWN_CREDENTIAL, "Receive an input of a starting task")
+            .onStandby(StandbyMode.FORWARD)
+            .with(Parameter.text("ticket", "").required())
+            .returns(Content.media("application/octet-stream"));
 
     public static final Operation<Empty, Void> CONNECT_SCHEDULER_HOST = Operation.get(
                     "/scheduler-host", OWN_CREDENTIAL, "Connect a plugin that runs in its own process")

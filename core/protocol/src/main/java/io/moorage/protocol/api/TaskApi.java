@@ -35,7 +35,10 @@ public final class TaskApi {
                     PATH,
                     AGENT,
                     Parameter.integer("offset", ""),
-                    Parameter.integer("length", ""),
+                    Parameter.integer("length", "At most 256 KiB, except with `stream`."),
+                    Parameter.flag(
+                            "stream",
+                            "Sends the file up to its present end, or `length` bytes. A busy master sends less; continue with `offset`."),
                     Parameter.text("follow", "Streams until the task terminates.")
                             .oneOf("true"))
             .returns(

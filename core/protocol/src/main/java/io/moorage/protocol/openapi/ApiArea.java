@@ -23,6 +23,7 @@ import io.moorage.protocol.api.SecretApi;
 import io.moorage.protocol.api.SharingApi;
 import io.moorage.protocol.api.StateApi;
 import io.moorage.protocol.api.StatusApi;
+import io.moorage.protocol.api.StoreApi;
 import io.moorage.protocol.api.TaskApi;
 import io.moorage.protocol.api.TokenApi;
 import io.moorage.protocol.api.UsageApi;
@@ -61,6 +62,7 @@ public record ApiArea(String tag, String description, List<Class<?>> declaration
                     List.of(TokenApi.class, LoginApi.class, RightsApi.class, SecretApi.class, RulesApi.class)),
             new ApiArea("backup", "Backup and restore", List.of(BackupApi.class)),
             new ApiArea("workloads", "Workloads of every kind", List.of(WorkloadApi.class, BundleApi.class)),
+            new ApiArea("store", "The store of bundles, logs and outputs", List.of(StoreApi.class)),
             new ApiArea("batch", "Batch jobs and workflows", List.of()),
             new ApiArea("lists", "Paged lists for the console", List.of(ListApi.class)),
             new ApiArea("usage", "Usage history and cost", List.of(UsageApi.class)),

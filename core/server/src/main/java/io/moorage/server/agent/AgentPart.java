@@ -147,7 +147,9 @@ public final class AgentPart {
             var agent = Agent.start(
                     settings,
                     runtimes,
-                    new ProbedHealth(settings, plugins.probes(new SandboxCommands(users, names::hostsFile))),
+                    new ProbedHealth(
+                            settings,
+                            plugins.probes(new SandboxCommands(users, names::hostsFile), () -> defaults.get())),
                     new HostView(
                             host::usage,
                             fetcher::metrics,
@@ -163,8 +165,8 @@ public final class AgentPart {
             fileUpdates.connect(id -> agent.image().roleOf(id), agent::filesChanged);
             fetcher.cache().follow(() -> agent.defaults().releaseDefaults());
             fetcher.connect(id -> agent.image().roleOf(id));
-            fetcher.inputs().connect(agent::readInput);
-            fetcher.bundles().connect(agent.bundles()::read);
+            fetcher.inputs().connect(agent::openInput);
+            fetcher.bundles().connect(agent.bundles()::copy);
             agent.forwardPortsWith(new TaskSockets(users, settings.ip())::connect);
             agent.findAddressUseWith(this::addressUse);
             access.connect(id -> agent.image().termsOf(id));

@@ -3,6 +3,7 @@ package io.moorage.server.backup;
 import io.moorage.cli.client.ExitCode;
 import io.moorage.cli.client.FailedException;
 import io.moorage.cli.client.Json;
+import io.moorage.cli.client.Outage;
 import io.moorage.cli.client.Surroundings;
 import io.moorage.cli.command.AskingVerb;
 import io.moorage.cli.text.Words;
@@ -17,6 +18,8 @@ import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.function.Supplier;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
@@ -27,6 +30,10 @@ import picocli.CommandLine.Parameters;
 public final class BackupVerb extends AskingVerb {
     static final String KEYS =
             "A backup omits the keys for stored secrets, tokens and TLS. Keep a separate copy of the cluster secret, and of 'secret' and 'secret-keys' if the master's data directory has them.";
+
+    private static final int ATTEMPTS_MAX = 3;
+    private static final int BUFFER_BYTES = 64 << 10;
+    private static final Duration OUTAGE_MAX = Duration.ofMinutes(1);
 
     @Parameters(paramLabel = "FILE", description = "the file to write; replaced only by a complete backup")
     private Path file = Path.of("");
@@ -42,8 +49,8 @@ public final class BackupVerb extends AskingVerb {
         if (Files.exists(target) && !Files.isRegularFile(target)) {
             throw FailedException.refused(failure, "It is not a regular file.", "Specify a file name.");
         }
-        try (var in = master().download(BackupApi.CREATE_BACKUP.url(), failure, "Fix the error above and retry.")) {
-            var manifest = save(in, target);
+        try {
+            var manifest = download(target, failure);
             manifest.missingPlugins()
                     .forEach(id -> warn(
                             "The backup lacks the zip of plugin '%s', which the master does not have.".formatted(id)));
@@ -67,18 +74,46 @@ public final class BackupVerb extends AskingVerb {
         }
     }
 
-    private static BackupManifest save(InputStream in, Path target) throws IOException {
-        var directory = target.resolveSibling("").toRealPath();
-        var partial = Files.createTempFile(directory, ".backup-", ".tmp");
+    /** The master does not keep a backup, so a download that breaks off starts again with a new one. */
+    private BackupManifest download(Path target, String failure) throws IOException {
+        var master = master();
+        Supplier<InputStream> request =
+                () -> master.download(BackupApi.CREATE_BACKUP.url(), failure, "Fix the error above and retry.");
+        var partial = Files.createTempFile(target.resolveSibling("").toRealPath(), ".backup-", ".tmp");
         try {
-            try (var out = Files.newOutputStream(partial)) {
-                in.transferTo(out);
+            var in = request.get();
+            for (int attempt = 1; !copy(in, partial); attempt++) {
+                if (attempt == ATTEMPTS_MAX) {
+                    throw new IOException("The connection to the master broke %d times.".formatted(attempt));
+                }
+                warn("The connection to the master broke. Starting again.");
+                in = new Outage(master, OUTAGE_MAX, line -> warn(line.strip())).bridge(request);
             }
             var manifest = BackupFile.verify(partial);
             DiskFiles.replaceWith(partial, target);
             return manifest;
         } finally {
             Files.deleteIfExists(partial);
+        }
+    }
+
+    /** Returns false if the connection breaks. */
+    private static boolean copy(InputStream in, Path file) throws IOException {
+        try (in;
+                var out = Files.newOutputStream(file)) {
+            var buffer = new byte[BUFFER_BYTES];
+            while (true) {
+                int count;
+                try {
+                    count = in.read(buffer);
+                } catch (IOException broken) {
+                    return false;
+                }
+                if (count < 0) {
+                    return true;
+                }
+                out.write(buffer, 0, count);
+            }
         }
     }
 

@@ -39,6 +39,14 @@ final class RetentionOptions {
     private Optional<String> archive = Optional.empty();
 
     @Option(
+            names = "--archive-quota",
+            paramLabel = "SIZE",
+            converter = ByteSize.class,
+            description =
+                    "size of one top-level role's files in the archive, beyond which it loses its oldest tasks (default: no limit)")
+    private Optional<Long> archiveQuota = Optional.empty();
+
+    @Option(
             names = "--archive-wait",
             paramLabel = "SECONDS",
             description = "how long the return of a machine waits for its uploads (default: ${DEFAULT-VALUE})")
@@ -78,8 +86,14 @@ final class RetentionOptions {
                     "Expected at least 1MB.",
                     "Example: --history-max 2GB");
         }
+        if (archiveQuota.isPresent() && (archive.isEmpty() || archiveQuota.get() < BYTES_MIN)) {
+            throw FailedException.usage(
+                    "Invalid value for --archive-quota: %d bytes.".formatted(archiveQuota.get()),
+                    "Expected at least 1MB, together with --archive.",
+                    "Example: --archive /srv/moorage-archive --archive-quota 500GB");
+        }
         return new RetentionConfig(
-                new HistoryConfig(Duration.ofDays(days), bytes),
+                new HistoryConfig(Duration.ofDays(days), bytes, archiveQuota),
                 archive.map(location ->
                         new ArchiveConfig(absolute("--archive", location), HostVerb.seconds("--archive-wait", wait))),
                 new BundleConfig(bundles.map(location -> absolute("--bundles", location)), bundleBytes, quotaBytes));

@@ -21,6 +21,7 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -84,8 +85,10 @@ public final class DirectoryStore implements ObjectStore {
         var file = root.resolve(ObjectKeys.checked(key));
         checkAvailable();
         try (var channel = FileChannel.open(file, StandardOpenOption.READ, LinkOption.NOFOLLOW_LINKS)) {
-            return Channels.newInputStream(channel.position(Math.min(offset, channel.size())))
-                    .readNBytes(length);
+            var bytes = new byte[Math.clamp(channel.size() - offset, 0, length)];
+            var in = Channels.newInputStream(channel.position(Math.min(offset, channel.size())));
+            int count = in.readNBytes(bytes, 0, bytes.length);
+            return count == bytes.length ? bytes : Arrays.copyOf(bytes, count);
         }
     }
 

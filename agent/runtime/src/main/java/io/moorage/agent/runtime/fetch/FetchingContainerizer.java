@@ -64,7 +64,7 @@ public final class FetchingContainerizer extends ForwardingContainerizer {
             }
             var producer = withOutputs.get(event.containerId());
             if (producer != null && event instanceof ContainerEvent.Exited exited) {
-                Thread.ofVirtual().name("outputs").start(() -> archive(producer, exited, events));
+                Thread.ofPlatform().daemon().name("outputs").start(() -> archive(producer, exited, events));
             } else {
                 events.on(event);
             }

@@ -33,6 +33,24 @@ final class TarProcess implements AutoCloseable {
         return process;
     }
 
+    /** Returns false if tar has closed the pipe. Its exit status then has the cause. */
+    boolean write(byte[] bytes, int count) {
+        try {
+            process.getOutputStream().write(bytes, 0, count);
+            return true;
+        } catch (IOException closed) {
+            return false;
+        }
+    }
+
+    void endInput() {
+        try {
+            process.getOutputStream().close();
+        } catch (IOException ignored) {
+            // The exit status has the cause.
+        }
+    }
+
     void awaitSuccess() throws IOException, InterruptedException {
         int code = process.waitFor();
         if (code != 0) {

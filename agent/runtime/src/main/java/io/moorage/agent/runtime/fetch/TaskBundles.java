@@ -7,18 +7,27 @@ import io.moorage.api.bundle.BundleManifest;
 import java.io.BufferedInputStream;
 import java.io.BufferedOutputStream;
 import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.InterruptedIOException;
+import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.FutureTask;
 
 /**
  * Extracts the bundles of a starting task into its sandbox. Their manifests and parts go through the fetcher cache. Blocks.
@@ -30,10 +39,14 @@ public final class TaskBundles {
             "mkdir -p \"$0\" && exec tar -xmf - -C \"$0\" --no-same-owner --no-same-permissions";
     private static final int BUFFER_BYTES = 64 * 1024;
 
+    /** The parts that are fetched while an earlier one is extracted. */
+    private static final int PARTS_AHEAD = 3;
+
     /** The provider of manifests and parts. */
     public interface Source {
-        /** Returns a whole object. {@code partBytes} is absent for a manifest. */
-        byte[] read(Role role, String sha256, Optional<Integer> partBytes) throws IOException, InterruptedException;
+        /** Copies a whole object, or fails before its last bytes if it is damaged. {@code partBytes} is absent for a manifest. */
+        void copy(Role role, String sha256, Optional<Integer> partBytes, OutputStream out)
+                throws IOException, InterruptedException;
     }
 
     private final CompletableFuture<Source> source = new CompletableFuture<>();
@@ -85,11 +98,9 @@ public final class TaskBundles {
     private record StoredObject(Source source, Role role, String sha256, Optional<Integer> partBytes)
             implements FetchSource {
         byte[] download() throws IOException, InterruptedException {
-            var content = source.read(role, sha256, partBytes);
-            if (!BundleManifest.digest(content).equals(sha256)) {
-                throw new IOException("object '%s' is damaged in the masters' store".formatted(sha256));
-            }
-            return content;
+            var content = new ByteArrayOutputStream(partBytes.orElse(0));
+            source.copy(role, sha256, partBytes, content);
+            return content.toByteArray();
         }
 
         @Override
@@ -99,6 +110,12 @@ public final class TaskBundles {
 
         @Override
         public void fill(Slot slot) throws IOException, InterruptedException {
+            if (partBytes.isPresent()) {
+                try (var out = slot.open(partBytes.get(), Map.of("sha256", sha256))) {
+                    source.copy(role, sha256, partBytes, out);
+                }
+                return;
+            }
             var content = download();
             try (var out = slot.open(content.length, Map.of("sha256", sha256))) {
                 out.write(content);
@@ -106,10 +123,12 @@ public final class TaskBundles {
         }
     }
 
-    /** The concatenation of a bundle's parts, each of which is fetched when it is needed. */
+    /** The concatenation of a bundle's parts, which are fetched shortly before they are needed. */
     private final class Parts extends InputStream {
         private final Role role;
         private final Iterator<BundleManifest.Part> remaining;
+        private final Deque<FutureTask<InputStream>> fetched = new ArrayDeque<>();
+        private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
         private InputStream current = InputStream.nullInputStream();
         private boolean failed;
 
@@ -127,7 +146,7 @@ public final class TaskBundles {
         @Override
         public int read(byte[] buffer, int offset, int length) throws IOException {
             int count = current.read(buffer, offset, length);
-            while (count < 0 && remaining.hasNext()) {
+            while (count < 0 && (remaining.hasNext() || !fetched.isEmpty())) {
                 openNext();
                 count = current.read(buffer, offset, length);
             }
@@ -136,10 +155,17 @@ public final class TaskBundles {
 
         private void openNext() throws IOException {
             current.close();
-            var part = remaining.next();
+            while (remaining.hasNext() && fetched.size() <= PARTS_AHEAD) {
+                var part = remaining.next();
+                fetched.add(new FutureTask<>(() -> open(role, part.sha256(), Optional.of(part.size()))));
+                threads.execute(fetched.getLast());
+            }
             failed = true;
             try {
-                current = open(role, part.sha256(), Optional.of(part.size()));
+                current = fetched.getFirst().get();
+                fetched.removeFirst();
+            } catch (ExecutionException e) {
+                throw e.getCause() instanceof IOException cause ? cause : new IOException(e.getCause());
             } catch (InterruptedException killed) {
                 Thread.currentThread().interrupt();
                 throw new InterruptedIOException();
@@ -149,7 +175,14 @@ public final class TaskBundles {
 
         @Override
         public void close() throws IOException {
+            threads.shutdownNow();
+            threads.close();
             current.close();
+            for (var part : fetched) {
+                if (part.state() == Future.State.SUCCESS) {
+                    part.resultNow().close();
+                }
+            }
         }
     }
 }

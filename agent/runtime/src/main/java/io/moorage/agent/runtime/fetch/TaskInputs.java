@@ -1,10 +1,13 @@
 package io.moorage.agent.runtime.fetch;
 
 import io.moorage.agent.runtime.HostUser;
-import io.moorage.api.Blob;
 import io.moorage.api.TaskFiles;
+import io.moorage.api.bundle.OutputChecksum;
 import io.moorage.api.containerizer.ContainerConfig;
 import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -15,10 +18,12 @@ public final class TaskInputs {
     private static final String EXTRACT =
             "mkdir -p \"$0\" && exec tar -xf - -C \"$0\" --no-same-owner --no-same-permissions";
 
+    private static final int BUFFER_BYTES = 64 * 1024;
+
     /** The provider of archives. */
     public interface Source {
-        /** Returns the bytes at an offset, which are empty at the end, or no value if the input is lost. */
-        Optional<Blob> read(ContainerConfig container, int input, long offset) throws InterruptedException;
+        /** Returns an archive. This method or a read throws a {@link NoSuchFileException} if it is lost. */
+        InputStream open(ContainerConfig container, int input) throws IOException;
     }
 
     private final CompletableFuture<Source> source = new CompletableFuture<>();
@@ -34,36 +39,26 @@ public final class TaskInputs {
     void extractAll(ContainerConfig container, Optional<HostUser> user) throws IOException, InterruptedException {
         for (int position = 0; position < of(container).size(); position++) {
             var input = of(container).get(position);
-            var first = source.join().read(container, position, 0);
-            if (first.isPresent() ? !extract(container, position, first.get(), user) : input.required()) {
-                throw new IOException(input.lostMessage());
-            }
-        }
-    }
-
-    /** Returns false if the input is lost during the transfer. */
-    private boolean extract(ContainerConfig container, int position, Blob first, Optional<HostUser> user)
-            throws IOException, InterruptedException {
-        var command = List.of(
-                "/bin/sh", "-c", EXTRACT, "./" + of(container).get(position).directory());
-        try (var tar = new TarProcess(Path.of(container.sandbox()), user, command)) {
-            try (var out = tar.process().getOutputStream()) {
-                long offset = 0;
-                var part = first;
-                while (part.length() > 0 && offset < TaskFiles.ARCHIVE_BYTES_MAX) {
-                    out.write(part.toBytes());
-                    offset += part.length();
-                    var next = source.join().read(container, position, offset);
-                    if (next.isEmpty()) {
-                        return false;
+            boolean started = false;
+            try (var archive = OutputChecksum.verifying(source.join().open(container, position))) {
+                var buffer = new byte[BUFFER_BYTES];
+                int count = archive.read(buffer);
+                started = true;
+                var command = List.of("/bin/sh", "-c", EXTRACT, "./" + input.directory());
+                try (var tar = new TarProcess(Path.of(container.sandbox()), user, command)) {
+                    while (count >= 0 && tar.write(buffer, count)) {
+                        count = archive.read(buffer);
                     }
-                    part = next.get();
+                    tar.endInput();
+                    tar.awaitSuccess();
                 }
-            } catch (IOException ignored) {
-                // Tar has closed the pipe, and its exit status has the cause.
+                // Tar may stop reading before the checksum.
+                archive.transferTo(OutputStream.nullOutputStream());
+            } catch (NoSuchFileException lost) {
+                if (started || input.required()) {
+                    throw new IOException(input.lostMessage(), lost);
+                }
             }
-            tar.awaitSuccess();
-            return true;
         }
     }
 }

@@ -5,6 +5,7 @@ import io.moorage.agent.runtime.HostUsers;
 import io.moorage.api.ExitStatus;
 import io.moorage.api.StatusReason;
 import io.moorage.api.TaskFiles;
+import io.moorage.api.bundle.OutputChecksum;
 import io.moorage.api.containerizer.ContainerConfig;
 import io.moorage.api.containerizer.ContainerEvent;
 import java.io.IOException;
@@ -23,6 +24,7 @@ import java.util.concurrent.TimeUnit;
 /** Archives the declared outputs of a task that has exited. Blocks. */
 record TaskOutputs(HostUsers users, long bytesMax) {
     private static final long TIMEOUT_MINUTES = 30;
+    private static final long ALWAYS_ALLOWED_BYTES = (4L << 30) + 512;
 
     static List<String> of(ContainerConfig container) {
         return container.task().files().map(TaskFiles::outputs).orElse(List.of());
@@ -77,8 +79,16 @@ record TaskOutputs(HostUsers users, long bytesMax) {
             var unused = process.onExit()
                     .orTimeout(TIMEOUT_MINUTES, TimeUnit.MINUTES)
                     .exceptionally(late -> process.destroyForcibly());
-            if (file.transferFrom(Channels.newChannel(process.getInputStream()), 0, bytesMax + 1) > bytesMax) {
-                throw new IOException("they exceed the limit of %d MiB".formatted(bytesMax >> 20));
+            // The task's disk limit does not apply here, and tar expands sparse files.
+            long room = Math.min(
+                    bytesMax,
+                    Math.max(ALWAYS_ALLOWED_BYTES, Files.getFileStore(partial).getUsableSpace() / 2));
+            if (!OutputChecksum.copy(process.getInputStream(), Channels.newOutputStream(file), room)) {
+                throw new IOException(
+                        room < bytesMax
+                                ? "they exceed %d MiB, and half of the agent's free disk space"
+                                        .formatted(ALWAYS_ALLOWED_BYTES >> 20)
+                                : "they exceed the limit of %d MiB".formatted(bytesMax >> 20));
             }
             tar.awaitSuccess();
             file.force(true);

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.moorage.agent.runtime.HostUsers;
 import io.moorage.api.AgentId;
-import io.moorage.api.Blob;
 import io.moorage.api.ContainerId;
 import io.moorage.api.ExitStatus;
 import io.moorage.api.FrameworkId;
@@ -14,10 +13,13 @@ import io.moorage.api.TaskId;
 import io.moorage.api.TaskInfo;
 import io.moorage.api.containerizer.ContainerConfig;
 import io.moorage.api.containerizer.ContainerEvent;
+import java.io.ByteArrayInputStream;
+import java.io.FilterInputStream;
+import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -130,23 +132,39 @@ class TaskFilesTest {
 
     @Test
     void shouldOmitOnlyAnOptionalInputThatIsWhollyLost() throws Exception {
-        Files.write(producer.resolve("file"), new byte[20_000]);
+        Files.write(producer.resolve("file"), new byte[400_000]);
         outputs.archive(producing("file"), SUCCESS);
 
         extract(false, 0);
 
         assertThat(consumer).isEmptyDirectory();
         assertThatThrownBy(() -> extract(true, 0)).hasMessage("the outputs of task 'build' are lost");
-        assertThatThrownBy(() -> extract(false, 5_000)).hasMessage("the outputs of task 'build' are lost");
+        assertThatThrownBy(() -> extract(false, 200_000)).hasMessage("the outputs of task 'build' are lost");
+    }
+
+    @Test
+    void shouldFailATaskWhoseInputIsDamaged() throws Exception {
+        Files.write(producer.resolve("file"), new byte[20_000]);
+        outputs.archive(producing("file"), SUCCESS);
+        var bytes = Files.readAllBytes(producer.resolve(TaskFiles.ARCHIVE));
+        bytes[5_000]++;
+        Files.write(producer.resolve(TaskFiles.ARCHIVE), bytes);
+
+        assertThatThrownBy(() -> extract(false, Long.MAX_VALUE)).hasMessageContaining("damaged");
     }
 
     private void extract(boolean required, long lostAt) throws Exception {
         var bytes = Files.readAllBytes(producer.resolve(TaskFiles.ARCHIVE));
         var inputs = new TaskInputs();
-        inputs.connect((container, position, offset) -> offset >= lostAt
-                ? Optional.empty()
-                : Optional.of(
-                        Blob.of(Arrays.copyOfRange(bytes, (int) offset, Math.min(bytes.length, (int) offset + 4096)))));
+        inputs.connect((container, position) -> new FilterInputStream(new ByteArrayInputStream(bytes)) {
+            @Override
+            public int read(byte[] target, int offset, int length) throws IOException {
+                if (bytes.length - in.available() >= lostAt) {
+                    throw new NoSuchFileException("input");
+                }
+                return in.read(target, offset, Math.min(length, 4096));
+            }
+        });
         var input = new TaskFiles.Input(new AgentId("a"), new TaskId("build"), "in", required);
         inputs.extractAll(container(consumer, new TaskFiles(List.of(input), List.of())), Optional.empty());
     }

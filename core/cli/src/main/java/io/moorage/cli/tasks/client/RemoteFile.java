@@ -1,11 +1,7 @@
 package io.moorage.cli.tasks.client;
 
 import io.moorage.cli.client.FilePart;
-import io.moorage.endpoints.TrimNotice;
-import java.io.ByteArrayInputStream;
-import java.io.InputStream;
-import java.io.SequenceInputStream;
-import java.util.Enumeration;
+import io.moorage.cli.client.FileStream;
 
 /** A sandbox file that is read in parts, and that may grow or be trimmed between them. */
 @FunctionalInterface
@@ -38,34 +34,13 @@ public interface RemoteFile {
         return 0;
     }
 
+    /** Requests the bytes from an offset up to {@code end}. Fewer may come. */
+    default FileStream open(long offset, long end) {
+        return FileStream.of(read(offset, (int) Math.min(PART_BYTES, end - offset)));
+    }
+
     /** Streams from an offset to the file's current end, with a notice in place of trimmed output. */
-    @SuppressWarnings("JdkObsolete") // SequenceInputStream takes only an Enumeration.
-    default InputStream from(long start) {
-        return new SequenceInputStream(new Enumeration<InputStream>() {
-            private long offset = start;
-            private long end = Long.MAX_VALUE;
-            private boolean midLine;
-
-            @Override
-            public boolean hasMoreElements() {
-                return offset < end;
-            }
-
-            @Override
-            public InputStream nextElement() {
-                var part = read(offset, (int) Math.min(PART_BYTES, end - offset));
-                var notice = TrimNotice.of(part.offset() - offset, midLine);
-                var bytes = part.data().toBytes();
-                offset = part.offset() + bytes.length;
-                end = bytes.length == 0 ? offset : Math.min(end, part.size());
-                midLine = bytes.length > 0 && bytes[bytes.length - 1] != '\n';
-                return new SequenceInputStream(new ByteArrayInputStream(notice), new ByteArrayInputStream(bytes));
-            }
-        }) {
-            @Override
-            public void close() {
-                // Nothing is open, and the inherited method would fetch all remaining parts.
-            }
-        };
+    default RemoteFileStream from(long start) {
+        return new RemoteFileStream(this, start);
     }
 }

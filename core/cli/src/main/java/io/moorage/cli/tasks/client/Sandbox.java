@@ -2,16 +2,26 @@ package io.moorage.cli.tasks.client;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.moorage.cli.client.ApiRequest;
+import io.moorage.cli.client.ExitCode;
 import io.moorage.cli.client.FailedException;
+import io.moorage.cli.client.FilePart;
+import io.moorage.cli.client.FileStream;
 import io.moorage.cli.client.MasterClient;
+import io.moorage.cli.client.Outage;
+import io.moorage.cli.command.Verb;
+import io.moorage.cli.text.Progress;
 import io.moorage.cli.text.TerminalText;
 import io.moorage.endpoints.LogMarks;
 import io.moorage.protocol.api.TaskApi;
+import io.moorage.trust.NativeCrypto;
 import java.io.IOException;
-import java.io.PrintStream;
+import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 /**
  * What a task wrote, read through the master.
@@ -25,6 +35,7 @@ public record Sandbox(
     private static final long TAIL_BYTES_MAX = 16 * 1024;
 
     private static final int ERROR_LINES_MAX = 10;
+    private static final Duration OUTAGE_MAX = Duration.ofMinutes(2);
 
     private static final String REMEDY =
             "Sandboxes are deleted some time after their tasks finish; only an archive keeps logs and outputs longer. List tasks with 'moor ps --tasks' or 'moor ps --history'.";
@@ -53,8 +64,37 @@ public record Sandbox(
     }
 
     public RemoteFile file(String file) {
-        return (offset, length) ->
-                master.filePart(path(file, offset) + "&length=" + length, offset, failure(file), REMEDY);
+        return file(file, notice -> {});
+    }
+
+    /** Returns a file whose download, once begun, continues through a failover, and reports that. */
+    public RemoteFile file(String file, Consumer<String> notices) {
+        return new RemoteFile() {
+            @Override
+            public FilePart read(long offset, int length) {
+                return master.filePart(path(file, offset) + "&length=" + length, offset, failure(file), REMEDY);
+            }
+
+            @Override
+            public FileStream open(long offset, long end) {
+                if (end - offset >= NativeCrypto.WORTHWHILE_BYTES) {
+                    master.prepareForTransfer();
+                }
+                var path = path(file, offset) + "&stream=true&length=" + (end - offset);
+                return throughOutage(notices, () -> master.fileStream(path, offset, failure(file), REMEDY));
+            }
+        };
+    }
+
+    /** Returns a whole file. It shows its progress, and waits for a master from the start. */
+    public InputStream download(String file, Verb verb) {
+        var in = throughOutage(verb::warn, () -> file(file, verb::warn).from(0));
+        return new Progress(verb.surroundings().err(), "Downloading", in.remaining()).counting(in);
+    }
+
+    /** Repeats a read while the master is away or the agent is reconnecting. */
+    public <T> T throughOutage(Consumer<String> notices, Supplier<T> read) {
+        return new Outage(master, OUTAGE_MAX, line -> notices.accept(line.strip())).bridge(read);
     }
 
     /** Returns the size of a regular file; empty for a directory. Fails for anything else. */
@@ -76,9 +116,17 @@ public record Sandbox(
         }
     }
 
-    /** Returns whether a file exists and can be read. */
+    /** Returns whether a file exists and can be read. Fails if the master or the agent cannot tell now. */
     public boolean exists(String file) {
-        return master.header(path(file, 0) + "&length=1", "x-moor-size").isPresent();
+        try {
+            file(file).read(0, 1);
+            return true;
+        } catch (FailedException failed) {
+            if (failed.exitCode() == ExitCode.UNREACHABLE) {
+                throw failed;
+            }
+            return false;
+        }
     }
 
     public TaskApi.FileList list(String directory) {
@@ -88,9 +136,9 @@ public record Sandbox(
                 master.send(request).orFail("Cannot list the files of task '%s'.".formatted(taskId), REMEDY));
     }
 
-    public void copy(String file, PrintStream out) {
-        try {
-            TerminalText.copy(file(file).from(0), out);
+    public void copy(String file, Verb verb) {
+        try (var in = file(file, verb::warn).from(0)) {
+            TerminalText.copy(in, verb.surroundings().out());
         } catch (IOException e) {
             throw interrupted(e);
         }

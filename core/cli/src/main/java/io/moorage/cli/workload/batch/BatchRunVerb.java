@@ -136,7 +136,7 @@ public final class BatchRunVerb extends AskingVerb {
             var results = follow(follower, job.jobs().master(), forward);
             keep = true;
             var tasks = results.stream().map(follower::sandbox).toList();
-            keep = !new RunOutputs(copy, job.id(), this::note).save(tasks, commandExitCode == 0) || id.isPresent();
+            keep = !new RunOutputs(copy, job.id(), this).save(tasks, commandExitCode == 0) || id.isPresent();
         } finally {
             lease.close();
             attended.countDown();

@@ -2,6 +2,7 @@ package io.moorage.cli.workload.batch;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.moorage.api.TaskFiles;
+import io.moorage.api.bundle.OutputChecksum;
 import io.moorage.cli.agents.Agents;
 import io.moorage.cli.client.ExitCode;
 import io.moorage.cli.client.FailedException;
@@ -9,9 +10,11 @@ import io.moorage.cli.client.Json;
 import io.moorage.cli.client.Surroundings;
 import io.moorage.cli.command.AskingVerb;
 import io.moorage.cli.text.Table;
+import io.moorage.cli.text.TerminalText;
 import io.moorage.cli.text.Words;
 import io.moorage.cli.workload.kind.Listing;
 import io.moorage.cli.workload.kind.Revocability;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -242,16 +245,27 @@ public final class BatchVerb extends AskingVerb {
                         "List the tasks with 'moor batch results %s'.".formatted(id())));
         var sandbox = jobs.sandbox(id(), wanted);
         if (action == Action.outputs && !sandbox.logPrefix().isEmpty()) {
-            sandbox.copy(sandbox.logPrefix() + "result", surroundings().out());
+            sandbox.copy(sandbox.logPrefix() + "result", this);
             return;
         }
-        if (action == Action.outputs && jobs.get(id()).json().path("outputs").isEmpty()) {
+        if (action != Action.outputs) {
+            sandbox.copy(file, this);
+            return;
+        }
+        if (jobs.get(id()).json().at("/definition/outputs").isEmpty() && !sandbox.exists(file)) {
             throw FailedException.refused(
                     "Cannot copy the outputs of '%s'.".formatted(id()),
                     "The job declares no outputs.",
                     "List the task's files with 'moor files %s'.".formatted(sandbox.taskId()));
         }
-        sandbox.copy(file, surroundings().out());
+        try (var in = OutputChecksum.verifying(sandbox.download(file, this))) {
+            TerminalText.copy(in, surroundings().out());
+        } catch (IOException e) {
+            throw FailedException.refused(
+                    "Cannot copy the outputs of '%s'.".formatted(id()),
+                    "The copy failed: %s.".formatted(e.getMessage()),
+                    "Retry the command.");
+        }
     }
 
     private void cancel(BatchJobs jobs) {

@@ -2,6 +2,7 @@ package io.moorage.cli.workload.batch;
 
 import io.moorage.api.TaskFiles;
 import io.moorage.cli.client.FailedException;
+import io.moorage.cli.command.Verb;
 import io.moorage.cli.tasks.client.Sandbox;
 import io.moorage.cli.workdir.OutputCopy;
 import java.io.IOException;
@@ -11,11 +12,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /** Brings back the outputs of {@code moor batch run}, from its only task or from all members of its gang. */
-record RunOutputs(OutputCopy copy, String jobId, Consumer<String> notes) {
+record RunOutputs(OutputCopy copy, String jobId, Verb verb) {
     /**
      * Saves the outputs. A failed command has those that exist, which may be none.
      *
@@ -35,8 +35,9 @@ record RunOutputs(OutputCopy copy, String jobId, Consumer<String> notes) {
             }
             var sandbox = tasks.get(rank).orElseThrow();
             try {
-                if ((rank == 0 && succeeded) || sandbox.exists(TaskFiles.ARCHIVE)) {
-                    archives.put(rank, () -> sandbox.file(TaskFiles.ARCHIVE).from(0));
+                if ((rank == 0 && succeeded)
+                        || sandbox.throughOutage(verb::warn, () -> sandbox.exists(TaskFiles.ARCHIVE))) {
+                    archives.put(rank, () -> sandbox.download(TaskFiles.ARCHIVE, verb));
                 } else if (tasks.size() > 1) {
                     left.addAll(leftBehind(rank, sandbox));
                 }
@@ -62,7 +63,7 @@ record RunOutputs(OutputCopy copy, String jobId, Consumer<String> notes) {
         unread.forEach(problem -> copy.warnings().accept(problem + " " + remedy));
         boolean complete = left.isEmpty() && unread.isEmpty();
         if (!saved.isEmpty()) {
-            notes.accept((complete ? "Saved %s." : "Saved only part of %s.").formatted(String.join(", ", saved)));
+            verb.note((complete ? "Saved %s." : "Saved only part of %s.").formatted(String.join(", ", saved)));
         }
         return complete;
     }

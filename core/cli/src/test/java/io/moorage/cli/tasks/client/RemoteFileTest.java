@@ -2,9 +2,12 @@ package io.moorage.cli.tasks.client;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.moorage.api.Blob;
 import io.moorage.cli.client.FilePart;
+import io.moorage.cli.client.FileStream;
+import java.io.FilterInputStream;
 import java.io.IOException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -46,6 +49,68 @@ class RemoteFileTest {
         content.append("later\n");
 
         assertThat(stream.readAllBytes()).hasSize(800_000);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1_025, 2_000, 70_000})
+    void shouldContinueAfterEachBrokenConnection(int bytesPerConnection) throws IOException {
+        for (int i = 0; i < content.length(); i += 997) {
+            content.setCharAt(i, (char) ('A' + i % 26));
+        }
+        content.setLength(RemoteFile.PART_BYTES + 150 * Math.min(3_000, bytesPerConnection - 1_024));
+
+        assertThat(breaking(bytesPerConnection, () -> {}).from(0))
+                .hasBinaryContent(content.toString().getBytes(UTF_8));
+    }
+
+    @Test
+    void shouldNotJoinTwoVersionsOfAFile() {
+        var replaced = breaking(70_000, () -> content.replace(0, content.length(), "x".repeat(content.length())));
+
+        assertThatThrownBy(() -> replaced.from(0).readAllBytes())
+                .hasMessage("the file changed while it was being read");
+    }
+
+    @Test
+    void shouldNotPassAPartForTheWhole() {
+        assertThatThrownBy(() -> breaking(0, () -> {}).from(0).readAllBytes())
+                .hasMessageContaining("breaks again and again");
+
+        var stream = file.from(0);
+        content.setLength(300_000);
+        assertThatThrownBy(stream::readAllBytes).hasMessageContaining("became shorter");
+    }
+
+    @Test
+    void shouldMarkOutputThatIsTrimmedDuringABreak() throws IOException {
+        var text = new String(breaking(70_000, () -> trimmed = 799_996).from(0).readAllBytes(), UTF_8);
+
+        assertThat(text).endsWith("bytes of output were trimmed]\nabc\n");
+    }
+
+    /** Returns the file behind connections that each break after some bytes. */
+    private RemoteFile breaking(int bytes, Runnable atBreak) {
+        return new RemoteFile() {
+            @Override
+            public FilePart read(long offset, int length) {
+                return file.read(offset, length);
+            }
+
+            @Override
+            public FileStream open(long offset, long end) {
+                var part = FileStream.of(file.read(offset, bytes));
+                return new FileStream(part.offset(), part.size(), new FilterInputStream(part.data()) {
+                    @Override
+                    public int read(byte[] target, int from, int length) throws IOException {
+                        if (in.available() == 0) {
+                            atBreak.run();
+                            throw new IOException("Connection reset");
+                        }
+                        return in.read(target, from, length);
+                    }
+                });
+            }
+        };
     }
 
     private String tail(int lines) throws IOException {

@@ -1,0 +1,20 @@
+package io.moorage.master.stores;
+
+import io.moorage.api.Role;
+import java.util.Optional;
+
+/**
+ * The right to read, or else to write, the objects of one role in one area.
+ *
+ * @param tenant the role whose child roles share the quota; absent if the role has its own
+ */
+public record Grant(String area, Role role, Optional<Role> tenant, boolean write) {
+    public static Grant toRead(String area, Role role) {
+        return new Grant(area, role, Optional.empty(), false);
+    }
+
+    /** Returns whether another role's objects count against the same quota. */
+    public boolean sharesQuotaWith(Role other) {
+        return tenant.map(other::within).orElse(other.equals(role));
+    }
+}

@@ -1,0 +1,77 @@
+package io.moorage.protocol.api;
+
+import static io.moorage.protocol.Consistency.LEADER;
+import static io.moorage.protocol.Content.media;
+import static io.moorage.protocol.Permission.OWN_CREDENTIAL;
+import static io.moorage.protocol.Permission.READ;
+import static io.moorage.protocol.Permission.WRITE;
+import static io.moorage.protocol.StandbyMode.FORWARD;
+
+import io.moorage.protocol.Empty;
+import io.moorage.protocol.Operation;
+import io.moorage.protocol.Parameter;
+import io.moorage.protocol.json.Field;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+
+/** The gate to the cluster's store. An area holds one kind of data of one role, and a grant opens one area for a few minutes. */
+public final class StoreApi {
+    private static final String NEEDS_GRANT =
+            "The header `Authorization: Bearer GRANT` is missing, or the grant has expired or is for other access.";
+
+    public static final Operation<Empty, StoreAreaList> LIST_STORE_AREAS = Operation.get(
+                    "/store", READ, "List the store's areas of the caller's roles")
+            .needs(LEADER)
+            .returns(StoreAreaList.class);
+
+    public static final Operation<StoreGrantRequest, StoreGrant> CREATE_STORE_GRANT = Operation.post(
+                    "/store/grants", WRITE, "Get a grant to upload into an area")
+            .needs(LEADER)
+            .accepts(StoreGrantRequest.class)
+            .returns(StoreGrant.class);
+
+    public static final Operation<Empty, Void> READ_STORE_OBJECT = Operation.get(
+                    "/store/objects/{objectName*}", OWN_CREDENTIAL, "Download an object of a grant's area")
+            .onStandby(FORWARD)
+            .with(
+                    Parameter.integer("offset", ""),
+                    Parameter.flag(
+                            "direct",
+                            "Allows a redirect to the store itself, which needs a `Range` header for the offset."))
+            .or(307, "The store serves the object.")
+            .or(403, NEEDS_GRANT)
+            .returns(media("application/octet-stream"));
+
+    public static final Operation<Void, Empty> WRITE_STORE_OBJECT = Operation.put(
+                    "/store/objects/{objectName*}", OWN_CREDENTIAL, "Upload an object into a grant's area")
+            .onStandby(FORWARD)
+            .accepts(media("application/octet-stream"))
+            .or(403, NEEDS_GRANT)
+            .or(411, "The request has no Content-Length.")
+            .or(413, "The object exceeds its limit or the quota.")
+            .returns(Empty.class);
+
+    public record StoreAreaList(List<StoreAreaUse> areas) {}
+
+    public record StoreAreaUse(
+            @Field("`bundles` or `archive`.") String area,
+            String role,
+            long bytes,
+
+            @Field("The limit of the role's tenant; absent if there is none.")
+            Optional<Long> quotaBytes,
+
+            @Field("When the data is deleted.") String deletion) {}
+
+    public record StoreGrantRequest(
+            @Field("`bundles`, whose objects are named `parts/SHA256`.")
+            String area,
+
+            @Field("By default the token's only role, or else `*`.")
+            Optional<String> role) {}
+
+    public record StoreGrant(String grant, Instant expiresAt) {}
+
+    private StoreApi() {}
+}
