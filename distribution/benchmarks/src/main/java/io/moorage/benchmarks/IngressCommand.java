@@ -12,6 +12,10 @@ import picocli.CommandLine.Option;
         name = "ingress",
         description = "Compare the proxy's request rate and latency with HAProxy's. Needs haproxy, nginx and wrk.")
 final class IngressCommand extends BenchCommand.WithData {
+    /** Lets the proxy's token read the key for HTTPS. */
+    private static final String KEY_RULE = """
+            {"read_certificate_keys": [{"principals": {"values": ["bench"]}, "roles": {"type": "ANY"}}]}""";
+
     @Option(names = "--rounds", paramLabel = "N", defaultValue = "5", description = "runs of each proxy (default: 5)")
     private int rounds;
 
@@ -33,7 +37,9 @@ final class IngressCommand extends BenchCommand.WithData {
         report.put("rounds", rounds);
         report.put("seconds", seconds);
         report.put("connections", connections);
-        try (var master = BenchMaster.start(data, surroundings(), tls(report));
+        boolean tls = tls(report);
+        var options = tls ? new String[] {"--acls=" + KEY_RULE} : new String[0];
+        try (var master = BenchMaster.start(data, surroundings(), tls, options);
                 var benchmark = new IngressBenchmark(master, report)) {
             benchmark.measure(new Wrk(connections, seconds), rounds);
         }

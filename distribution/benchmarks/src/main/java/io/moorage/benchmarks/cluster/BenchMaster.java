@@ -51,8 +51,9 @@ public final class BenchMaster implements AutoCloseable {
     }
 
     /** Uses {@code data}, if given, instead of a temporary directory, and keeps it with its logs. */
-    public static BenchMaster start(Optional<Path> data, Surroundings surroundings, boolean tls) throws IOException {
-        var master = launch(data, surroundings, tls, freePort(), List.of());
+    public static BenchMaster start(Optional<Path> data, Surroundings surroundings, boolean tls, String... options)
+            throws IOException {
+        var master = launch(data, surroundings, tls, freePort(), List.of(options));
         try {
             master.awaitReady();
             return master;
