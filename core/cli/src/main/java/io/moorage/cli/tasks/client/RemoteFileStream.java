@@ -6,6 +6,7 @@ import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.Arrays;
+import java.util.Optional;
 
 /** A sandbox file up to the size that it had at the start. After a broken connection it continues where it was, unless the file has changed. */
 public final class RemoteFileStream extends InputStream {
@@ -21,6 +22,7 @@ public final class RemoteFileStream extends InputStream {
     private long position;
     private InputStream notice = InputStream.nullInputStream();
     private InputStream current;
+    private Optional<IOException> lastBreak = Optional.empty();
 
     /** Reads the first part, which is all of a small file. */
     RemoteFileStream(RemoteFile file, long start) {
@@ -45,7 +47,8 @@ public final class RemoteFileStream extends InputStream {
 
     @Override
     public int read(byte[] target, int offset, int length) throws IOException {
-        var cause = "the file became shorter while it was being read";
+        lastBreak = Optional.empty();
+        boolean compared = false;
         for (int attempt = 0; attempt < ATTEMPTS_WITHOUT_PROGRESS_MAX; attempt++) {
             if (notice.available() > 0) {
                 return notice.read(target, offset, length);
@@ -60,12 +63,15 @@ public final class RemoteFileStream extends InputStream {
                     return count;
                 }
             } catch (IOException broken) {
-                cause = "the connection breaks again and again: " + broken.getMessage();
+                lastBreak = Optional.of(broken);
+                compared = false;
             }
-            // A source that gives pieces may have only the overlap, so later attempts go without.
-            reopen(attempt == 0 ? recentBytes : 0);
+            // A source that gives pieces may have only the overlap, so the next piece goes without.
+            compared = reopen(compared ? 0 : recentBytes);
         }
-        throw new IOException(cause);
+        throw new IOException(lastBreak
+                .map(broken -> "the connection breaks again and again: " + broken.getMessage())
+                .orElse("the file became shorter while it was being read"));
     }
 
     private void remember(byte[] bytes, int offset, int count) {
@@ -76,7 +82,8 @@ public final class RemoteFileStream extends InputStream {
         position += count;
     }
 
-    private void reopen(int overlap) throws IOException {
+    /** Returns whether some of the overlap has arrived. */
+    private boolean reopen(int overlap) throws IOException {
         close();
         var next = file.open(position - overlap, end);
         current = next.data();
@@ -85,14 +92,16 @@ public final class RemoteFileStream extends InputStream {
         try {
             count = current.readNBytes(repeated, 0, repeated.length);
         } catch (IOException broken) {
+            lastBreak = Optional.of(broken);
             close();
-            return;
+            return false;
         }
         int from = OVERLAP_BYTES - repeated.length;
         if (!Arrays.equals(repeated, 0, count, recent, from, from + count)) {
             throw new IOException("the file changed while it was being read");
         }
         skipTrimmed(next.offset());
+        return count > 0;
     }
 
     private void skipTrimmed(long offset) {

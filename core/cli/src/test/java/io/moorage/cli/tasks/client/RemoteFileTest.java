@@ -9,6 +9,10 @@ import io.moorage.cli.client.FilePart;
 import io.moorage.cli.client.FileStream;
 import java.io.FilterInputStream;
 import java.io.IOException;
+import java.util.ArrayDeque;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.BiFunction;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -71,6 +75,25 @@ class RemoteFileTest {
                 .hasMessage("the file changed while it was being read");
     }
 
+    @ParameterizedTest
+    @ValueSource(ints = {0, 500, 1_024})
+    void shouldNotJoinTwoVersionsIfTheFirstNewConnectionBreaksToo(int bytes) {
+        var brief = breaking(bytes, () -> content.replace(0, content.length(), "x".repeat(content.length())));
+        var connections = new ArrayDeque<>(List.of(brief));
+        var replaced = opening((offset, end) ->
+                Objects.requireNonNullElse(connections.poll(), file).open(offset, end));
+
+        assertThatThrownBy(() -> replaced.from(0).readAllBytes())
+                .hasMessage("the file changed while it was being read");
+    }
+
+    @Test
+    void shouldReadPiecesThatEndAtFixedOffsets() {
+        var pieces = opening((offset, end) -> FileStream.of(file.read(offset, (int) (65_536 - offset % 65_536))));
+
+        assertThat(pieces.from(0)).hasBinaryContent(content.toString().getBytes(UTF_8));
+    }
+
     @Test
     void shouldNotPassAPartForTheWhole() {
         assertThatThrownBy(() -> breaking(0, () -> {}).from(0).readAllBytes())
@@ -109,6 +132,20 @@ class RemoteFileTest {
                         return in.read(target, from, length);
                     }
                 });
+            }
+        };
+    }
+
+    private RemoteFile opening(BiFunction<Long, Long, FileStream> opener) {
+        return new RemoteFile() {
+            @Override
+            public FilePart read(long offset, int length) {
+                return file.read(offset, length);
+            }
+
+            @Override
+            public FileStream open(long offset, long end) {
+                return opener.apply(offset, end);
             }
         };
     }
