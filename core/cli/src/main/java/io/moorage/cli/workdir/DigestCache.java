@@ -1,6 +1,7 @@
 package io.moorage.cli.workdir;
 
 import io.moorage.api.bundle.BundleManifest;
+import io.moorage.trust.NativeCrypto;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -21,6 +22,7 @@ final class DigestCache {
     private final Map<String, List<BundleManifest.Part>> current = new ConcurrentHashMap<>();
 
     DigestCache(Path moorHome, Path directory) {
+        NativeCrypto.useSpareDirectory(moorHome); // Hashing loads the library before any transfer does.
         var name = BundleManifest.digest(
                 directory.toAbsolutePath().normalize().toString().getBytes(StandardCharsets.UTF_8));
         file = moorHome.resolve("workdirs").resolve(name);

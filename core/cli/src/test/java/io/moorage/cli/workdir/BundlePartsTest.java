@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.moorage.api.bundle.BundleEntry;
 import io.moorage.api.bundle.BundleManifest;
 import io.moorage.testing.Await;
+import io.moorage.trust.NativeCrypto;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -21,6 +22,7 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -118,6 +120,39 @@ class BundlePartsTest {
                     caches.findFirst().orElseThrow(), settled.version().orElseThrow() + " 12");
         }
         assertThatThrownBy(() -> parts(settled)).isInstanceOf(NoSuchFileException.class);
+    }
+
+    /** A process loads the library only once, so this needs a new one. */
+    @Test
+    @Tag("system")
+    void shouldLoadNativeCryptographyFromTheHomeIfTheTemporaryDirectoryIsUnusable() throws Exception {
+        var large = Files.write(root.resolve("large"), new byte[(int) NativeCrypto.WORTHWHILE_BYTES]);
+        var process = new ProcessBuilder(
+                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                        "-Djava.io.tmpdir=" + large,
+                        "-cp",
+                        System.getProperty("surefire.test.class.path", System.getProperty("java.class.path")),
+                        Hashing.class.getName(),
+                        home.toString(),
+                        root.toString())
+                .redirectErrorStream(true)
+                .start();
+
+        assertThat(new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8))
+                .contains("Conscrypt in " + home);
+    }
+
+    /** Hashes a directory, and prints the provider and where it was unpacked. */
+    static final class Hashing {
+        private Hashing() {}
+
+        public static void main(String[] args) throws IOException {
+            var root = Path.of(args[1]);
+            var segment = new Segment(DirectoryScan.of(root, List.of(), Map.of(), Instant.MAX, warning -> {}));
+            new DigestCache(Path.of(args[0]), root).partsOf(segment, bytes -> {});
+            System.out.println(NativeCrypto.sha256(0).getProvider().getName() + " in "
+                    + System.getProperty("org.conscrypt.native.workdir"));
+        }
     }
 
     private LocalEntry entry(String path, int size) {
