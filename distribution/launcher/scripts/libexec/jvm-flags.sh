@@ -10,6 +10,7 @@
 #          They use only the C1 compiler: C2 takes 25 MB, and needs tens of thousands of tasks to earn back its CPU time.
 #          They compile a method after 16 calls; with the default, the first 256 launches would run in the interpreter.
 #          The heap starts small, because a large one fills up before its first collection, which costs 55 MB.
+#          The survivor spaces hold the buffers of a transfer, which would otherwise be promoted.
 #          With C1's small default code cache, up would run a full collection during its first launch.
 # rehearse In addition to those of bench. A replay has so much hot code that, with full inlining, C2 compiles for minutes.
 # small    A master with one or two CPUs. There, C2 and its profiling double the CPU time of a burst on a new leader.
@@ -23,10 +24,12 @@ server   25   -XX:TrimNativeHeapInterval=5000 -XX:+UseCompactObjectHeaders
 server   21   -Dio.netty.jfr.enabled=false -XX:+UnlockDiagnosticVMOptions -XX:ArchiveRelocationMode=0
 up       21   -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -Xms32m -XX:ReservedCodeCacheSize=128m
 up       21   -XX:Tier0InvokeNotifyFreqLog=3 -XX:Tier3InvocationThreshold=16 -XX:Tier3MinInvocationThreshold=16
+up       21   -XX:NewSize=16m -XX:SurvivorRatio=4
 bench    21   -XX:+UseSerialGC -XX:NewSize=512m
 rehearse 21   -XX:MaxInlineLevel=6 -XX:FreqInlineSize=120 -XX:InlineSmallCode=1000
 agent    21   -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -Xms32m
 agent    21   -XX:Tier0InvokeNotifyFreqLog=3 -XX:Tier3InvocationThreshold=16 -XX:Tier3MinInvocationThreshold=16
+agent    21   -XX:NewSize=16m -XX:SurvivorRatio=4
 master   21   -XX:+UseG1GC -XX:MaxGCPauseMillis=50
 small    21   -XX:TieredStopAtLevel=1
 small    21   -XX:Tier0InvokeNotifyFreqLog=3 -XX:Tier3InvocationThreshold=16 -XX:Tier3MinInvocationThreshold=16

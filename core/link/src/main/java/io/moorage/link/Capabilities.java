@@ -50,6 +50,9 @@ public final class Capabilities {
     /** An agent connects a session to a port of a task. */
     public static final String PORT_FORWARD = "port-forward";
 
+    /** A master accepts WebSocket frames without a mask. */
+    public static final String UNMASKED_FRAMES = "unmasked-frames";
+
     public static final SortedSet<String> MASTER = sorted(Set.of(
             ADVERTISED,
             ARCHIVE,
@@ -80,6 +83,7 @@ public final class Capabilities {
             "task-files",
             "task-groups",
             "task-usage",
+            UNMASKED_FRAMES,
             WITHDRAWALS));
 
     /** The capabilities of every agent, whatever its host and configuration. */

@@ -56,6 +56,7 @@ public final class BundleRequests {
             for (int count; (count = verified.readNBytes(buffer, 0, buffer.length)) > 0; ) {
                 out.write(buffer, 0, count);
             }
+            part.finish();
         } finally {
             downloads.release();
         }

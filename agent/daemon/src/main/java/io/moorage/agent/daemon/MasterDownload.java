@@ -93,6 +93,15 @@ final class MasterDownload extends InputStream {
         return stream;
     }
 
+    /** Reads the end of the response, once all bytes have arrived, so that its connection can be used again. */
+    void finish() {
+        try {
+            var unusedEnd = current.read();
+        } catch (IOException broken) {
+            LOG.debug("Cannot read the end of a download: {}", broken.toString());
+        }
+    }
+
     private void pause(IOException cause) throws IOException, InterruptedException {
         if (System.nanoTime() - progressNanos > OUTAGE_MAX.toNanos()) {
             throw cause;

@@ -5,6 +5,7 @@ import io.moorage.api.Blob;
 import io.moorage.api.Epoch;
 import io.moorage.codec.CodecException;
 import io.moorage.codec.RecordCodec;
+import io.moorage.link.Capabilities;
 import io.moorage.link.ExecFrame;
 import io.moorage.link.ExponentialBackoff;
 import io.moorage.link.Frame;
@@ -100,6 +101,10 @@ final class MasterLink implements AutoCloseable {
     private final Vertx vertx;
     private final Context context;
     private final WebSocketClient client;
+
+    /** For sessions. A mask protects proxies on the way, which cannot see into TLS, and would take most of a session's CPU time. */
+    private final Optional<WebSocketClient> unmaskedClient;
+
     private final Optional<AgentIdentity> identity;
     private final Random jitter;
     private volatile @Nullable Open open;
@@ -193,6 +198,8 @@ final class MasterLink implements AutoCloseable {
             held.secure(options);
         });
         client = vertx.createWebSocketClient(options);
+        unmaskedClient = identity.map(
+                any -> vertx.createWebSocketClient(new WebSocketClientOptions(options).setSendUnmaskedFrames(true)));
         watch = new LeaderWatch(vertx, identity, jitter, this::elected);
     }
 
@@ -248,6 +255,7 @@ final class MasterLink implements AutoCloseable {
                 open.socket.close();
             }
             client.close();
+            unmaskedClient.ifPresent(WebSocketClient::close);
         });
     }
 
@@ -499,7 +507,10 @@ final class MasterLink implements AutoCloseable {
     }
 
     private void openSession(Open connection, String ticket, Consumer<WebSocketBase> serve) {
-        client.connect(toPath(connection.master).setURI(ExecFrame.PATH + "?ticket=" + ticket))
+        unmaskedClient
+                .filter(any -> connection.capabilities.contains(Capabilities.UNMASKED_FRAMES))
+                .orElse(client)
+                .connect(toPath(connection.master).setURI(ExecFrame.PATH + "?ticket=" + ticket))
                 .onSuccess(serve::accept)
                 .onFailure(e -> LOG.warn("Cannot connect an exec session to the master: {}", e.toString()));
     }

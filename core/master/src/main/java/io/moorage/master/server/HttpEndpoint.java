@@ -55,6 +55,7 @@ public final class HttpEndpoint {
                 // acknowledgements reach. Vert.x bounds them anyway: it stops reading while a response is outstanding.
                 .setPerMessageWebSocketCompressionSupported(false)
                 .setPerFrameWebSocketCompressionSupported(false)
+                .setAcceptUnmaskedFrames(trust.isPresent())
                 .setRegisterWebSocketWriteHandlers(false);
         if (trust.isPresent()) {
             ServerTls.configure(vertx, options, config.https(), trust.get());

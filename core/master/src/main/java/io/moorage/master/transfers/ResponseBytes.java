@@ -14,8 +14,8 @@ import org.slf4j.LoggerFactory;
 /** Writes the body of a response from a blocking stream, no faster than the receiver reads it. */
 public final class ResponseBytes {
     private static final Logger LOG = LoggerFactory.getLogger(ResponseBytes.class);
-    private static final int BUFFER_BYTES = 64 << 10;
-    private static final int WINDOW_BUFFERS = 8;
+    private static final int BUFFER_BYTES = 128 << 10;
+    private static final int WINDOW_BUFFERS = 3;
 
     private ResponseBytes() {}
 

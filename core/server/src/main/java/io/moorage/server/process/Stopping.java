@@ -29,6 +29,7 @@ public final class Stopping {
             Supplier<String> farewell,
             Runnable stoppable) {
         HeapWatchdog.start(surroundings.err());
+        HeapTrimmer.start();
         closeOnSignal(part, surroundings.out(), farewell, ended);
         stoppable.run();
         surroundings.err().println("moor: " + ended.join());
