@@ -99,17 +99,4 @@
       <scope>test</scope>
     </dependency>
   </dependencies>
-
-  <build>
-    <plugins>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-surefire-plugin</artifactId>
-        <configuration>
-          <!-- The parent's flags, and the exports that the launcher gives to P256Arithmetic. -->
-          <argLine>${moorage.test.jit} ${moorage.test.pages} -XX:+UseSerialGC -XX:MetaspaceSize=256m -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote -Djava.util.concurrent.ForkJoinPool.common.parallelism=4 -XX:+EnableDynamicAgentLoading --enable-native-access=ALL-UNNAMED --add-exports=java.base/sun.security.ec=ALL-UNNAMED --add-exports=java.base/sun.security.ec.point=ALL-UNNAMED --add-exports=java.base/sun.security.util=ALL-UNNAMED --add-exports=java.base/sun.security.util.math.intpoly=ALL-UNNAMED</argLine>
-        </configuration>
-      </plugin>
-    </plugins>
-  </build>
 </project>

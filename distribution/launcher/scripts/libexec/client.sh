@@ -43,8 +43,6 @@ try_client_cache() {
 add_client_flags() {
   add_jvm_flags "$1"
   if [ "$java_version" = 25 ]; then
-    # See the class P256Arithmetic.
-    flags+=("--add-exports=java.base/sun.security."{ec,ec.point,util,util.math.intpoly}"=ALL-UNNAMED")
     # Reflection would generate classes for methods that are called once, and the cache has no profiles to replay.
     flags+=(-Djdk.reflect.useNativeAccessorOnly=true -XX:+UnlockDiagnosticVMOptions -XX:-AOTReplayTraining)
     # The arithmetic of a handshake is hot from its first call.

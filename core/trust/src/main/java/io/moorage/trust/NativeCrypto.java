@@ -21,7 +21,6 @@ public final class NativeCrypto {
     /** The JDK's code needs about as long for this many bytes as the library needs to load. */
     public static final long WORTHWHILE_BYTES = 1 << 20;
 
-    private static final System.Logger LOG = System.getLogger(NativeCrypto.class.getName());
     private static final String DIRECTORY_PROPERTY = "org.conscrypt.native.workdir";
     private static final AtomicBoolean installed = new AtomicBoolean();
     private static final AtomicLong slowBytes = new AtomicLong();
@@ -29,6 +28,7 @@ public final class NativeCrypto {
     private static volatile Optional<Provider> loaded = Optional.empty();
     private static volatile Optional<Path> spareDirectory = Optional.empty();
     private static boolean attempted;
+    private static Optional<String> failure = Optional.empty();
 
     private NativeCrypto() {}
 
@@ -62,29 +62,44 @@ public final class NativeCrypto {
     static void processedSlowly(int bytes) {
         long before = slowBytes.getAndAdd(bytes);
         if (before < WORTHWHILE_BYTES && before + bytes >= WORTHWHILE_BYTES) {
-            try {
-                // An exit waits for the loading, which would otherwise leave its file behind.
-                Runtime.getRuntime().addShutdownHook(new Thread(NativeCrypto::load));
-            } catch (IllegalStateException exiting) {
-                LOG.log(System.Logger.Level.DEBUG, "Loading native cryptography during shutdown.");
-            }
+
             Thread.ofPlatform().daemon().name("native-crypto").start(NativeCrypto::load);
         }
     }
 
+    /** Loads the library, and warns once if it cannot. */
     static synchronized Optional<Provider> load() {
+        loadQuietly();
+        failure.ifPresent(cause -> System.getLogger(NativeCrypto.class.getName())
+                .log(
+                        System.Logger.Level.WARNING,
+                        "Cannot load native cryptography, so large transfers will be slow: " + cause));
+        failure = Optional.empty();
+        return loaded;
+    }
+
+    /** Loads the library unless that has been tried. Blocks. */
+    public static synchronized Optional<Provider> loadQuietly() {
         if (!attempted) {
             attempted = true;
             try {
+                delayExit();
                 chooseDirectory();
                 loaded = Optional.of(Conscrypt.newProvider());
             } catch (IOException | RuntimeException | LinkageError e) {
-                LOG.log(
-                        System.Logger.Level.WARNING,
-                        "Cannot load native cryptography, so large transfers will be slow: %s".formatted(e));
+                failure = Optional.of(e.toString());
             }
         }
         return loaded;
+    }
+
+    /** An exit during the loading would leave the library's file behind. */
+    private static void delayExit() {
+        try {
+            Runtime.getRuntime().addShutdownHook(new Thread(NativeCrypto::loadQuietly));
+        } catch (IllegalStateException ignored) {
+            // The process is exiting already, and waits for another hook.
+        }
     }
 
     private static void chooseDirectory() throws IOException {

@@ -7,7 +7,12 @@ import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.nio.ByteBuffer;
 import java.security.GeneralSecurityException;
+import java.security.KeyFactory;
+import java.security.KeyPairGenerator;
 import java.security.MessageDigest;
+import java.security.Signature;
+import java.security.spec.ECGenParameterSpec;
+import java.security.spec.X509EncodedKeySpec;
 import java.util.HexFormat;
 import java.util.Random;
 import javax.crypto.AEADBadTagException;
@@ -70,6 +75,26 @@ class NativeCryptoTest {
         assertThat(out.size()).isLessThan(content.length);
         assertThatThrownBy(() -> new VerifiedStream(new ByteArrayInputStream(new byte[1]), 3, sha256).readAllBytes())
                 .hasMessageContaining("ended 2 bytes early");
+    }
+
+    @Test
+    void shouldVerifySignaturesAndCreateKeysAsTheJdkDoes() throws Exception {
+        var handshakes = new NativeHandshakes();
+        var generator = KeyPairGenerator.getInstance("EC", handshakes);
+        generator.initialize(new ECGenParameterSpec("secp256r1"));
+        var keys = generator.generateKeyPair();
+        var signer = Signature.getInstance("SHA256withECDSA", "SunEC");
+        signer.initSign(keys.getPrivate());
+        signer.update(new byte[] {1});
+        var signature = signer.sign();
+
+        for (byte message = 1; message <= 2; message++) {
+            var verifier = Signature.getInstance("SHA256withECDSA", handshakes);
+            verifier.initVerify(KeyFactory.getInstance("EC", "SunEC")
+                    .generatePublic(new X509EncodedKeySpec(keys.getPublic().getEncoded())));
+            verifier.update(message);
+            assertThat(verifier.verify(signature)).isEqualTo(message == 1);
+        }
     }
 
     /** As TLS does with a record. */

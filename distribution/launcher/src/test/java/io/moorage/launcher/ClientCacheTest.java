@@ -38,7 +38,7 @@ class ClientCacheTest {
         assertThat(before.output()).contains(ALL_JARS, "-Dmoorage.cache.client=" + caches);
         assertThat(moor.run(young, "logs", "a b").output())
                 .contains("-XX:AOTCache=" + caches.resolve("client-25-"), "/lib/picocli-4.jar", "Moor\nlogs\na b\n")
-                .contains("--add-exports=java.base/sun.security.ec=ALL-UNNAMED")
+                .contains("--enable-native-access=ALL-UNNAMED")
                 .doesNotContain("hazelcast");
         assertThat(moor.run(old, "ps").output())
                 .contains("-XX:SharedArchiveFile=" + caches.resolve("client-21-"))

@@ -63,12 +63,7 @@ public final class Authorities {
         var known = new HashSet<>(all);
         boolean none = known.isEmpty() && pinned.isEmpty();
         pinned.ifPresent(only -> known.retainAll(Set.of(only)));
-        if (none) {
-            return Optional.empty();
-        }
-        var context = new KnownAuthorities(known, surroundings.clock()).context();
-        P256Provider.install();
-        return Optional.of(context);
+        return none ? Optional.empty() : Optional.of(new KnownAuthorities(known, surroundings.clock()).context());
     }
 
     /** Returns the same factory each time, because connections are reused only within one factory. */

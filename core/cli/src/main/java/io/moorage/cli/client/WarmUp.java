@@ -1,5 +1,7 @@
 package io.moorage.cli.client;
 
+import io.moorage.trust.NativeCrypto;
+import io.moorage.trust.NativeHandshakes;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.URI;
@@ -25,6 +27,7 @@ public final class WarmUp {
 
     public static void start(Surroundings surroundings) {
         if (Files.isDirectory(Authorities.folder(surroundings))) {
+            NativeCrypto.useSpareDirectory(surroundings.moorHome());
             Thread.ofPlatform().daemon().name("moor-warm-up-tls").start(WarmUp::tls);
         }
         Thread.ofPlatform().daemon().name("moor-warm-up-http").start(WarmUp::http);
@@ -44,7 +47,8 @@ public final class WarmUp {
     /** Runs the cryptography of a handshake on throwaway keys, while the command's thread sets up the protocol. */
     private static void tls() {
         try {
-            P256Provider.install();
+            NativeHandshakes.install();
+            NativeCrypto.loadQuietly();
             var curve = AlgorithmParameters.getInstance("EC");
             curve.init(new ECGenParameterSpec("secp256r1"));
             var generator = KeyPairGenerator.getInstance("EC");
