@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Random;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
@@ -88,6 +89,15 @@ class OldClientsTest {
         if (release != Release.SECOND) {
             assertThat(cluster.client(client, "batch", "run", "--cpus", "0.1", "--", "expr", "6", "*", "111"))
                     .contains("666");
+        }
+        if (release == Release.FOURTH) {
+            var data = new byte[700_000];
+            new Random(1).nextBytes(data);
+            var project = Files.createDirectories(home.resolve("project"));
+            Files.write(project.resolve("data"), data);
+            cluster.client(
+                    client, "batch run --cpus 0.1 --workdir project --output copy -- cp data copy".split(" ", -1));
+            assertThat(project.resolve("copy")).hasBinaryContent(data);
         }
         cluster.client(client, "scale", "web", "2");
         assertThat(cluster.get("/v2/apps/web").at("/app/instances").asInt()).isEqualTo(2);

@@ -41,6 +41,7 @@ final class MasterDownload extends InputStream {
     }
 
     @Override
+    @SuppressWarnings("ThreadPriorityCheck") // A yield of a virtual thread frees its carrier.
     public int read(byte[] target, int offset, int length) throws IOException {
         // Virtual threads are not preempted, and launches run on them too.
         Thread.yield();

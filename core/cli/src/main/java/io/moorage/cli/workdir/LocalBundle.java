@@ -234,7 +234,7 @@ public final class LocalBundle {
     }
 
     private FailedException unreadable(Throwable cause) {
-        var why = switch (cause instanceof UncheckedIOException wrapped ? wrapped.getCause() : cause) {
+        var why = switch (cause instanceof UncheckedIOException ? Objects.requireNonNull(cause.getCause()) : cause) {
             case AccessDeniedException denied -> "you may not read '%s'".formatted(denied.getFile());
             case NoSuchFileException gone -> "'%s' was deleted meanwhile".formatted(gone.getFile());
             case Throwable other -> String.valueOf(other.getMessage());

@@ -31,6 +31,7 @@ public final class ResponseBytes {
     }
 
     /** Sends and closes the stream. After a failure it closes the connection, so that a part cannot pass for the whole. Blocks. */
+    @SuppressWarnings("ThreadPriorityCheck") // A yield of a virtual thread frees its carrier.
     public static void copy(HttpServerRequest request, OptionalLong length, InputStream body) {
         var response = request.response();
         var window = new Semaphore(WINDOW_BUFFERS);
