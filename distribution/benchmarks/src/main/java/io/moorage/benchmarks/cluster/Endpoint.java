@@ -1,6 +1,7 @@
 package io.moorage.benchmarks.cluster;
 
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.Socket;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -27,8 +28,7 @@ public record Endpoint(int port, Optional<SSLContext> tls, Optional<String> toke
     }
 
     Socket connect() throws IOException {
-        return tls.isPresent()
-                ? tls.get().getSocketFactory().createSocket("127.0.0.1", port)
-                : new Socket("127.0.0.1", port);
+        var host = InetAddress.getAllByName("127.0.0.1")[0];
+        return tls.isPresent() ? tls.get().getSocketFactory().createSocket(host, port) : new Socket(host, port);
     }
 }

@@ -127,7 +127,7 @@ final class Transfers implements AutoCloseable {
         var marker = cluster.folder().resolve("marker");
         var client = start(
                 cluster.launcher("batch", "run", flag, "--", "sh", "-c", script, source.toString(), marker.toString())
-                        .directory(target.getParent().toFile())
+                        .directory(target.resolveSibling("").toFile())
                         .redirectOutput(ProcessBuilder.Redirect.DISCARD));
         clientPid = client.pid();
         requireSuccess(client);

@@ -84,6 +84,7 @@ public final class SlotScript {
      * The slot exits with the code of an index that got SIGKILL or SIGTERM, or that failed after an OOM kill on the host. Only
      * the agent knows whether the cause was the memory limit or a drain.
      */
+    @SuppressWarnings("InlineFormatString") // It is a script of its own.
     private static final String LOOP = """
             _moor_no_oom() {
               _moor_before=$_moor_ooms
