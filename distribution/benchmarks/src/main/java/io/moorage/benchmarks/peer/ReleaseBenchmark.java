@@ -2,15 +2,17 @@ package io.moorage.benchmarks.peer;
 
 import io.moorage.benchmarks.cluster.FirstLines;
 import io.moorage.benchmarks.report.Figures;
+import io.moorage.benchmarks.report.ProcessFigures;
 import io.moorage.benchmarks.report.Report;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
-/** Compares warm launches with another release. Each runs through its own launcher with its own startup cache. */
+/** Compares warm launches and idle memory with another release. Each runs through its own launcher with its own startup cache. */
 public record ReleaseBenchmark(Path own, Path other, boolean tls, Report report) {
     private static final int ROUNDS = 5;
     private static final Duration SETTLE = Duration.ofSeconds(10);
@@ -19,13 +21,14 @@ public record ReleaseBenchmark(Path own, Path other, boolean tls, Report report)
     public void measure(Path folder, int launches) throws IOException, InterruptedException {
         var launchers = List.of(own, other);
         var times = List.of(new Figures(), new Figures());
+        var memory = List.of(new ArrayList<Double>(), new ArrayList<Double>());
         var caches = List.of(createCache(own, folder), createCache(other, folder));
         try (var lines = new FirstLines(folder)) {
             for (int round = 1; round <= ROUNDS; round++) {
                 for (int side : List.of(round % 2, 1 - round % 2)) {
                     var home = Files.createTempDirectory(folder, "");
                     try (var system = new MoorageContender(launchers.get(side), home, caches.get(side), tls)) {
-                        times.get(side).addAll(run(system, lines, Math.ceilDiv(launches, ROUNDS)));
+                        times.get(side).addAll(run(system, lines, Math.ceilDiv(launches, ROUNDS), memory.get(side)));
                     }
                 }
                 report.progress("rounds", round, ROUNDS);
@@ -38,6 +41,11 @@ public record ReleaseBenchmark(Path own, Path other, boolean tls, Report report)
                 "ratio of the medians",
                 times.getFirst().quantile(0.5) / times.getLast().quantile(0.5),
                 "");
+        var medians = memory.stream()
+                .map(mib -> mib.stream().sorted().toList().get(ROUNDS / 2))
+                .toList();
+        report.single("idleMib", "idle memory", medians.getFirst(), "MiB");
+        report.single("idleOtherMib", "the same in the other release", medians.getLast(), "MiB");
     }
 
     private static Path createCache(Path launcher, Path folder) throws IOException, InterruptedException {
@@ -47,13 +55,17 @@ public record ReleaseBenchmark(Path own, Path other, boolean tls, Report report)
     }
 
     /** Leaves out the first launch, and what a server does soon after its start. */
-    private static Figures run(Contender system, FirstLines lines, int launches)
+    private static Figures run(Contender system, FirstLines lines, int launches, List<Double> idleMib)
             throws IOException, InterruptedException {
         system.start();
         system.signIn();
         system.submit(0, lines.command(0), 1);
         lines.await(0);
         Thread.sleep(SETTLE);
+        idleMib.add(ProcessHandle.current()
+                .descendants()
+                .mapToDouble(process -> new ProcessFigures(process.pid()).proportionalMib())
+                .sum());
         var times = new Figures();
         for (int number = 1; number <= launches; number++) {
             long from = System.nanoTime();

@@ -27,6 +27,11 @@ public record ProcessFigures(long pid) {
         return status("VmRSS:") / 1024.0;
     }
 
+    /** Resident memory without mapped files, whose pages the kernel may drop at any time. */
+    public double anonymousMib() {
+        return status("RssAnon:") / 1024.0;
+    }
+
     public double threads() {
         return status("Threads:");
     }

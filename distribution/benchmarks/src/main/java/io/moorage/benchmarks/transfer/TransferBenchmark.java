@@ -64,7 +64,7 @@ public final class TransferBenchmark {
         }
     }
 
-    /** A process's growth is its peak in all runs of a case, less its peak in the same case with a small file. */
+    /** A process's growth is the peak of its anonymous memory in all runs of a case, less its peak in the same case with a small file. */
     private void compare(Transfers transfers, List<Case> cases) throws Exception {
         var before = new HashMap<String, Double>();
         var peaks = new HashMap<String, Double>();
@@ -106,9 +106,9 @@ public final class TransferBenchmark {
         var thread = Thread.ofPlatform().start(transfer);
         for (boolean done = false; !done; ) {
             done = thread.join(SAMPLE_INTERVAL);
-            peaks.merge(one + "Cli", new ProcessFigures(transfers.clientPid()).residentMib(), Math::max);
-            peaks.merge(one + "Up", up.residentMib(), Math::max);
-            peaks.merge(one + "Keeper", keeper.residentMib(), Math::max);
+            peaks.merge(one + "Cli", new ProcessFigures(transfers.clientPid()).anonymousMib(), Math::max);
+            peaks.merge(one + "Up", up.anonymousMib(), Math::max);
+            peaks.merge(one + "Keeper", keeper.anonymousMib(), Math::max);
         }
         return transfer.get();
     }
