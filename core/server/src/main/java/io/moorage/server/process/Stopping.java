@@ -1,5 +1,6 @@
 package io.moorage.server.process;
 
+import io.moorage.cli.client.HeapTrimmer;
 import io.moorage.cli.client.Surroundings;
 import java.io.PrintStream;
 import java.util.concurrent.CompletableFuture;

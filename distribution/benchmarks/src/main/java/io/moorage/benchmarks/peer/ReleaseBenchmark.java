@@ -28,7 +28,8 @@ public record ReleaseBenchmark(Path own, Path other, boolean tls, Report report)
                 for (int side : List.of(round % 2, 1 - round % 2)) {
                     var home = Files.createTempDirectory(folder, "");
                     try (var system = new MoorageContender(launchers.get(side), home, caches.get(side), tls)) {
-                        times.get(side).addAll(run(system, lines, Math.ceilDiv(launches, ROUNDS), memory.get(side)));
+                        times.get(side)
+                                .addAll(run(system, home, lines, Math.ceilDiv(launches, ROUNDS), memory.get(side)));
                     }
                 }
                 report.progress("rounds", round, ROUNDS);
@@ -55,17 +56,14 @@ public record ReleaseBenchmark(Path own, Path other, boolean tls, Report report)
     }
 
     /** Leaves out the first launch, and what a server does soon after its start. */
-    private static Figures run(Contender system, FirstLines lines, int launches, List<Double> idleMib)
+    private static Figures run(Contender system, Path home, FirstLines lines, int launches, List<Double> idleMib)
             throws IOException, InterruptedException {
         system.start();
         system.signIn();
         system.submit(0, lines.command(0), 1);
         lines.await(0);
         Thread.sleep(SETTLE);
-        idleMib.add(ProcessHandle.current()
-                .descendants()
-                .mapToDouble(process -> new ProcessFigures(process.pid()).proportionalMib())
-                .sum());
+        idleMib.add(ProcessFigures.ofPidFile(home.resolve(".moor/data/up.pid")).proportionalMib());
         var times = new Figures();
         for (int number = 1; number <= launches; number++) {
             long from = System.nanoTime();

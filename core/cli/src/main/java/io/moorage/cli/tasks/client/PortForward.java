@@ -3,6 +3,7 @@ package io.moorage.cli.tasks.client;
 import io.moorage.api.TaskKey;
 import io.moorage.cli.client.ApiRequest;
 import io.moorage.cli.client.FailedException;
+import io.moorage.cli.client.HeapTrimmer;
 import io.moorage.cli.client.MasterClient;
 import io.moorage.protocol.api.TaskApi;
 import java.io.FilterInputStream;
@@ -71,6 +72,7 @@ public final class PortForward implements AutoCloseable {
      */
     public void start(
             MasterClient master, Supplier<Optional<TaskApi.PortTicket>> session, Consumer<FailedException> failed) {
+        HeapTrimmer.start();
         Thread.ofPlatform().daemon().name("port-forward").start(() -> {
             while (!listener.isClosed()) {
                 free.acquireUninterruptibly();

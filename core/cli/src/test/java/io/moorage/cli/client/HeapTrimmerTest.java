@@ -1,4 +1,4 @@
-package io.moorage.server.process;
+package io.moorage.cli.client;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
