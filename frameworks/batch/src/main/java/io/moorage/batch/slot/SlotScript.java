@@ -58,12 +58,16 @@ public final class SlotScript {
             done <"$_moor_out") &
             """;
 
-    /** Passes the agent's signals on to the running index, if the agent sends them only to the slot's session. */
+    /**
+     * Passes the agent's signals on to the running index, if the agent sends them only to the slot's session. It reads
+     * {@code $!}, because a trap can run between the start of an index and the next command, or before the index has its group.
+     */
     private static final String FORWARD_SIGNALS = """
+            _moor_finished=$!
             _moor_forward() {
-              [ -n "$_moor_index" ] || exit 143
+              [ "$!" != "$_moor_finished" ] || exit 143
               _moor_stopped=yes
-              kill "-$1" "-$_moor_index" 2>/dev/null
+              kill "-$1" "-$!" 2>/dev/null || [ -z "$_moor_group" ] || kill "-$1" $! 2>/dev/null
             }
             trap '_moor_forward 15' TERM
             trap '_moor_forward USR2' USR2
@@ -74,9 +78,8 @@ public final class SlotScript {
     /** A shell runs no trap while it waits for a command in the foreground. */
     private static final String AWAIT_IN_BACKGROUND = """
              &
-              _moor_index=$!
-              while wait $_moor_index; _moor_code=$?; kill -0 $_moor_index 2>/dev/null; do :; done
-              _moor_index=
+              while wait $!; _moor_code=$?; kill -0 $! 2>/dev/null; do :; done
+              _moor_finished=$!
               [ -z "$_moor_stopped" ] || exit 143\
             """;
 

@@ -12,6 +12,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.RepeatedTest;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -55,7 +56,8 @@ class SlotScriptTest {
         }
     }
 
-    @Test
+    /** The index signals the slot at once, so the signal sometimes arrives before the slot's next command. */
+    @RepeatedTest(20)
     void shouldPassOnTheSignalsThatOnlyItsSessionGets() throws Exception {
         env.put(SigtermScope.VARIABLE, SigtermScope.SESSION);
         var wrapper = "trap 'echo TERM >>got; kill -USR2 $PPID' TERM; trap 'echo USR2 >>got; exit' USR2; "
