@@ -3,7 +3,7 @@ package io.moorage.server.options;
 import io.moorage.api.PluginId;
 import io.moorage.cli.client.FailedException;
 import io.moorage.cli.client.UserFile;
-import io.moorage.cli.text.Spelling;
+import io.moorage.workload.format.Spelling;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -40,6 +40,15 @@ public final class Cursor {
         this.problems = problems;
     }
 
+    /**
+     * Creates a cursor at a part of a document, whose position is {@code path}.
+     *
+     * @since 0.5
+     */
+    public static Cursor at(JsonNode node, String path, Problems problems) {
+        return new Cursor(node, path, problems);
+    }
+
     public String path() {
         return path;
     }

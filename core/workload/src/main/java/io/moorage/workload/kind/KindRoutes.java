@@ -7,7 +7,9 @@ import io.moorage.api.TaskId;
 import io.moorage.api.scheduler.Request;
 import io.moorage.api.scheduler.Response;
 import io.moorage.api.scheduler.SchedulerDescription;
+import io.moorage.api.tenancy.Requester;
 import io.moorage.workload.Turn;
+import io.moorage.workload.format.FieldTable;
 import io.moorage.workload.http.Answer;
 import io.moorage.workload.http.Call;
 import io.moorage.workload.json.Cursor;
@@ -18,6 +20,7 @@ import io.moorage.workload.json.Problems;
 import io.moorage.workload.notify.Notifier;
 import io.moorage.workload.spec.Admission;
 import io.moorage.workload.spec.NotifySpec;
+import io.moorage.workload.spec.Origin;
 import io.moorage.workload.spec.SpecReader;
 import java.util.List;
 import java.util.Optional;
@@ -84,9 +87,16 @@ public final class KindRoutes {
         if (id.isEmpty()) {
             return switch (call.method()) {
                 case "GET", "HEAD" -> list();
-                case "POST" -> submit();
-                default -> Answer.message(405, "Use GET or POST.");
+                case "POST" -> submit(body());
+                case "PUT" ->
+                    call.flag("convert", false)
+                            ? formatRoutes().convert(body())
+                            : formatRoutes().submit(body());
+                default -> Answer.message(405, "Use GET, POST or PUT.");
             };
+        }
+        if (call.method().equals("GET") && call.parameter("view").equals(Optional.of("definition"))) {
+            return formatRoutes().definition(id);
         }
         var workload = kind.find(turn, id)
                 .filter(this::visible)
@@ -107,6 +117,15 @@ public final class KindRoutes {
             }
             default -> Answer.message(405, "Use GET, PATCH, POST or DELETE.");
         };
+    }
+
+    private FormatRoutes formatRoutes() {
+        var format = kind.format()
+                .orElseThrow(() -> new RejectedException(
+                        422,
+                        "The kind '%s' does not support the format 'moorage: 1'. Remove that line."
+                                .formatted(call.resource())));
+        return new FormatRoutes(kind, format, ownNotifier(), turn, call);
     }
 
     /** Returns the notifier if these routes handle the field {@code notify} for the kind. */
@@ -153,7 +172,9 @@ public final class KindRoutes {
             case "" -> summaries();
             case "ids" -> ids();
             case "rows" -> rows();
-            default -> Answer.message(400, "'view' must be 'ids' or 'rows'.");
+            case "fields" -> formatRoutes().fields();
+            case "sources" -> formatRoutes().sources();
+            default -> Answer.message(400, "'view' must be 'ids', 'rows', 'fields' or 'sources'.");
         };
     }
 
@@ -196,8 +217,10 @@ public final class KindRoutes {
         return Answer.json(200, json);
     }
 
-    private Response submit() {
-        var json = body();
+    private Response submit(ObjectNode json) {
+        if (FieldTable.selects(json) && kind.format().isPresent()) {
+            return formatRoutes().submit(json);
+        }
         var definition = new Cursor(json, problems);
         if (!definition.text("kind", call.resource(), Cursor.NAME_LENGTH_MAX).equals(call.resource())) {
             definition.invalidAt("kind", "Must be '%s'.", call.resource());
@@ -206,17 +229,9 @@ public final class KindRoutes {
         var named = SpecReader.role(definition);
         requireValid();
         var existing = kind.summary(turn, id);
-        if (existing.isPresent() && !turn.caller().owns(existing.get().role())) {
-            throw new RejectedException(409, Admission.taken(id));
-        }
-        var role = named.or(() -> existing.map(Workload::role)).orElseGet(turn.caller()::defaultRole);
-        turn.caller().violation(role).ifPresent(message -> {
-            throw new RejectedException(403, message);
-        });
-        if (existing.filter(old -> old.role().equals(role)).isEmpty()) {
-            turn.caller().policy().idViolation(role, id).ifPresent(message -> {
-                throw new RejectedException(403, message);
-            });
+        var role = authorizedRole(turn.caller(), id, named, existing.map(Workload::role));
+        if (kind.format().flatMap(format -> format.origin(turn, id)).isPresent()) {
+            throw new RejectedException(409, Origin.olderSyntaxError(id));
         }
         if (!role.equals(Role.DEFAULT)) {
             json.put("role", role.value());
@@ -236,6 +251,22 @@ public final class KindRoutes {
             result.put("role", kind.roleOf(change, definition).value());
         }
         return Answer.json(existing.isEmpty() && !dryRun ? 201 : 200, result);
+    }
+
+    /** Returns the role of a submitted workload, or rejects a caller who may not use that role or ID. */
+    static Role authorizedRole(Requester caller, String id, Optional<Role> named, Optional<Role> existing) {
+        if (existing.isPresent() && !caller.owns(existing.get())) {
+            throw new RejectedException(409, Admission.taken(id));
+        }
+        var role = named.or(() -> existing).orElseGet(caller::defaultRole);
+        caller.violation(role)
+                .or(() -> existing.equals(Optional.of(role))
+                        ? Optional.empty()
+                        : caller.policy().idViolation(role, id))
+                .ifPresent(message -> {
+                    throw new RejectedException(403, message);
+                });
+        return role;
     }
 
     private Response replace(Change change, String task) {
@@ -282,14 +313,7 @@ public final class KindRoutes {
 
     private void requireValid() {
         if (!problems.all().isEmpty()) {
-            var json = JsonText.object().put("message", "The request is not valid");
-            var details = json.putArray("details");
-            problems.all()
-                    .forEach(problem -> details.addObject()
-                            .put("path", problem.path())
-                            .putArray("errors")
-                            .add(problem.message()));
-            throw new RejectedException(Answer.json(422, json));
+            throw RejectedException.invalid(problems);
         }
     }
 }

@@ -3,6 +3,8 @@ package io.moorage.workload.kind;
 import io.moorage.api.Experimental;
 import io.moorage.api.scheduler.Response;
 import io.moorage.workload.http.Answer;
+import io.moorage.workload.json.JsonText;
+import io.moorage.workload.json.Problems;
 
 /** Rejects a request to a {@link WorkloadKind}. Throw it before changing any state. */
 @Experimental(since = "0.2")
@@ -19,6 +21,22 @@ public final class RejectedException extends RuntimeException {
     public RejectedException(Response response) {
         super("HTTP " + response.status(), null, false, false);
         this.response = response;
+    }
+
+    /**
+     * Returns a rejection with status 422 that lists the problems.
+     *
+     * @since 0.5
+     */
+    public static RejectedException invalid(Problems problems) {
+        var json = JsonText.object().put("message", "The request is not valid");
+        var details = json.putArray("details");
+        problems.all()
+                .forEach(problem -> details.addObject()
+                        .put("path", problem.path())
+                        .putArray("errors")
+                        .add(problem.message()));
+        return new RejectedException(Answer.json(422, json));
     }
 
     Response response() {

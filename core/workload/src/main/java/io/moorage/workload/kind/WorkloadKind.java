@@ -87,4 +87,13 @@ public interface WorkloadKind {
         }
         return id;
     }
+
+    /**
+     * Returns the kind's support for the format {@code moorage: 1}.
+     *
+     * @since 0.5
+     */
+    default Optional<KindFormat> format() {
+        return Optional.empty();
+    }
 }

@@ -16,17 +16,22 @@ import java.util.function.Predicate;
 record ConfigFileReader(Cursor workload, TaskSpec spec, Predicate<String> launchVariables, boolean restarts) {
 
     SortedMap<String, ConfigFile> read() {
-        var files = new TreeMap<String, ConfigFile>();
+
         // Before release 0.3, this was an unknown field, which a definition could have for another purpose.
         if (!workload.get("files").isObject()) {
-            return files;
+            return new TreeMap<>();
         }
-        var entries = workload.entries("files", ConfigFile.FILES_MAX);
+        // Each framework reads its own kinds of volumes, but all of them have this field.
+        return read(
+                workload.entries("files", ConfigFile.FILES_MAX),
+                workload.node().at("/container/volumes").findValuesAsText("containerPath"));
+    }
+
+    SortedMap<String, ConfigFile> read(SortedMap<String, Cursor> entries, List<String> volumes) {
+        var files = new TreeMap<String, ConfigFile>();
         if (entries.isEmpty()) {
             return files;
         }
-        // Each framework reads its own kinds of volumes, but all of them have this field.
-        var volumes = workload.node().at("/container/volumes").findValuesAsText("containerPath");
         entries.forEach((path, entry) -> {
             ConfigFileRules.pathProblem(path, spec.image().isPresent(), entries.keySet(), volumes)
                     .ifPresent(problem -> entry.invalid("%s", problem));

@@ -79,7 +79,7 @@ public record NotifySpec(String url, Optional<String> secret, Format format, Set
                 .filter(spec -> problems.all().isEmpty());
     }
 
-    private static NotifySpec readObject(Cursor fields) {
+    static NotifySpec readObject(Cursor fields) {
         var url = fields.text("url", URL_LENGTH_MAX);
         var secret = fields.text("secret", Cursor.NAME_LENGTH_MAX);
         if (fields.has("url") == fields.has("secret")) {

@@ -285,7 +285,7 @@ public abstract class SpecReader {
         return Scalar.of(gpus);
     }
 
-    private static SortedMap<String, Scalar> otherResources(Cursor workload) {
+    static SortedMap<String, Scalar> otherResources(Cursor workload) {
         var amounts = new TreeMap<String, Scalar>();
         amounts.put(Resources.GPUS, gpus(workload));
         workload.entries("resources", SpecLimits.RESOURCES_MAX).forEach((name, value) -> {

@@ -92,6 +92,7 @@ public final class TaskBuilder {
         var task = TaskInfo.builder(taskId, agentId)
                 .name(name)
                 .resources(resources)
+                .killGracePeriod(spec.options().stopTimeout())
                 .configFiles(spec.files());
         spec.secrets().addTo(task);
         if (!spec.constraints().isEmpty()) {

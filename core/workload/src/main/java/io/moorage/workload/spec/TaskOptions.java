@@ -1,7 +1,12 @@
 package io.moorage.workload.spec;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.moorage.api.Experimental;
+import io.moorage.workload.format.Units;
+import io.moorage.workload.format.Values;
+import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 
 /**
@@ -10,11 +15,18 @@ import java.util.Optional;
  *
  * @param outputs the files and directories in the sandbox that the agent archives when the command exits
  * @param notifications the field {@code notify}, which the framework passes to its {@code Notifier}
+ * @param stopTimeout the time between SIGTERM and SIGKILL; empty for the agent's default. Since 0.5.
+ * @param origin present if the definition is in the format {@code moorage: 1}. Since 0.5.
  */
 @Experimental(since = "0.4")
-public record TaskOptions(List<String> outputs, Optional<NotifySpec> notifications) {
-
+public record TaskOptions(
+        List<String> outputs,
+        Optional<NotifySpec> notifications,
+        Optional<Duration> stopTimeout,
+        Optional<Origin> origin) {
     public static final TaskOptions NONE = new TaskOptions(List.of(), Optional.empty());
+
+    private static final Duration AGENT_STOP_TIMEOUT = Duration.ofSeconds(3);
 
     /** A field that a framework enables in {@link SpecReader#supportedOptions}. */
     public enum Field {
@@ -24,10 +36,32 @@ public record TaskOptions(List<String> outputs, Optional<NotifySpec> notificatio
 
     public TaskOptions {
         outputs = List.copyOf(outputs);
+        // Plugins store specifications as JSON, and older records lack these.
+        stopTimeout = Objects.requireNonNullElse(stopTimeout, Optional.empty());
+        origin = Objects.requireNonNullElse(origin, Optional.empty());
+    }
+
+    /** Creates the options of a definition in the older syntax. */
+    public TaskOptions(List<String> outputs, Optional<NotifySpec> notifications) {
+        this(outputs, notifications, Optional.empty(), Optional.empty());
     }
 
     /** Returns a copy without the options that do not affect tasks, so that a change of those restarts none. */
     public TaskOptions affectingTasks() {
-        return new TaskOptions(outputs, Optional.empty());
+        return new TaskOptions(outputs, Optional.empty(), stopTimeout, Optional.empty());
+    }
+
+    static TaskOptions read(Values task) {
+        return new TaskOptions(
+                SpecReader.outputs(task.cursor()),
+                NotifyField.read(task),
+                task.optionalDuration("stopTimeout"),
+                Optional.of(Origin.of(task.root().json())));
+    }
+
+    void write(ObjectNode task) {
+        outputs.forEach(path -> task.withArrayProperty("outputs").add(path));
+        notifications.ifPresent(spec -> NotifyField.write(task, spec));
+        task.put("stopTimeout", Units.text(stopTimeout.orElse(AGENT_STOP_TIMEOUT)));
     }
 }

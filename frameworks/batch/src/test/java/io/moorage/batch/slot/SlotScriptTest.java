@@ -61,7 +61,7 @@ class SlotScriptTest {
     void shouldPassOnTheSignalsThatOnlyItsSessionGets() throws Exception {
         env.put(SigtermScope.VARIABLE, SigtermScope.SESSION);
         var wrapper = "trap 'echo TERM >>got; kill -USR2 $PPID' TERM; trap 'echo USR2 >>got; exit' USR2; "
-                + "kill $PPID; for n in $(seq 100); do sleep 0.1; done";
+                + "kill $PPID; while [ $((n += 1)) -le 100 ]; do sleep 0.1; done";
 
         assertThat(run(true, 60, "exit 3", wrapper, "true")).isEqualTo(128 + 15);
 

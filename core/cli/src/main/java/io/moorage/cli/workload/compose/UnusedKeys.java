@@ -1,7 +1,7 @@
 package io.moorage.cli.workload.compose;
 
-import io.moorage.cli.text.Spelling;
 import io.moorage.codec.text.UserText;
+import io.moorage.workload.format.Spelling;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.HashMap;

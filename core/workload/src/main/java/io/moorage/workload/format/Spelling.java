@@ -1,12 +1,18 @@
-package io.moorage.cli.text;
+package io.moorage.workload.format;
 
+import io.moorage.api.Experimental;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.IntStream;
 
-/** Suggests the known name that is closest to a misspelled one. */
+/**
+ * Suggests the known name that is closest to a misspelled one.
+ *
+ * @since 0.5
+ */
+@Experimental(since = "0.5")
 public final class Spelling {
     /** Longer text is no misspelled name, and comparing it would be slow. */
     private static final int NAME_CHARS_MAX = 256;

@@ -1,0 +1,45 @@
+package io.moorage.workload.format.bundled;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.moorage.api.Experimental;
+import io.moorage.workload.format.FieldTable;
+import java.util.List;
+
+/**
+ * The field tables of the bundled kinds.
+ *
+ * @since 0.5
+ */
+@Experimental(since = "0.5")
+public final class BundledFields {
+    private BundledFields() {}
+
+    public static FieldTable service() {
+        return ServiceFields.TABLE;
+    }
+
+    public static FieldTable job() {
+        return JobFields.JOB;
+    }
+
+    public static FieldTable workflow() {
+        return JobFields.WORKFLOW;
+    }
+
+    public static FieldTable engine() {
+        return EngineFields.TABLE;
+    }
+
+    public static List<FieldTable> all() {
+        return List.of(service(), job(), workflow(), engine());
+    }
+
+    /** Returns the KIND of the route {@code /moorage/v1/workloads/KIND} that accepts a definition in the format. */
+    public static String route(JsonNode definition) {
+        var kind = definition.path("kind").asText();
+        if (kind.equals("job") || kind.equals("workflow")) {
+            return definition.hasNonNull("schedule") ? "cron" : "batch";
+        }
+        return kind;
+    }
+}

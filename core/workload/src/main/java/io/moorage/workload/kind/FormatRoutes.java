@@ -1,0 +1,224 @@
+package io.moorage.workload.kind;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.moorage.api.Role;
+import io.moorage.api.scheduler.Response;
+import io.moorage.workload.Turn;
+import io.moorage.workload.format.FieldTable;
+import io.moorage.workload.format.JsonSchema;
+import io.moorage.workload.format.Values;
+import io.moorage.workload.http.Answer;
+import io.moorage.workload.http.Call;
+import io.moorage.workload.http.Revision;
+import io.moorage.workload.json.Dialect;
+import io.moorage.workload.json.JsonText;
+import io.moorage.workload.json.Problems;
+import io.moorage.workload.notify.Notifier;
+import io.moorage.workload.spec.NotifyField;
+import io.moorage.workload.spec.NotifySpec;
+import io.moorage.workload.spec.Origin;
+import io.moorage.workload.spec.SpecReader;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * The requests of {@link KindRoutes} for definitions in the format {@code moorage: 1}. Clients write with PUT, which a release
+ * that would misread the format rejects.
+ *
+ * @param notifier present if these routes handle the field {@code notify} for the kind
+ */
+record FormatRoutes(WorkloadKind kind, KindFormat format, Optional<Notifier> notifier, Turn turn, Call call) {
+    private static final String NO_REVISION = "none";
+
+    Response submit(ObjectNode json) {
+        var problems = new Problems(Dialect.NATIVE);
+        var definition = table(json).read(json, problems);
+        requireValid(problems);
+        var id = kind.readId(definition.cursor());
+        var named = SpecReader.role(definition.cursor());
+        requireValid(problems);
+        var before = describe(id);
+        var role = KindRoutes.authorizedRole(turn.caller(), id, named, before.map(FormatRoutes::role));
+        checkRevision(id, before);
+        definition.json().remove("role");
+        if (!role.equals(Role.DEFAULT)) {
+            definition.json().put("role", role.value());
+        }
+        keepSource(id, definition.json(), before);
+        var prepared = prepare(new Change(turn, id, role, call), definition);
+        requireValid(problems);
+        var after = complete(prepared.definition());
+        // The text shows the order of keys too.
+        boolean changed = before.filter(
+                        old -> !old.converted() && old.definition().toString().equals(after.toString()))
+                .isEmpty();
+        boolean dryRun = call.flag("dryRun", false);
+        if (changed && !dryRun) {
+            prepared.action().run();
+        }
+        var result = JsonText.object()
+                .put("kind", call.resource())
+                .put("id", id)
+                .put("created", before.isEmpty())
+                .put("changed", changed)
+                .put("dryRun", dryRun)
+                .put("role", after.path("role").asText(Role.DEFAULT.value()));
+        prepared.warnings().forEach(result.putArray("warnings")::add);
+        if (dryRun) {
+            before.ifPresent(old -> result.put("converted", old.converted()).set("before", old.definition()));
+            result.set("after", after);
+        }
+        return Answer.json(before.isEmpty() && !dryRun ? 201 : 200, result);
+    }
+
+    Response definition(String id) {
+        var found = describe(id)
+                .filter(described -> turn.caller().owns(role(described)))
+                .orElseThrow(() ->
+                        new RejectedException(404, "No %s with ID '%.200s' exists.".formatted(call.resource(), id)));
+        return Answer.json(200, toJson(found).put("revision", Revision.of(found.definition())));
+    }
+
+    Response convert(ObjectNode json) {
+        if (!FieldTable.selects(json)) {
+            return Answer.json(200, toJson(format.convert(turn, json)));
+        }
+        var problems = new Problems(Dialect.NATIVE);
+        var definition = table(json).read(json, problems);
+        requireValid(problems);
+        return Answer.json(200, toJson(new KindFormat.Described(definition.json())));
+    }
+
+    Response fields() {
+        var json = JsonText.object();
+        for (var table : format.tables()) {
+            var rows = json.withObjectProperty("fields").putArray(table.kind());
+            table.rows()
+                    .forEach(row -> rows.addObject()
+                            .put("path", row.path())
+                            .put("type", row.type())
+                            .put("default", row.byDefault())
+                            .put("description", row.description()));
+        }
+        return Answer.json(200, json.set("schema", JsonSchema.of(format.tables())));
+    }
+
+    /** Lists the caller's workloads that the folder in the parameter {@code source} owns. */
+    Response sources() {
+        var wanted = call.parameter("source").orElseThrow(() -> new RejectedException(400, "'source' is required."));
+        var json = JsonText.object();
+        Stream.concat(kind.ids().stream(), format.unlistedIds().stream())
+                .filter(id -> format.origin(turn, id).flatMap(Origin::source).equals(Optional.of(wanted)))
+                .filter(id -> !turn.caller().confined()
+                        || describe(id)
+                                .map(FormatRoutes::role)
+                                .filter(turn.caller()::owns)
+                                .isPresent())
+                .forEach(json.putArray("ids")::add);
+        return Answer.json(200, json);
+    }
+
+    private KindFormat.Prepared prepare(Change change, Values definition) {
+        if (notifier.isEmpty()) {
+            return format.prepare(change, definition);
+        }
+        var spec = NotifyField.read(definition);
+        definition.json().remove(NotifySpec.FIELD);
+        var prepared = format.prepare(change, definition);
+        var role = role(new KindFormat.Described(prepared.definition()));
+        spec.filter(any -> definition.isValid())
+                .flatMap(given -> given.violation(turn.caller().policy(), role))
+                .ifPresent(message -> {
+                    throw new RejectedException(403, message);
+                });
+        var after = prepared.definition().deepCopy();
+        spec.ifPresent(given -> NotifyField.write(after, given));
+        Runnable action = () -> {
+            prepared.action().run();
+            notifier.get().watch(call.resource(), change.id(), role, spec);
+        };
+        return new KindFormat.Prepared(after, action, prepared.warnings());
+    }
+
+    private Optional<KindFormat.Described> describe(String id) {
+        return format.describe(turn, id).map(found -> {
+            var definition = found.definition().deepCopy();
+            notifier.flatMap(own -> own.spec(id)).ifPresent(spec -> NotifyField.write(definition, spec));
+            return completed(new KindFormat.Described(definition, found.converted(), found.lost()));
+        });
+    }
+
+    /** The older syntax may allow a value that the table rejects. */
+    private KindFormat.Described completed(KindFormat.Described found) {
+        var problems = new Problems(Dialect.NATIVE);
+        var definition =
+                table(found.definition()).read(found.definition(), problems).json();
+        var lost = Stream.concat(
+                found.lost().stream(),
+                problems.all().stream()
+                        .map(problem ->
+                                "'%s': %s".formatted(problem.path().replaceFirst("^/", ""), problem.message())));
+        return new KindFormat.Described(
+                definition, found.converted(), lost.distinct().toList());
+    }
+
+    private ObjectNode complete(ObjectNode definition) {
+        return completed(new KindFormat.Described(definition)).definition();
+    }
+
+    private ObjectNode toJson(KindFormat.Described given) {
+        var described = completed(given);
+        var json = JsonText.object().put("converted", described.converted());
+        described.lost().forEach(json.putArray("lost")::add);
+        json.set("definition", table(described.definition()).shorten(described.definition()));
+        return json.set("complete", described.definition());
+    }
+
+    private void keepSource(String id, ObjectNode definition, Optional<KindFormat.Described> before) {
+        var owner = before.flatMap(old -> Origin.of(old.definition()).source());
+        var given = Origin.of(definition).source();
+        if (given.isEmpty()) {
+            owner.ifPresent(source -> definition.put("source", source));
+        } else if (owner.isPresent() && !owner.equals(given) && !call.flag("takeOver", false)) {
+            throw new RejectedException(
+                    409,
+                    "Cannot change '%s': it belongs to the folder '%s'. Choose another ID, or pass --take-over."
+                            .formatted(id, owner.get()));
+        }
+    }
+
+    private void checkRevision(String id, Optional<KindFormat.Described> before) {
+        var expected = call.parameter("revision");
+        if (expected.equals(Optional.of(NO_REVISION))) {
+            if (before.isPresent()) {
+                throw new RejectedException(
+                        412, "Cannot create '%s': it already exists. Choose another name.".formatted(id));
+            }
+        } else if (expected.isPresent()) {
+            Revision.conflict(call, id, before.map(KindFormat.Described::definition))
+                    .ifPresent(conflict -> {
+                        throw new RejectedException(conflict);
+                    });
+        }
+    }
+
+    private FieldTable table(JsonNode definition) {
+        var tables = format.tables();
+        return tables.stream()
+                .filter(table ->
+                        table.kind().equalsIgnoreCase(definition.path("kind").asText()))
+                .findFirst()
+                .orElse(tables.getFirst());
+    }
+
+    private static Role role(KindFormat.Described described) {
+        return new Role(described.definition().path("role").asText(Role.DEFAULT.value()));
+    }
+
+    private static void requireValid(Problems problems) {
+        if (!problems.all().isEmpty()) {
+            throw RejectedException.invalid(problems);
+        }
+    }
+}

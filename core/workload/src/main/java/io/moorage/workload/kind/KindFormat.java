@@ -1,0 +1,80 @@
+package io.moorage.workload.kind;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.moorage.api.Experimental;
+import io.moorage.workload.Turn;
+import io.moorage.workload.format.FieldTable;
+import io.moorage.workload.format.Values;
+import io.moorage.workload.spec.Origin;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * A kind's support for definitions in the format {@code moorage: 1}. {@link KindRoutes} validates and completes them, skips those that
+ * change nothing, and keeps the older syntax from replacing them. The methods run like those of {@link WorkloadKind}.
+ *
+ * @since 0.5
+ */
+@Experimental(since = "0.5")
+public interface KindFormat {
+    /**
+     * A validated change.
+     *
+     * @param definition the complete definition that {@link #describe} will return after the action
+     * @param warnings sentences for the user
+     */
+    record Prepared(ObjectNode definition, Runnable action, List<String> warnings) {
+        public Prepared {
+            warnings = List.copyOf(warnings);
+        }
+
+        public Prepared(ObjectNode definition, Runnable action) {
+            this(definition, action, List.of());
+        }
+    }
+
+    /**
+     * A workload as a complete definition in the format.
+     *
+     * @param converted whether the workload is defined in the older syntax
+     * @param lost one message for each setting that the format cannot express, starting with the field's name in single quotes
+     */
+    record Described(ObjectNode definition, boolean converted, List<String> lost) {
+        public Described {
+            lost = List.copyOf(lost);
+        }
+
+        public Described(ObjectNode definition) {
+            this(definition, false, List.of());
+        }
+    }
+
+    /** Returns a table for each value of {@code kind} that the routes accept. Most kinds have one. */
+    List<FieldTable> tables();
+
+    /**
+     * Reads a definition that its table has accepted, without changing any state. The result is ignored if this reports an error.
+     *
+     * @param definition has {@code role} unless that is {@code *}
+     */
+    Prepared prepare(Change change, Values definition);
+
+    /** Returns a stored workload, or empty if the ID is unknown. */
+    Optional<Described> describe(Turn turn, String id);
+
+    /** Returns the origin of a workload that is defined in the format. Override it if {@link #describe} is expensive. */
+    default Optional<Origin> origin(Turn turn, String id) {
+        return describe(turn, id).filter(found -> !found.converted()).map(found -> Origin.of(found.definition()));
+    }
+
+    /** Returns the IDs of the definitions that are stored, but that {@link WorkloadKind#ids} does not list. */
+    default Collection<String> unlistedIds() {
+        return List.of();
+    }
+
+    /** Converts a definition in the kind's older syntax, without changing any state. */
+    default Described convert(Turn turn, ObjectNode older) {
+        throw new RejectedException(422, "This kind of workload cannot convert definitions.");
+    }
+}
