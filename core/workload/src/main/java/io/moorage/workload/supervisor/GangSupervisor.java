@@ -27,6 +27,7 @@ import io.moorage.workload.state.StateStore;
 import io.moorage.workload.task.EventDispatcher;
 import io.moorage.workload.task.Reconciliation;
 import io.moorage.workload.task.StatusUpdates;
+import io.moorage.workload.task.TaskEnd;
 import io.moorage.workload.volume.PersistentVolumes;
 import io.moorage.workload.volume.VolumeBinding;
 import io.moorage.workload.volume.VolumeOwner;
@@ -40,6 +41,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.BiPredicate;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -95,6 +97,15 @@ public final class GangSupervisor {
     public void reportDemand() {
         reporter = Optional.of(new DemandReporter());
         reporter.ifPresent(placer::reportTo);
+    }
+
+    /**
+     * Sets which ends count as failures, which are reported and delay the replacement. By default, all but preemptions do.
+     *
+     * @since 0.5
+     */
+    public void failWhen(BiPredicate<MemberTask, TaskEnd> policy) {
+        tasks.failWhen(policy);
     }
 
     /** Throws {@link RejectedException} if the members are too many, are revocable or conflict with existing volumes. */

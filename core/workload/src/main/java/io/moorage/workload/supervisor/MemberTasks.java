@@ -9,10 +9,12 @@ import io.moorage.workload.state.StateStore;
 import io.moorage.workload.state.StateTable;
 import io.moorage.workload.task.InstanceListener;
 import io.moorage.workload.task.InstanceTracker;
+import io.moorage.workload.task.TaskEnd;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BiPredicate;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 
@@ -24,6 +26,7 @@ final class MemberTasks implements InstanceListener<MemberTask> {
     private final InstanceTracker<String, MemberTask> tracker = new InstanceTracker<>(MemberTask::workload);
     private final Map<String, Failure> failures = new HashMap<>();
     private final Consumer<String> changed;
+    private BiPredicate<MemberTask, TaskEnd> failed = (task, end) -> end.cause() != TaskEnd.Cause.PREEMPTION;
 
     /** The latest task of a workload that terminated without being stopped. */
     record Failure(MemberTask task, String message, Backoff backoff) {}
@@ -32,6 +35,10 @@ final class MemberTasks implements InstanceListener<MemberTask> {
         this.changed = changed;
         table = store.table("moorage.members", MemberTask.class);
         table.all().values().forEach(tracker::put);
+    }
+
+    void failWhen(BiPredicate<MemberTask, TaskEnd> policy) {
+        failed = policy;
     }
 
     InstanceTracker<String, MemberTask> tracker() {
@@ -99,7 +106,7 @@ final class MemberTasks implements InstanceListener<MemberTask> {
         if (task.stopping()) {
             return;
         }
-        if (!status.preempted()) {
+        if (failed.test(task, TaskEnd.of(status, task.location()))) {
             var before = failure(task.workload())
                     .map(Failure::backoff)
                     .filter(backoff -> !backoff.forgotten(BACKOFF, turn.now()));

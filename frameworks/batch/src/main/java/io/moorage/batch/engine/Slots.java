@@ -14,8 +14,8 @@ import io.moorage.api.scheduler.SchedulerEvent;
 import io.moorage.batch.slot.SlotScript;
 import io.moorage.workload.Turn;
 import io.moorage.workload.launch.Alarms;
-import io.moorage.workload.spec.MachineChoice;
 import io.moorage.workload.task.InstanceListener;
+import io.moorage.workload.task.TaskEnd;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
@@ -280,7 +280,7 @@ final class Slots implements InstanceListener<LiveTask> {
             facts.ended(turn, task, status);
         } else if (!task.started() || (forget(turn, task) && !task.slot().get().isDamaged())) {
             results.ended(turn, task, status);
-        } else if (MachineChoice.interrupted(task.location(), status)) {
+        } else if (TaskEnd.of(status, task.location()).cause() == TaskEnd.Cause.INTERRUPTION) {
             results.release(task, 0);
             state.removeTask(task);
         } else {

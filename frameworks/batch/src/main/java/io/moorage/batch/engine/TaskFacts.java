@@ -1,6 +1,5 @@
 package io.moorage.batch.engine;
 
-import io.moorage.api.StatusReason;
 import io.moorage.api.TaskFiles;
 import io.moorage.api.TaskState;
 import io.moorage.api.TaskStatus;
@@ -11,6 +10,7 @@ import io.moorage.workload.launch.BackoffPolicy;
 import io.moorage.workload.offer.AgentLabel;
 import io.moorage.workload.spec.MachineChoice;
 import io.moorage.workload.task.InstanceListener;
+import io.moorage.workload.task.TaskEnd;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
@@ -69,6 +69,7 @@ final class TaskFacts implements InstanceListener<LiveTask> {
     @Override
     public void ended(Turn turn, LiveTask task, TaskStatus status) {
         var job = state.jobOf(task);
+        var end = TaskEnd.of(status, task.location());
         var lostInput = TaskFiles.lostTaskId(status)
                 .filter(id -> job.definition().step().isPresent());
         if (lostInput.isPresent() && new StepFiles(state).rerun(job, lostInput.get())) {
@@ -79,11 +80,10 @@ final class TaskFacts implements InstanceListener<LiveTask> {
                     Outcome.of(Outcome.Kind.NOT_STARTED),
                     "the outputs of task '%s' are lost, so that task runs again.".formatted(lostInput.get()));
             requeue(turn, job, task);
-        } else if (neverRan(task, status)
-                || (disrupted(task, status) && retriesDisrupted(task) && !late(task, turn.now()))) {
-            dropped(turn, task, status);
+        } else if (neverRan(task, end) || (end.disrupted() && retriesDisrupted(task) && !late(task, turn.now()))) {
+            dropped(turn, task, end);
         } else {
-            ended(turn, task, outcome(task, status, turn.now()), status.message());
+            ended(turn, task, outcome(task, end, status, turn.now()), status.message());
         }
     }
 
@@ -119,64 +119,36 @@ final class TaskFacts implements InstanceListener<LiveTask> {
         return state.jobOf(task).definition().options().retryDisrupted();
     }
 
-    private static boolean disrupted(LiveTask task, TaskStatus status) {
-        return status.disrupted() || MachineChoice.interrupted(task.location(), status);
-    }
-
     /** The statuses of a framework that was torn down are discarded, so its tasks may have run without a stored start. */
     private boolean tornDown(LiveTask task) {
         return task.frameworkId().isPresent() && !task.frameworkId().equals(state.frameworkId());
     }
 
-    private boolean neverRan(LiveTask task, TaskStatus status) {
-        return switch (status.state()) {
-            case TASK_DROPPED -> true;
-            // The launch was decided and never left the master that died: its agent is here and has never had it.
-            case TASK_GONE -> status.uuid().isEmpty() && !task.started() && !tornDown(task);
-            case TASK_STAGING,
-                    TASK_STARTING,
-                    TASK_RUNNING,
-                    TASK_KILLING,
-                    TASK_FINISHED,
-                    TASK_FAILED,
-                    TASK_KILLED,
-                    TASK_ERROR,
-                    TASK_LOST,
-                    TASK_UNREACHABLE,
-                    TASK_GONE_BY_OPERATOR,
-                    TASK_UNKNOWN -> false;
-        };
+    private boolean neverRan(LiveTask task, TaskEnd end) {
+        return end.result() == TaskEnd.Result.DROPPED
+                || (end.result() == TaskEnd.Result.MISSING && !task.started() && !tornDown(task));
     }
 
-    private Outcome outcome(LiveTask task, TaskStatus status, Instant now) {
-        if (status.reason().equals(Optional.of(StatusReason.MAX_COMPLETION_TIME_REACHED))) {
+    private Outcome outcome(LiveTask task, TaskEnd end, TaskStatus status, Instant now) {
+        if (end.cause() == TaskEnd.Cause.TIME_LIMIT) {
             return Outcome.of(Outcome.Kind.TIMED_OUT);
         }
         // Agents before 0.5 do not know that an output can be optional.
         if (!state.jobOf(task).definition().needsAllOutputs(task.ordinal()) && TaskFiles.lacksOnlyOutputs(status)) {
             return Outcome.of(Outcome.Kind.SUCCEEDED);
         }
-        return switch (status.state()) {
-            case TASK_FINISHED -> Outcome.of(Outcome.Kind.SUCCEEDED);
-            case TASK_KILLED -> Outcome.of(late(task, now) ? Outcome.Kind.TIMED_OUT : Outcome.Kind.KILLED);
-            case TASK_ERROR -> Outcome.of(Outcome.Kind.NOT_STARTED);
-            case TASK_FAILED ->
+        return switch (end.result()) {
+            case SUCCEEDED -> Outcome.of(Outcome.Kind.SUCCEEDED);
+            case KILLED -> Outcome.of(late(task, now) ? Outcome.Kind.TIMED_OUT : Outcome.Kind.KILLED);
+            case INVALID -> Outcome.of(Outcome.Kind.NOT_STARTED);
+            case FAILED ->
                 status.exit()
                         .map(Outcome::of)
                         .orElse(Outcome.of(
-                                status.reason().equals(Optional.of(StatusReason.CONTAINER_LAUNCH_FAILED))
+                                end.cause() == TaskEnd.Cause.START_FAILURE
                                         ? Outcome.Kind.NOT_STARTED
                                         : Outcome.Kind.UNKNOWN));
-            case TASK_STAGING,
-                    TASK_STARTING,
-                    TASK_RUNNING,
-                    TASK_KILLING,
-                    TASK_LOST,
-                    TASK_DROPPED,
-                    TASK_UNREACHABLE,
-                    TASK_GONE,
-                    TASK_GONE_BY_OPERATOR,
-                    TASK_UNKNOWN -> Outcome.of(Outcome.Kind.UNKNOWN);
+            case DROPPED, GONE, MISSING, UNKNOWN -> Outcome.of(Outcome.Kind.UNKNOWN);
         };
     }
 
@@ -249,16 +221,13 @@ final class TaskFacts implements InstanceListener<LiveTask> {
         };
     }
 
-    /**
-     * It never ran, or an operator ended it, so it is no try: it waits again. An offer that had just been rescinded, or an agent that is
-     * drained, is nobody's failure.
-     */
-    private void dropped(Turn turn, LiveTask task, TaskStatus status) {
+    /** Queues a task again without counting an attempt, because it never ran or was disrupted. */
+    private void dropped(Turn turn, LiveTask task, TaskEnd end) {
         var job = state.jobOf(task);
-        if (status.preempted()) {
+        if (end.cause() == TaskEnd.Cause.PREEMPTION) {
             state.preempted(turn, task);
         }
-        if (!disrupted(task, status) && !status.reason().equals(Optional.of(StatusReason.INVALID_OFFERS))) {
+        if (!end.blameless()) {
             pause(turn, job);
         }
         requeue(turn, job, task);

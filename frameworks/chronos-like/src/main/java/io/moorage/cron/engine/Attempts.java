@@ -1,15 +1,13 @@
 package io.moorage.cron.engine;
 
 import io.moorage.api.ExitStatus;
-import io.moorage.api.StatusReason;
-import io.moorage.api.TaskState;
 import io.moorage.api.TaskStatus;
 import io.moorage.cron.engine.HistoryEntry.Ended;
 import io.moorage.cron.engine.HistoryEntry.Outcome;
 import io.moorage.cron.engine.Instance.Stop;
 import io.moorage.workload.Turn;
 import io.moorage.workload.launch.Evictions;
-import io.moorage.workload.spec.MachineChoice;
+import io.moorage.workload.task.TaskEnd;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
@@ -49,7 +47,10 @@ final class Attempts {
             state.putProgress(job.get());
             return;
         }
-        if (instance.stopping().isEmpty() && status.preempted() && (rerunPreempted || instance.revocable())) {
+        var end = TaskEnd.of(status, instance.location());
+        if (instance.stopping().isEmpty()
+                && end.cause() == TaskEnd.Cause.PREEMPTION
+                && (rerunPreempted || instance.revocable())) {
             if (instance.revocable()) {
                 evictions.count(turn);
             }
@@ -60,19 +61,21 @@ final class Attempts {
             state.put(instance.run().evicted(turn.entropy().hex(), counted, regularWait));
             return;
         }
-        if (instance.stopping().isEmpty() && neverWas(instance, status)) {
-            // Nobody's failure: an offer had just been rescinded, the agent had less than it had offered, or it is
-            // being drained.
+        if (instance.stopping().isEmpty()
+                && end.result() == TaskEnd.Result.DROPPED
+                && end.blameless()
+                && !instance.running()) {
+            // Nothing was started: the offer was stale, or the agent is being drained.
             state.put(instance.run().anew(turn.entropy().hex()));
             return;
         }
-        if (instance.stopping().isEmpty() && MachineChoice.interrupted(instance.location(), status)) {
+        if (instance.stopping().isEmpty() && end.cause() == TaskEnd.Cause.INTERRUPTION) {
             // The job has accepted this risk for a lower price, so the attempt does not count.
             state.put(instance.run().anew(turn.entropy().hex()));
             return;
         }
-        boolean disrupted = instance.stopping().isEmpty() && status.disrupted();
-        var outcome = disrupted ? Outcome.LOST : outcome(instance, status.state());
+        boolean disrupted = instance.stopping().isEmpty() && end.disrupted();
+        var outcome = disrupted ? Outcome.LOST : outcome(instance, end);
         var message = replaced(instance, outcome) ? Ended.REPLACED : status.message();
         var entry = record(job.get(), instance, outcome, status.exit(), message, status.timestamp());
         if ((outcome == Outcome.FAILED || outcome == Outcome.LOST) && canRetry(job.get(), instance)) {
@@ -120,15 +123,8 @@ final class Attempts {
         return outcome != Outcome.SUCCEEDED && instance.stopping().equals(Optional.of(Stop.REPLACED));
     }
 
-    /** The master, or the agent before it had started anything, refused the launch. */
-    private static boolean neverWas(Instance instance, TaskStatus status) {
-        return status.state() == TaskState.TASK_DROPPED
-                && (status.reason().equals(Optional.of(StatusReason.INVALID_OFFERS)) || status.disrupted())
-                && !instance.running();
-    }
-
-    private static Outcome outcome(Instance instance, TaskState ended) {
-        if (ended == TaskState.TASK_FINISHED) {
+    private static Outcome outcome(Instance instance, TaskEnd end) {
+        if (end.result() == TaskEnd.Result.SUCCEEDED) {
             return Outcome.SUCCEEDED;
         }
         if (instance.stopping().isPresent()) {
@@ -138,17 +134,11 @@ final class Attempts {
                 case STAGED_TOO_LONG -> Outcome.FAILED;
             };
         }
-        return switch (ended) {
-            case TASK_LOST, TASK_GONE, TASK_GONE_BY_OPERATOR, TASK_UNKNOWN, TASK_DROPPED -> Outcome.LOST;
-            case TASK_KILLED -> Outcome.KILLED;
-            case TASK_FAILED,
-                    TASK_ERROR,
-                    TASK_FINISHED,
-                    TASK_STAGING,
-                    TASK_STARTING,
-                    TASK_RUNNING,
-                    TASK_KILLING,
-                    TASK_UNREACHABLE -> Outcome.FAILED;
+        return switch (end.result()) {
+            case SUCCEEDED -> Outcome.SUCCEEDED;
+            case FAILED, INVALID -> Outcome.FAILED;
+            case KILLED -> Outcome.KILLED;
+            case DROPPED, GONE, MISSING, UNKNOWN -> Outcome.LOST;
         };
     }
 

@@ -10,6 +10,7 @@ import io.moorage.workload.Turn;
 import io.moorage.workload.launch.Backoff;
 import io.moorage.workload.launch.BackoffPolicy;
 import io.moorage.workload.task.InstanceListener;
+import io.moorage.workload.task.TaskEnd;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
@@ -42,23 +43,26 @@ record TaskUpdates(Clusters clusters) implements InstanceListener<Instance> {
 
     @Override
     public void ended(Turn turn, Instance task, TaskStatus status) {
-        countEviction(turn, task, status);
+        var end = TaskEnd.of(status);
+        countEviction(turn, task, end);
         clusters.removeInstance(task);
-        boolean failed = status.state() == TaskState.TASK_FAILED
-                || status.state() == TaskState.TASK_ERROR
-                || (status.state() == TaskState.TASK_FINISHED && !task.launch().elastic());
-        if (failed && task.goal() == Instance.Goal.RUN && !status.disrupted()) {
+        boolean failed = switch (end.result()) {
+            case FAILED, INVALID -> true;
+            case SUCCEEDED -> !task.launch().elastic();
+            case KILLED, DROPPED, GONE, MISSING, UNKNOWN -> false;
+        };
+        if (failed && task.goal() == Instance.Goal.RUN && !end.disrupted()) {
             component(task).ifPresent(component -> recordFailure(turn.now(), task, component, status));
         }
     }
 
     /** Counts an eviction. A worker that was stopped or left by itself has no replacement, so its count is reset. */
-    private void countEviction(Turn turn, Instance task, TaskStatus status) {
+    private void countEviction(Turn turn, Instance task, TaskEnd end) {
         var launch = task.launch();
         var cluster = clusters.find(launch.cluster()).orElseThrow();
-        if (task.goal() != Instance.Goal.RUN || (launch.elastic() && status.state() == TaskState.TASK_FINISHED)) {
+        if (task.goal() != Instance.Goal.RUN || (launch.elastic() && end.result() == TaskEnd.Result.SUCCEEDED)) {
             clusters.evictions().reset(cluster.key(launch.component(), launch.index()));
-        } else if (status.preempted()) {
+        } else if (end.cause() == TaskEnd.Cause.PREEMPTION) {
             component(task).ifPresent(component -> clusters.evictions().preempted(turn, cluster, component, task));
         }
     }

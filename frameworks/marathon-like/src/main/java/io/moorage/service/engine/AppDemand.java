@@ -18,6 +18,7 @@ import io.moorage.service.model.AppId;
 import io.moorage.workload.Turn;
 import io.moorage.workload.demand.DemandReporter;
 import io.moorage.workload.demand.ShapeBuilder;
+import io.moorage.workload.task.TaskEnd;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -69,7 +70,7 @@ final class AppDemand {
                 .filter(app ->
                         app.definition().instances() > 0 && !app.definition().resident())
                 .isPresent();
-        if (wanted && !status.disrupted()) {
+        if (wanted && !TaskEnd.of(status).disrupted()) {
             var places = vacancies.computeIfAbsent(instance.appId(), id -> new ArrayList<>());
             if (places.size() < Demand.REPLACES_MAX) {
                 places.add(new Vacancy(instance, turn.now().plus(ServiceEngine.HOLD)));

@@ -1,11 +1,11 @@
 package io.moorage.service.engine;
 
-import io.moorage.api.TaskState;
 import io.moorage.api.TaskStatus;
 import io.moorage.service.engine.stored.App;
 import io.moorage.service.engine.stored.AppHistory;
 import io.moorage.service.engine.stored.Instance;
 import io.moorage.service.model.AppDefinition;
+import io.moorage.workload.task.TaskEnd;
 import java.util.Optional;
 
 /**
@@ -36,7 +36,7 @@ public record FinishedInstances(ServiceState state) {
     /** Returns the app's history with this exit counted, or empty if the instance must be replaced. */
     Optional<AppHistory> after(Instance instance, TaskStatus status) {
         // Many servers exit with 0 when a drain or a preemption signals them.
-        if (status.state() != TaskState.TASK_FINISHED || status.disrupted()) {
+        if (!TaskEnd.of(status).completed()) {
             return Optional.empty();
         }
         var history = state.history(instance.appId());

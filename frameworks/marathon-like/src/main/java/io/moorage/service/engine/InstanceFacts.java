@@ -1,7 +1,6 @@
 package io.moorage.service.engine;
 
 import io.moorage.api.ContainerStatus;
-import io.moorage.api.StatusReason;
 import io.moorage.api.StatusSource;
 import io.moorage.api.TaskState;
 import io.moorage.api.TaskStatus;
@@ -12,6 +11,7 @@ import io.moorage.service.engine.stored.LaunchDelay;
 import io.moorage.workload.Turn;
 import io.moorage.workload.spec.NetworkSpec;
 import io.moorage.workload.task.InstanceListener;
+import io.moorage.workload.task.TaskEnd;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
@@ -147,11 +147,11 @@ final class InstanceFacts implements InstanceListener<Instance> {
         if (instance.stopping() || app.isEmpty()) {
             return;
         }
-        if (status.drained() && app.get().definition().everyAgent()) {
+        var end = TaskEnd.of(status);
+        if (end.cause() == TaskEnd.Cause.DRAIN && app.get().definition().everyAgent()) {
             return; // Every drain stops such an instance, and a few drains must not look like a crash loop.
         }
-        if (status.source() == StatusSource.MASTER
-                && status.reason().equals(Optional.of(StatusReason.INVALID_OFFERS))) {
+        if (status.source() == StatusSource.MASTER && end.cause() == TaskEnd.Cause.STALE_OFFER) {
             return; // The offer was taken back before the launch, which is simply repeated.
         }
         var finished = new FinishedInstances(state).after(instance, status);
@@ -169,7 +169,7 @@ final class InstanceFacts implements InstanceListener<Instance> {
                                 : status.message(),
                         status.timestamp()));
         // A deployment that is on hold launches the previous version, which must back off too.
-        if (delays(status)
+        if (delays(end)
                 && finished.isEmpty()
                 && (app.get().matches(instance)
                         || instance.stagedAt().isAfter(app.get().version()))) {
@@ -185,28 +185,18 @@ final class InstanceFacts implements InstanceListener<Instance> {
         boolean neverKills = app.matches(instance)
                 && !checks.isEmpty()
                 && checks.stream().allMatch(check -> check.maxConsecutiveFailures() == 0);
-        return status.state() == TaskState.TASK_KILLED
+        return TaskEnd.of(status).result() == TaskEnd.Result.KILLED
                 && status.reason().isEmpty()
                 && !neverKills
                 && !(status.healthy().orElse(true) && instance.healthy().orElse(true));
     }
 
     /** Whether the app is to blame, or may be. An offer that had just been rescinded is nobody's failure. */
-    private static boolean delays(TaskStatus status) {
-        return !status.preempted()
-                && switch (status.state()) {
-                    case TASK_FAILED, TASK_ERROR, TASK_FINISHED, TASK_GONE -> true;
-                    case TASK_DROPPED ->
-                        !status.drained() && !status.reason().equals(Optional.of(StatusReason.INVALID_OFFERS));
-                    case TASK_KILLED,
-                            TASK_GONE_BY_OPERATOR,
-                            TASK_LOST,
-                            TASK_UNKNOWN,
-                            TASK_UNREACHABLE,
-                            TASK_KILLING,
-                            TASK_STAGING,
-                            TASK_STARTING,
-                            TASK_RUNNING -> false;
-                };
+    private static boolean delays(TaskEnd end) {
+        return switch (end.result()) {
+            case SUCCEEDED, FAILED, INVALID, GONE, MISSING -> end.cause() != TaskEnd.Cause.PREEMPTION;
+            case DROPPED -> !end.blameless();
+            case KILLED, UNKNOWN -> false;
+        };
     }
 }
