@@ -3,6 +3,7 @@ package io.moorage.api;
 import io.moorage.api.format.Compatible;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * A periodic check of a running task. The agent reports the result to the framework without interpreting it.
@@ -10,6 +11,8 @@ import java.util.List;
  * @param delay the time before the first attempt
  * @param reportBodyUntil if not empty, the results of an HTTP check include the body, up to the first response with one of
  *     these statuses. Each new body causes a status update.
+ * @param quickStart see {@link #withQuickStart}; since 0.5
+ * @param failureThreshold see {@link #withFailureThreshold}; since 0.5
  */
 public record CheckInfo(
         HealthCheck.Probe probe,
@@ -18,13 +21,75 @@ public record CheckInfo(
         Duration timeout,
 
         @Compatible("An older agent reports only the status.")
-        List<Integer> reportBodyUntil) {
+        List<Integer> reportBodyUntil,
+
+        @Compatible("An older agent probes at the normal interval from the start.")
+        Boolean quickStart,
+
+        @Compatible("An older agent reports the first failure.")
+        Optional<FailureThreshold> failureThreshold) {
+    /**
+     * The number of failures in a row that is reported after a pass.
+     *
+     * @param passingStatuses the HTTP statuses that pass; empty for 200 to 399
+     */
+    @Experimental(since = "0.5")
+    @Compatible("Only in a field that an older agent ignores.")
+    public record FailureThreshold(int failures, List<Integer> passingStatuses) {
+        public FailureThreshold {
+            passingStatuses = List.copyOf(passingStatuses);
+        }
+    }
+
     public CheckInfo {
+        quickStart = Boolean.TRUE.equals(quickStart);
+        failureThreshold = failureThreshold == null ? Optional.empty() : failureThreshold;
         reportBodyUntil = reportBodyUntil == null ? List.of() : List.copyOf(reportBodyUntil);
     }
 
     /** Creates a check that reports no body. */
     public CheckInfo(HealthCheck.Probe probe, Duration delay, Duration interval, Duration timeout) {
         this(probe, delay, interval, timeout, List.of());
+    }
+
+    /** Creates a check that reports every change and has no quick start. */
+    public CheckInfo(
+            HealthCheck.Probe probe,
+            Duration delay,
+            Duration interval,
+            Duration timeout,
+            List<Integer> reportBodyUntil) {
+        this(probe, delay, interval, timeout, reportBodyUntil, false, Optional.empty());
+    }
+
+    /**
+     * Returns a copy that probes more often until its first pass. At most one failure per interval is reported. A probe of a
+     * mapped port passes only if the container listens on it.
+     *
+     * @since 0.5
+     */
+    public CheckInfo withQuickStart() {
+        return new CheckInfo(probe, delay, interval, timeout, reportBodyUntil, true, failureThreshold);
+    }
+
+    /**
+     * Returns a copy that, after a pass, reports a failing result only after this many failures in a row.
+     *
+     * @param passingStatuses the HTTP statuses that pass; empty for 200 to 399
+     * @since 0.5
+     */
+    public CheckInfo withFailureThreshold(int failures, List<Integer> passingStatuses) {
+        if (failures < 1) {
+            throw new IllegalArgumentException(
+                    "A failure threshold must be at least 1, but is %d.".formatted(failures));
+        }
+        return new CheckInfo(
+                probe,
+                delay,
+                interval,
+                timeout,
+                reportBodyUntil,
+                quickStart,
+                Optional.of(new FailureThreshold(failures, passingStatuses)));
     }
 }

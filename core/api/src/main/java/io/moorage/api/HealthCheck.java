@@ -12,6 +12,7 @@ import java.time.Duration;
  * @param maxConsecutiveFailures the number of consecutive failures after which the agent kills the task; 0 means never
  * @param ipv6 whether a probe of a host port connects to {@code ::1} instead of {@code 127.0.0.1}
  * @param ignoreHttp1xx whether an attempt that receives only a status from 100 to 199 counts as neither success nor failure
+ * @param quickStart see {@link #withQuickStart}; since 0.5
  */
 public record HealthCheck(
         Probe probe,
@@ -25,11 +26,28 @@ public record HealthCheck(
         Boolean ipv6,
 
         @Compatible("An older agent counts the attempt as a failure, as it always did for such a definition.")
-        Boolean ignoreHttp1xx) {
+        Boolean ignoreHttp1xx,
+
+        @Compatible("An older agent probes at the normal interval from the start.")
+        Boolean quickStart) {
     public HealthCheck {
         // Records of the first release lack these fields.
         ipv6 = Boolean.TRUE.equals(ipv6);
         ignoreHttp1xx = Boolean.TRUE.equals(ignoreHttp1xx);
+        quickStart = Boolean.TRUE.equals(quickStart);
+    }
+
+    /** Creates a check without a quick start. */
+    public HealthCheck(
+            Probe probe,
+            Duration delay,
+            Duration interval,
+            Duration timeout,
+            Duration gracePeriod,
+            int maxConsecutiveFailures,
+            Boolean ipv6,
+            Boolean ignoreHttp1xx) {
+        this(probe, delay, interval, timeout, gracePeriod, maxConsecutiveFailures, ipv6, ignoreHttp1xx, false);
     }
 
     /** Creates a check that uses IPv4 and counts every attempt. */
@@ -41,6 +59,17 @@ public record HealthCheck(
             Duration gracePeriod,
             int maxConsecutiveFailures) {
         this(probe, delay, interval, timeout, gracePeriod, maxConsecutiveFailures, false, false);
+    }
+
+    /**
+     * Returns a copy that probes more often until its first pass. At most one failure per interval counts. A probe of a mapped
+     * port passes only if the container listens on it.
+     *
+     * @since 0.5
+     */
+    public HealthCheck withQuickStart() {
+        return new HealthCheck(
+                probe, delay, interval, timeout, gracePeriod, maxConsecutiveFailures, ipv6, ignoreHttp1xx, true);
     }
 
     /**

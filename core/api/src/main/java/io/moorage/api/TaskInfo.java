@@ -20,6 +20,7 @@ import java.util.stream.Stream;
  * @param devices the device that the master chose for each resource that needs one. A scheduler's value is ignored; since 0.3
  * @param configFiles the files that the agent writes before the task starts, by path; since 0.3
  * @param submission what the task history records beside the fields above; since 0.4
+ * @param restartsAlone see {@link TaskInfoBuilder#restartsAlone}; since 0.5
  */
 public record TaskInfo(
         TaskId taskId,
@@ -52,7 +53,10 @@ public record TaskInfo(
         SortedMap<String, String> devices,
 
         @Requires("config-files") SortedMap<String, ConfigFile> configFiles,
-        @Compatible("Only the task history reads it.") Optional<TaskSubmission> submission) {
+        @Compatible("Only the task history reads it.") Optional<TaskSubmission> submission,
+
+        @Compatible("An older agent stops the group when the sidecar fails, and the scheduler replaces the group.")
+        Boolean restartsAlone) {
     private static final CommandInfo NO_COMMAND = new CommandInfo(false, "", List.of(), new TreeMap<>());
 
     public TaskInfo {
@@ -76,11 +80,70 @@ public record TaskInfo(
                 : Collections.unmodifiableSortedMap(new TreeMap<>(secretFiles));
         pullSecret = pullSecret == null ? Optional.empty() : pullSecret;
         submission = submission == null ? Optional.empty() : submission;
+        restartsAlone = Boolean.TRUE.equals(restartsAlone);
         files = files == null ? Optional.empty() : files;
         devices = devices == null || devices.isEmpty() ? Collections.emptySortedMap() : SortedArrayMap.copyOf(devices);
         configFiles = configFiles == null || configFiles.isEmpty()
                 ? Collections.emptySortedMap()
                 : SortedArrayMap.copyOf(configFiles);
+    }
+
+    /** Creates a task that does not restart alone. */
+    public TaskInfo(
+            TaskId taskId,
+            String name,
+            AgentId agentId,
+            Resources resources,
+            CommandInfo command,
+            Optional<ContainerInfo> container,
+            Optional<HealthCheck> healthCheck,
+            Optional<Duration> killGracePeriod,
+            SortedMap<String, String> labels,
+            Optional<DiscoveryInfo> discovery,
+            Optional<Duration> maxCompletionTime,
+            Optional<CheckInfo> check,
+            TaskLimits limits,
+            Optional<ExecutorInfo> executor,
+            Blob data,
+            List<HealthCheck> additionalHealthChecks,
+            SortedMap<String, SecretReference> secrets,
+            List<TaskId> group,
+            List<SharedDirectory> sharedDirectories,
+            Optional<TerminalSize> terminal,
+            SortedMap<String, SecretReference> secretFiles,
+            Optional<SecretReference> pullSecret,
+            Optional<TaskFiles> files,
+            SortedMap<String, String> devices,
+            SortedMap<String, ConfigFile> configFiles,
+            Optional<TaskSubmission> submission) {
+        this(
+                taskId,
+                name,
+                agentId,
+                resources,
+                command,
+                container,
+                healthCheck,
+                killGracePeriod,
+                labels,
+                discovery,
+                maxCompletionTime,
+                check,
+                limits,
+                executor,
+                data,
+                additionalHealthChecks,
+                secrets,
+                group,
+                sharedDirectories,
+                terminal,
+                secretFiles,
+                pullSecret,
+                files,
+                devices,
+                configFiles,
+                submission,
+                false);
     }
 
     /** Creates a task without a submission. */

@@ -33,6 +33,7 @@ public final class TaskInfoBuilder {
     private SortedMap<String, String> devices;
     private SortedMap<String, ConfigFile> configFiles;
     private Optional<TaskSubmission> submission;
+    private boolean restartsAlone;
 
     TaskInfoBuilder(TaskInfo task) {
         taskId = task.taskId();
@@ -61,6 +62,7 @@ public final class TaskInfoBuilder {
         devices = task.devices();
         configFiles = task.configFiles();
         submission = task.submission();
+        restartsAlone = task.restartsAlone();
     }
 
     public TaskInfoBuilder taskId(TaskId value) {
@@ -213,6 +215,17 @@ public final class TaskInfoBuilder {
         return this;
     }
 
+    /**
+     * Sets whether the agent restarts this {@link GroupMemberKind#SIDECAR} in place, with backoff, when it exits or fails its
+     * health check. The task stays in TASK_RUNNING meanwhile. Ignored for other tasks.
+     *
+     * @since 0.5
+     */
+    public TaskInfoBuilder restartsAlone(boolean value) {
+        restartsAlone = value;
+        return this;
+    }
+
     public TaskInfo build() {
         return new TaskInfo(
                 taskId,
@@ -240,6 +253,7 @@ public final class TaskInfoBuilder {
                 files,
                 devices,
                 configFiles,
-                submission);
+                submission,
+                restartsAlone);
     }
 }

@@ -112,7 +112,8 @@ class TaskFieldsTest {
                         "terminal",
                         "secretFiles",
                         "pullSecret",
-                        "devices");
+                        "devices",
+                        "restartsAlone");
     }
 
     @Test
@@ -140,7 +141,13 @@ class TaskFieldsTest {
                 .as(
                         "Fields that TaskMessages does not read. If Mesos has the field, read it and add it to a sample here.")
                 .containsExactlyInAnyOrder(
-                        "additionalHealthChecks", "group", "files", "devices", "configFiles", "submission");
+                        "additionalHealthChecks",
+                        "group",
+                        "files",
+                        "devices",
+                        "configFiles",
+                        "submission",
+                        "restartsAlone");
     }
 
     @Test
@@ -163,7 +170,8 @@ class TaskFieldsTest {
                         "files",
                         "devices",
                         "configFiles",
-                        "submission");
+                        "submission",
+                        "restartsAlone");
     }
 
     private static TaskInfo copy(TaskInfo task) throws CodecException {
