@@ -45,6 +45,8 @@ public final class Field {
 
         record Rejected() implements Presence {}
 
+        record Layered(Presence last) implements Presence {}
+
         record Constant(JsonNode value) implements Presence {}
 
         record Computed(String description, Function<JsonNode, Optional<?>> rule) implements Presence {}
@@ -168,6 +170,14 @@ public final class Field {
     /** Returns a field that stays absent if it is omitted. */
     public Field withoutDefault() {
         return with(new Presence.Absent());
+    }
+
+    /**
+     * Returns a field of one of several {@link Layers}. It stays absent if it is omitted and stays present if it is empty. The
+     * reference lists it only at the top level.
+     */
+    public Field layered() {
+        return with(new Presence.Layered(presence));
     }
 
     /** Sets the default as a user would write it: text, a number, a flag, a list or a map. An empty map gives an object its own defaults. */

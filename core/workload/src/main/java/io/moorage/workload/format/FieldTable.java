@@ -108,7 +108,10 @@ public final class FieldTable {
                 .filter(Field::listed)
                 .flatMap(field -> Stream.concat(
                         Stream.of(new Row(
-                                prefix + field.name(), field.type().label(), byDefault(field), field.description())),
+                                prefix + field.name(),
+                                field.type().label(),
+                                byDefault(field.presence()),
+                                field.description())),
                         rowsBelow(prefix + field.name(), field.type(), field.inherited())));
     }
 
@@ -119,6 +122,7 @@ public final class FieldTable {
                         path + ".",
                         group.fields().stream()
                                 .filter(field -> !inherited.contains(field.name()))
+                                .filter(field -> !(field.presence() instanceof Field.Presence.Layered))
                                 .toList());
             case FieldType.ListOf list -> rowsBelow(path, list.element(), inherited);
             case FieldType.MapOf map -> rowsBelow(path + "." + map.key(), map.element(), inherited);
@@ -129,8 +133,9 @@ public final class FieldTable {
         };
     }
 
-    private static String byDefault(Field field) {
-        return switch (field.presence()) {
+    private static String byDefault(Field.Presence presence) {
+        return switch (presence) {
+            case Field.Presence.Layered(var last) -> byDefault(last);
             case Field.Presence.Required required -> "required";
             case Field.Presence.Computed computed -> computed.description();
             case Field.Presence.Constant(var value) -> value.isArray() ? value.toString() : value.asText();

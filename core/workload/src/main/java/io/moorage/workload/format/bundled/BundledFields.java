@@ -3,6 +3,7 @@ package io.moorage.workload.format.bundled;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.moorage.api.Experimental;
 import io.moorage.workload.format.FieldTable;
+import io.moorage.workload.format.Layers;
 import java.util.List;
 
 /**
@@ -28,6 +29,11 @@ public final class BundledFields {
 
     public static FieldTable engine() {
         return EngineFields.TABLE;
+    }
+
+    /** Returns the fields of an engine's component, with the defaults that apply if no layer has a value. */
+    public static Layers engineComponent() {
+        return EngineFields.COMPONENT;
     }
 
     public static List<FieldTable> all() {
