@@ -12,6 +12,7 @@ import java.util.Optional;
  * @param parent the container of the built-in executor, for a member of a task group
  * @param staleFiles the paths of files, and the {@link SecretReference#label labels} of secrets, that have {@link
  *     ConfigFile.Restart} and have changed since the container started; since 0.3
+ * @param restarts present once a sidecar that {@linkplain TaskInfo#restartsAlone restarts alone} has exited; since 0.5
  */
 public record ContainerStatus(
         ContainerId containerId,
@@ -20,10 +21,30 @@ public record ContainerStatus(
         @Compatible("Only reported to frameworks.") Optional<ContainerId> parent,
 
         @Compatible("Only tasks that need 'file-updates' or 'secret-updates' have any.")
-        List<String> staleFiles) {
+        List<String> staleFiles,
+
+        @Compatible("Only shown to users.") Optional<Restarts> restarts) {
+    /**
+     * The restarts of a sidecar.
+     *
+     * @param count how often it has exited, or failed to start again
+     * @param waiting whether it is not running now
+     * @param cause of the latest exit
+     */
+    @Experimental(since = "0.5")
+    @Compatible("Only in a field that an older peer ignores.")
+    public record Restarts(int count, boolean waiting, String cause) {}
+
     public ContainerStatus {
+        restarts = restarts == null ? Optional.empty() : restarts;
         parent = parent == null ? Optional.empty() : parent;
         staleFiles = staleFiles == null ? List.of() : List.copyOf(staleFiles);
+    }
+
+    /** Creates the status of a container without restarts. */
+    public ContainerStatus(
+            ContainerId containerId, String ip, long pid, Optional<ContainerId> parent, List<String> staleFiles) {
+        this(containerId, ip, pid, parent, staleFiles, Optional.empty());
     }
 
     /** Creates the status of a container without stale files. */

@@ -477,7 +477,12 @@ public final class Agent implements AutoCloseable {
     private void watch(AgentOutput.WatchHealth watch) {
         var held = loop.image().containers().get(watch.config().containerId());
         if (held != null) {
-            health.watch(watch.config(), held.ip(), held.healthy());
+            health.watch(
+                    watch.config(),
+                    held.ip(),
+                    held.pid().orElse(0L),
+                    held.healthy().orElse(false),
+                    held.check());
         }
     }
 

@@ -29,9 +29,11 @@ public interface HealthWatch extends AutoCloseable {
      * Begins or goes on with the checks that the container's task asks for.
      *
      * @param ip where its ports are reached; empty for the agent's own
-     * @param healthy what was last told of its health, absent while nothing was
+     * @param pid of its first process; 0 if unknown
+     * @param healthy whether it was last reported as healthy
+     * @param check the last reported result of its general check
      */
-    void watch(ContainerConfig config, String ip, Optional<Boolean> healthy);
+    void watch(ContainerConfig config, String ip, long pid, boolean healthy, Optional<CheckStatus> check);
 
     /** Ends them; unknown containers are no error. */
     void unwatch(ContainerId containerId);
@@ -46,7 +48,8 @@ public interface HealthWatch extends AutoCloseable {
             public void begin(Listener listener) {}
 
             @Override
-            public void watch(ContainerConfig config, String ip, Optional<Boolean> healthy) {}
+            public void watch(
+                    ContainerConfig config, String ip, long pid, boolean healthy, Optional<CheckStatus> check) {}
 
             @Override
             public void unwatch(ContainerId containerId) {}

@@ -383,7 +383,7 @@ class AgentTest {
         }
 
         @Override
-        public void watch(ContainerConfig config, String ip, Optional<Boolean> healthy) {
+        public void watch(ContainerConfig config, String ip, long pid, boolean healthy, Optional<CheckStatus> check) {
             watched.add(config.containerId());
         }
 

@@ -313,6 +313,11 @@ public final class AgentEngine {
             switch (timer.orElseThrow()) {
                 case Timers.Resend due -> streams.resend(turn, session, due.task());
                 case Timers.Completion due -> kills.outOfTime(turn, due.task());
+                case Timers.Restart due ->
+                    executors
+                            .sidecars()
+                            .due(turn, due.container(), executors.isDestroying(due.container()))
+                            .ifPresent(exit -> containerEvent(turn, exit));
                 case Timers.Sigkill due -> executors.sigkill(turn, due.container());
                 case Timers.Warning due -> turn.order(new AgentOutput.Signal(due.container(), SignalNames.SIGUSR2));
                 case Timers.Subscription due -> executorCalls.subscriptionTimedOut(turn, due.container());

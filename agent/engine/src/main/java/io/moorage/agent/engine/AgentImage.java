@@ -194,7 +194,10 @@ public record AgentImage(
     public List<ContainerConfig> runningContainers() {
         return Stream.concat(
                         heldTasks()
-                                .filter(held -> held.live() && !held.hosted() && !TaskGroups.isWaiting(this, held))
+                                .filter(held -> held.live()
+                                        && !held.hosted()
+                                        && !held.backingOff()
+                                        && !TaskGroups.isWaiting(this, held))
                                 .flatMap(held -> held.container().stream()),
                         heldExecutors().stream()
                                 .filter(executor -> executor.info().custom())

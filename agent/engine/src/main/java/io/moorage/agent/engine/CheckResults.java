@@ -10,7 +10,7 @@ record CheckResults(Streams streams, Session session, ExecutorLifecycle lifecycl
         running(turn, changed.containerId()).ifPresent(held -> {
             var status = Statuses.health(turn, held, changed.healthy(), changed.message());
             streams.queue(turn, session, held, status.withHealthResults(changed.results()));
-            if (changed.kill()) {
+            if (changed.kill() && !lifecycle.sidecars().stopUnhealthy(turn, held, changed.message())) {
                 lifecycle.stopNow(turn, changed.containerId(), Optional.empty());
             }
         });
@@ -26,6 +26,7 @@ record CheckResults(Streams streams, Session session, ExecutorLifecycle lifecycl
     static Optional<HeldTask> running(Turn turn, ContainerId id) {
         return Optional.ofNullable(turn.image().containers().get(id))
                 .filter(held -> held.state() == TaskState.TASK_RUNNING
+                        && !held.restarting()
                         && held.killDeadline().isEmpty());
     }
 }

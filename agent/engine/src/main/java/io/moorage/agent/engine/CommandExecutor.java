@@ -65,7 +65,7 @@ record CommandExecutor(HeldTask task, Timers timers, Streams streams, Session se
         if (task.state() == TaskState.TASK_STAGING && task.terms().startingState()) {
             report(turn, Statuses.starting(turn, current(turn), ""));
         }
-        if (task.state() != TaskState.TASK_RUNNING && task.state() != TaskState.TASK_KILLING) {
+        if (task.state() != TaskState.TASK_KILLING && (task.state() != TaskState.TASK_RUNNING || task.restarting())) {
             report(turn, Statuses.running(turn, current(turn)));
         }
         // The first signal may have come before the process existed.
@@ -145,7 +145,11 @@ record CommandExecutor(HeldTask task, Timers timers, Streams streams, Session se
                 && held.terms().killingState()) {
             report(turn, Statuses.killing(turn, held));
         }
-        turn.order(new AgentOutput.Signal(container().containerId(), signal));
+        if (held.backingOff()) {
+            timers.set(new Timers.Restart(held.containerId()), turn.now());
+        } else {
+            turn.order(new AgentOutput.Signal(container().containerId(), signal));
+        }
     }
 
     private HeldTask current(Turn turn) {

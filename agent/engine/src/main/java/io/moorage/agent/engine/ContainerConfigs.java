@@ -94,7 +94,7 @@ final class ContainerConfigs {
     private ContainerConfig ofMember(Turn turn, HeldExecutor executor, ContainerConfig.Parent parent, TaskInfo task) {
         var frameworkId = executor.key().frameworkId();
         var containerId = new ContainerId(turn.entropy().uuid());
-        var sandbox = "%s/%s/%s".formatted(parent.sandbox(), SandboxLayout.NESTED, containerId.value());
+        var sandbox = nestedSandbox(parent, containerId);
         var persistent = volumes(task.with(executor.info().resources()));
         var volumes = new ArrayList<>(volumes(task));
         for (var shared : task.sharedDirectories()) {
@@ -125,6 +125,27 @@ final class ContainerConfigs {
                 environment,
                 turn.entropy().token(),
                 Optional.of(parent));
+    }
+
+    /** Returns a group member's next container. Its sandbox is new, because the last run may have left links in the old one. */
+    static ContainerConfig ofNextRun(Turn turn, ContainerConfig last) {
+        var containerId = new ContainerId(turn.entropy().uuid());
+        var sandbox = nestedSandbox(last.parent().orElseThrow(), containerId);
+        var environment = new TreeMap<>(last.environment());
+        environment.replace("MESOS_SANDBOX", last.sandbox(), sandbox);
+        return new ContainerConfig(
+                containerId,
+                last.frameworkId(),
+                last.task(),
+                sandbox,
+                last.volumes(),
+                environment,
+                turn.entropy().token(),
+                last.parent());
+    }
+
+    private static String nestedSandbox(ContainerConfig.Parent parent, ContainerId containerId) {
+        return "%s/%s/%s".formatted(parent.sandbox(), SandboxLayout.NESTED, containerId.value());
     }
 
     ContainerConfig ofTask(Turn turn, FrameworkId frameworkId, TaskInfo task) {

@@ -31,6 +31,7 @@ final class ExecutorLifecycle {
     private final Session session;
     private final ExecutorTasks connections;
     private final GroupLifecycle groups;
+    private final SidecarRestarts sidecars;
 
     /** Why containers are being destroyed. Not journalled, so that a kill for disk usage needs no disk space. */
     private final Map<ContainerId, Termination.Violation> violations = new HashMap<>();
@@ -44,6 +45,11 @@ final class ExecutorLifecycle {
         this.session = session;
         this.connections = connections;
         groups = new GroupLifecycle(config, this);
+        sidecars = new SidecarRestarts(config, timers, streams, session);
+    }
+
+    SidecarRestarts sidecars() {
+        return sidecars;
     }
 
     GroupLifecycle groups() {
@@ -68,6 +74,7 @@ final class ExecutorLifecycle {
         }
         turn.order(new AgentOutput.Recover(running));
         groups.resume(turn);
+        sidecars.resume(turn);
         turn.image().heldExecutors().forEach(held -> followNested(turn, held.containerId()));
     }
 
@@ -206,7 +213,9 @@ final class ExecutorLifecycle {
         boolean waiting = task(turn, id)
                 .filter(held -> TaskGroups.isWaiting(turn.image(), held))
                 .isPresent();
-        if (!waiting && find(turn, id).filter(Executor::hasProcess).isPresent()) {
+        if (task(turn, id).filter(HeldTask::backingOff).isPresent()) {
+            timers.set(new Timers.Restart(id), turn.now());
+        } else if (!waiting && find(turn, id).filter(Executor::hasProcess).isPresent()) {
             turn.order(new AgentOutput.Signal(id, SignalNames.SIGKILL));
             timers.set(new Timers.Sigkill(id), turn.now().plus(SIGKILL_AGAIN));
         }
@@ -218,6 +227,9 @@ final class ExecutorLifecycle {
         timers.cancel(new Timers.Sigkill(id));
         timers.cancel(new Timers.Warning(id));
         progressReported.remove(id);
+        if (task != null && sidecars.backOff(turn, task, termination)) {
+            return;
+        }
         find(turn, id).ifPresent(executor -> executor.terminated(turn, termination));
         if (task == null) {
             turn.order(new AgentOutput.Remove(id));

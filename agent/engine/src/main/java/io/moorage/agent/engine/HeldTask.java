@@ -39,6 +39,7 @@ import java.util.function.Consumer;
  * @param timeRanOut when it had run for as long as it may, and is being ended for it; absent before
  * @param check what was last told of its check; absent while nothing was
  * @param staleFiles the files that it has reported as stale
+ * @param restart present once a sidecar that restarts alone has exited
  */
 public record HeldTask(
         FrameworkId frameworkId,
@@ -55,7 +56,8 @@ public record HeldTask(
         Optional<Instant> since,
         Optional<Instant> timeRanOut,
         Optional<CheckStatus> check,
-        List<String> staleFiles) {
+        List<String> staleFiles,
+        Optional<SidecarRestart> restart) {
     /** How many statuses wait at most; beyond it the newest replaces the one before, the first and the last word stay. */
     public static final int PENDING_MAX = 16;
 
@@ -72,6 +74,7 @@ public record HeldTask(
         timeRanOut = timeRanOut == null ? Optional.empty() : timeRanOut;
         check = check == null ? Optional.empty() : check;
         staleFiles = staleFiles == null ? List.of() : List.copyOf(staleFiles);
+        restart = restart == null ? Optional.empty() : restart;
     }
 
     static HeldTask unknown(FrameworkId frameworkId, TaskId taskId) {
@@ -90,7 +93,8 @@ public record HeldTask(
                 Optional.empty(),
                 Optional.empty(),
                 Optional.empty(),
-                List.of());
+                List.of(),
+                Optional.empty());
     }
 
     static HeldTask launched(ContainerConfig config, LaunchTerms terms) {
@@ -186,6 +190,31 @@ public record HeldTask(
         });
     }
 
+    /** Returns whether this is a sidecar whose last run has exited, and whose next run has not started. */
+    boolean restarting() {
+        return restart.isPresent() && pid.isEmpty();
+    }
+
+    /** Returns whether this sidecar waits for its next launch. No runtime knows its container. */
+    boolean backingOff() {
+        return live() && restart.filter(last -> !last.launched()).isPresent();
+    }
+
+    HeldTask awaiting(SidecarRestart next) {
+        return change(draft -> {
+            draft.restart = Optional.of(next);
+            draft.pid = Optional.empty();
+            draft.healthy = task.filter(info -> !info.healthChecks().isEmpty()).map(info -> false);
+        });
+    }
+
+    HeldTask relaunched(ContainerConfig next, SidecarRestart launched) {
+        return change(draft -> {
+            draft.restart = Optional.of(launched);
+            draft.container = Optional.of(next);
+        });
+    }
+
     HeldTask killBy(Instant deadline) {
         return change(draft -> draft.killDeadline =
                 killDeadline.filter(known -> known.isBefore(deadline)).or(() -> Optional.of(deadline)));
@@ -240,6 +269,7 @@ public record HeldTask(
         private Optional<Instant> timeRanOut;
         private Optional<CheckStatus> check;
         private List<String> staleFiles;
+        private Optional<SidecarRestart> restart;
 
         Draft(HeldTask held) {
             task = held.task;
@@ -255,6 +285,7 @@ public record HeldTask(
             timeRanOut = held.timeRanOut;
             check = held.check;
             staleFiles = held.staleFiles;
+            restart = held.restart;
         }
 
         HeldTask build(HeldTask held) {
@@ -273,7 +304,8 @@ public record HeldTask(
                     since,
                     timeRanOut,
                     check,
-                    staleFiles);
+                    staleFiles,
+                    restart);
         }
     }
 }

@@ -167,15 +167,12 @@ final class JournalApplier {
 
     private static PMap<ContainerId, HeldTask> containers(
             AgentImage image, Optional<HeldTask> before, Optional<HeldTask> after) {
-        var containers = image.containers();
-        var live = after.filter(HeldTask::live).filter(held -> !held.hosted());
-        if (live.isPresent()) {
-            var id = live.orElseThrow().container().orElseThrow().containerId();
-            return containers.plus(id, live.orElseThrow());
-        }
-        return before.flatMap(HeldTask::container)
-                .map(config -> containers.minus(config.containerId()))
-                .orElse(containers);
+        var others = before.flatMap(HeldTask::container)
+                .map(config -> image.containers().minus(config.containerId()))
+                .orElse(image.containers());
+        return after.filter(held -> held.live() && !held.hosted())
+                .map(held -> others.plus(held.containerId(), held))
+                .orElse(others);
     }
 
     private static AgentImage putExecutor(AgentImage image, HeldExecutor executor) {

@@ -180,7 +180,7 @@ public sealed interface JournalRecord {
     @TypeName("FrameworkShutDown")
     record FrameworkShutDown(FrameworkId frameworkId) implements JournalRecord {}
 
-    /** All about one task at once; only snapshots hold it. */
+    /** All about one task at once; in snapshots, and for the restart of a sidecar. */
     @TypeName("TaskHeld")
     record TaskHeld(HeldTask held) implements JournalRecord {
         @Override

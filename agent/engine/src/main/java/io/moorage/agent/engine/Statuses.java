@@ -14,6 +14,7 @@ import io.moorage.api.TaskInfo;
 import io.moorage.api.TaskState;
 import io.moorage.api.TaskStatus;
 import io.moorage.api.containerizer.ContainerConfig;
+import java.math.BigDecimal;
 import java.util.Optional;
 
 /** Words the statuses of an agent as Mesos' agent and its command executor do. */
@@ -92,6 +93,17 @@ final class Statuses {
         return with(status, held.healthy(), Optional.empty(), Optional.of(found));
     }
 
+    static TaskStatus backingOff(Turn turn, HeldTask held) {
+        var restart = held.restart().orElseThrow();
+        var message = "Sidecar '%s' restarts in %d s. %s"
+                .formatted(held.name(), restart.delay().toSeconds(), restart.cause());
+        return status(turn, held, TaskState.TASK_RUNNING, StatusSource.EXECUTOR, Optional.empty(), message);
+    }
+
+    static String exitMessage(HeldTask held, ExitStatus exit, String message) {
+        return ending(held, exit, message).message();
+    }
+
     static TaskStatus stale(Turn turn, HeldTask held) {
         var message =
                 "Needs a restart, because these have changed: %s.".formatted(String.join(", ", held.staleFiles()));
@@ -144,7 +156,15 @@ final class Statuses {
     }
 
     static TaskStatus ofFailedInit(HeldTask held, TaskStatus status) {
-        var message = "Init container '%s' failed: %s".formatted(held.name(), status.message());
+        var cause = held.task()
+                .flatMap(TaskInfo::maxCompletionTime)
+                .filter(limit -> held.timeRanOut().isPresent())
+                .map(limit -> "It did not finish within its time limit of %s s."
+                        .formatted(BigDecimal.valueOf(limit.toMillis(), 3)
+                                .stripTrailingZeros()
+                                .toPlainString()))
+                .orElse(status.message());
+        var message = "Init container '%s' failed: %s".formatted(held.name(), cause);
         return status.with(status.state(), status.reason(), shortened(message));
     }
 
@@ -279,7 +299,10 @@ final class Statuses {
                         held.ip().isEmpty() ? turn.ip() : held.ip(),
                         held.pid().orElse(0L),
                         config.parent().map(ContainerConfig.Parent::containerId),
-                        held.staleFiles()));
+                        held.staleFiles(),
+                        held.restart()
+                                .map(last ->
+                                        new ContainerStatus.Restarts(last.count(), held.restarting(), last.cause()))));
     }
 
     private static TaskStatus with(

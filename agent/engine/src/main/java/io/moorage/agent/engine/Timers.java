@@ -22,6 +22,9 @@ final class Timers {
     /** A task has reached its maximum completion time. */
     record Completion(TaskKey task) implements Timer {}
 
+    /** A sidecar that is backing off must be launched again, or terminate if it has been killed. */
+    record Restart(ContainerId container) implements Timer {}
+
     /** A container must get SIGKILL. */
     record Sigkill(ContainerId container) implements Timer {}
 

@@ -143,7 +143,7 @@ final class EngineHarness {
                 .map(output -> ((AgentOutput.Launch) output).config())
                 .filter(launched -> launched.task().taskId().value().equals(task))
                 .map(ContainerConfig::containerId)
-                .findFirst()
+                .reduce((earlier, later) -> later)
                 .orElse(new ContainerId("no-such-container"));
     }
 

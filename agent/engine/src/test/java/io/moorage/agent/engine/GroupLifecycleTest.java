@@ -3,6 +3,7 @@ package io.moorage.agent.engine;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.moorage.api.ContainerInfo;
+import io.moorage.api.ContainerStatus;
 import io.moorage.api.DrainConfig;
 import io.moorage.api.ExecutorId;
 import io.moorage.api.ExecutorInfo;
@@ -11,15 +12,20 @@ import io.moorage.api.GroupMemberKind;
 import io.moorage.api.Resources;
 import io.moorage.api.TaskId;
 import io.moorage.api.TaskState;
+import io.moorage.api.TaskStatus;
+import io.moorage.api.containerizer.ContainerEvent;
 import io.moorage.link.LaunchTerms;
 import io.moorage.link.ToAgent;
 import java.time.Duration;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A task's name is its kind and a digit. The default grace period is 3 s. */
 class GroupLifecycleTest {
@@ -29,6 +35,8 @@ class GroupLifecycleTest {
     private final EngineHarness agent = EngineHarness.registered();
     private List<String> names = List.of();
     private boolean drainedLast;
+    private boolean restartsAlone;
+    private Optional<Duration> initTimeLimit = Optional.empty();
     private Optional<ContainerInfo> container = Optional.empty();
 
     @Test
@@ -137,6 +145,131 @@ class GroupLifecycleTest {
                 .containsExactlyInAnyOrder("signal15 main1", "signal15 main2");
     }
 
+    @Test
+    void shouldCountTheTimeLimitOfAnInitContainerFromItsOwnStart() {
+        initTimeLimit = Optional.of(Duration.ofSeconds(60));
+        launch("init1", "init2", "main1");
+        agent.started("init1");
+        agent.after(Duration.ofSeconds(50));
+        agent.exited("init1", SUCCESS);
+        assertThat(orders(agent.after(Duration.ofSeconds(100))))
+                .as("while its image is pulled")
+                .isEmpty();
+        agent.started("init2");
+        assertThat(orders(agent.after(Duration.ofSeconds(59)))).isEmpty();
+        agent.restart("boot-1");
+        agent.started("init2");
+
+        assertThat(orders(agent.after(Duration.ofSeconds(1)))).contains("signal9 init2");
+        agent.exited("init2", new ExitStatus.Signalled(9));
+
+        assertThat(List.of("init2", "main1")).allSatisfy(name -> {
+            assertThat(last(name).state()).isEqualTo(TaskState.TASK_FAILED);
+            assertThat(last(name).message())
+                    .endsWith("Init container 'init2' failed: It did not finish within its time limit of 60 s.");
+        });
+    }
+
+    @Test
+    void shouldRestartASidecarAloneWithADelayThatGrowsAndIsResetByAStableRun() {
+        runWithRestarts();
+        var sandboxes = new HashSet<String>();
+        for (int seconds : List.of(1, 2, 4, 8, 16, 32, 60, 60)) {
+            assertThat(orders(agent.exited("sidecar1", SUCCESS))).containsExactly("remove sidecar1");
+            assertThat(orders(agent.after(Duration.ofSeconds(seconds).minusMillis(1))))
+                    .isEmpty();
+            assertThat(orders(agent.after(Duration.ofMillis(1)))).containsExactly("launch sidecar1");
+            agent.started("sidecar1");
+            var config = agent.config("sidecar1");
+            assertThat(sandboxes.add(config.sandbox())).isTrue();
+            assertThat(config.environment()).containsEntry("MESOS_SANDBOX", config.sandbox());
+        }
+        assertThat(restarts()).isEqualTo(new ContainerStatus.Restarts(8, false, "Command exited with status 0"));
+        assertThat(agent.engine.image().containers()).hasSize(2);
+
+        agent.after(SidecarRestarts.STABLE_RUN);
+        agent.exited("sidecar1", new ExitStatus.Exited(1));
+        assertThat(last("sidecar1").message())
+                .isEqualTo("Sidecar 'sidecar1' restarts in 1 s. Command exited with status 1");
+        assertThat(last("sidecar1").state()).isEqualTo(TaskState.TASK_RUNNING);
+    }
+
+    @Test
+    void shouldStopAnUnhealthySidecarWithinItsGracePeriodAndRestartIt() {
+        runWithRestarts();
+        assertThat(orders(agent.handle(new AgentInput.HealthChanged(
+                        agent.container("sidecar1"), false, true, "No response", List.of()))))
+                .containsExactly("signal15 sidecar1");
+        assertThat(orders(agent.after(Duration.ofSeconds(3)))).containsExactly("signal9 sidecar1");
+        agent.exited("sidecar1", new ExitStatus.Signalled(9));
+
+        assertThat(restarts()).isEqualTo(new ContainerStatus.Restarts(1, true, "Health check failed: No response"));
+        assertThat(orders(agent.after(Duration.ofSeconds(1)))).containsExactly("launch sidecar1");
+        assertThat(orders(agent.after(Duration.ofMinutes(1)))).isEmpty();
+    }
+
+    @Test
+    void shouldKeepTheDelayAndCountOfASidecarAcrossAgentRestartsAndFailedLaunches() {
+        runWithRestarts();
+        agent.exited("sidecar1", new ExitStatus.OutOfMemory());
+        assertThat(orders(agent.restart("boot-1"))).containsExactly("recover main1");
+        assertThat(orders(agent.after(Duration.ofSeconds(1)))).containsExactly("launch sidecar1");
+        assertThat(orders(agent.restart("boot-1"))).containsExactly("recover main1", "recover sidecar1");
+
+        agent.handle(new AgentInput.Container(new ContainerEvent.Failed(agent.container("sidecar1"), "Not started.")));
+
+        assertThat(restarts()).isEqualTo(new ContainerStatus.Restarts(2, true, "Not started."));
+        assertThat(orders(agent.after(Duration.ofSeconds(2)))).containsExactly("launch sidecar1");
+        assertThat(EngineHarness.replay(agent.engine.image().toRecords())).isEqualTo(agent.engine.image());
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"kill sidecar", "kill main", "main fails", "main finishes", "drain", "kill and restart"})
+    void shouldTerminateASidecarThatIsBackingOffWithoutWaiting(String event) {
+        runWithRestarts();
+        agent.exited("sidecar1", new ExitStatus.Exited(1));
+        switch (event) {
+            case "kill sidecar", "kill and restart" -> agent.kill("sidecar1");
+            case "kill main" -> agent.kill("main1");
+            case "drain" -> agent.say(new ToAgent.Drain(Optional.of(new DrainConfig(Optional.empty(), false))));
+            default -> {}
+        }
+        agent.exited("main1", new ExitStatus.Exited(event.equals("main fails") ? 1 : 0));
+        if (event.endsWith("restart")) {
+            agent.restart("boot-1");
+        }
+
+        assertThat(orders(agent.after(Duration.ZERO))).doesNotContain("launch sidecar1");
+
+        assertThat(agent.held("sidecar1").state()).isEqualTo(TaskState.TASK_KILLED);
+        assertThat(agent.engine.image().used()).isEqualTo(Resources.NONE);
+        assertThat(agent.engine.image().executors()).isEmpty();
+    }
+
+    @Test
+    void shouldFailTheGroupIfASidecarNeverStarts() {
+        restartsAlone = true;
+        launch("main1", "sidecar1");
+        agent.started("main1");
+
+        assertThat(orders(agent.handle(new AgentInput.Container(
+                        new ContainerEvent.Failed(agent.container("sidecar1"), "No such image.")))))
+                .containsExactly("remove sidecar1", "signal15 main1");
+    }
+
+    private void runWithRestarts() {
+        restartsAlone = true;
+        run("main1", "sidecar1");
+    }
+
+    private TaskStatus last(String name) {
+        return agent.held(name).pending().getLast();
+    }
+
+    private ContainerStatus.Restarts restarts() {
+        return last("sidecar1").container().orElseThrow().restarts().orElseThrow();
+    }
+
     private void run(String... members) {
         launch(members);
         names.forEach(agent::started);
@@ -148,6 +281,8 @@ class GroupLifecycleTest {
                 .map(name -> EngineHarness.task(name).toBuilder()
                         .executor(Optional.of(EXECUTOR))
                         .container(container)
+                        .restartsAlone(restartsAlone)
+                        .maxCompletionTime(initTimeLimit.filter(limit -> name.startsWith("init")))
                         .group(names.stream().map(TaskId::new).toList())
                         .labels(new TreeMap<>(Map.of(
                                 GroupMemberKind.LABEL,

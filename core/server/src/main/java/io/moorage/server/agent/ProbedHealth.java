@@ -5,6 +5,7 @@ import io.moorage.agent.daemon.HealthWatch;
 import io.moorage.agent.runtime.health.CommandProbes;
 import io.moorage.agent.runtime.health.HealthChecker;
 import io.moorage.agent.runtime.health.HealthReport;
+import io.moorage.api.CheckStatus;
 import io.moorage.api.ContainerId;
 import io.moorage.api.containerizer.ContainerConfig;
 import java.util.Optional;
@@ -38,12 +39,8 @@ final class ProbedHealth implements HealthWatch {
     }
 
     @Override
-    public void watch(ContainerConfig config, String ip, Optional<Boolean> healthy) {
-        if (healthy.isPresent()) {
-            checker.resume(config, ip, healthy.get());
-        } else {
-            checker.watch(config, ip);
-        }
+    public void watch(ContainerConfig config, String ip, long pid, boolean healthy, Optional<CheckStatus> check) {
+        checker.watch(config, ip, pid, healthy, check);
     }
 
     @Override

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.moorage.agent.engine.HeldExecutor;
 import io.moorage.agent.engine.HeldTask;
 import io.moorage.agent.engine.JournalRecord;
+import io.moorage.agent.engine.SidecarRestart;
 import io.moorage.api.AgentId;
 import io.moorage.api.CheckStatus;
 import io.moorage.api.ClusterId;
@@ -141,7 +142,9 @@ class JournalRecordCodecTest {
                         Optional.of(NOW),
                         Optional.of(NOW),
                         Optional.of(new CheckStatus.Http(Optional.of(503))),
-                        List.of("a.conf"))),
+                        List.of("a.conf"),
+                        Optional.of(new SidecarRestart(
+                                2, new ExitStatus.Exited(1), "cause", Duration.ofSeconds(2), NOW, true)))),
                 new JournalRecord.TaskHeld(new HeldTask(
                         FRAMEWORK,
                         TASK,
@@ -157,7 +160,8 @@ class JournalRecordCodecTest {
                         Optional.of(NOW),
                         Optional.empty(),
                         Optional.of(new CheckStatus.Tcp(Optional.empty())),
-                        List.of())));
+                        List.of(),
+                        Optional.empty())));
     }
 
     private static TaskStatus status(Optional<ExitStatus> exit) {

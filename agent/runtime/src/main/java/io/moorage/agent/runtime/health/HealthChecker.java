@@ -1,12 +1,13 @@
 package io.moorage.agent.runtime.health;
 
+import io.moorage.api.CheckStatus;
 import io.moorage.api.ContainerId;
-import io.moorage.api.HealthCheck;
 import io.moorage.api.HealthResult;
 import io.moorage.api.containerizer.ContainerConfig;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -14,7 +15,6 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Function;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -68,24 +68,23 @@ public final class HealthChecker implements AutoCloseable {
      * @param ip of the container's own; empty for its host's
      */
     public void watch(ContainerConfig container, String ip) {
-        watch(container, ip, HealthTally::begin);
+        watch(container, ip, 0, false, Optional.empty());
     }
 
     /**
-     * Goes on with the checks of a container of the agent's earlier life.
+     * Begins the checks of a container, or continues them after a restart of the agent.
      *
-     * @param healthy whether it was last told to be
+     * @param pid of the container's first process; 0 if unknown
+     * @param healthy whether it was last reported as healthy
+     * @param last the last reported result of its general check
      */
-    public void resume(ContainerConfig container, String ip, boolean healthy) {
-        watch(container, ip, check -> HealthTally.resumed(check, healthy));
-    }
-
-    private void watch(ContainerConfig container, String ip, Function<HealthCheck, HealthTally> tally) {
-        var hosts = new ProbeHosts(agentIp, agentHostname, ip);
+    public void watch(ContainerConfig container, String ip, long pid, boolean healthy, Optional<CheckStatus> last) {
+        var hosts = new ProbeHosts(agentIp, agentHostname, ip, pid);
         var health = container.task().healthChecks().stream()
-                .map(one -> Watch.ofHealth(container, hosts, tally.apply(one)))
+                .map(one -> Watch.ofHealth(
+                        container, hosts, healthy ? HealthTally.resumed(one, true) : HealthTally.begin(one)))
                 .toList();
-        var check = container.task().check().map(info -> Watch.ofCheck(container, hosts, info));
+        var check = container.task().check().map(info -> Watch.ofCheck(container, hosts, info, last));
         var both = Stream.concat(health.stream(), check.stream()).toList();
         if (!both.isEmpty() && watches.putIfAbsent(container.containerId(), both) == null) {
             both.forEach(watch -> after(watch.delay(), watch));
@@ -136,7 +135,7 @@ public final class HealthChecker implements AutoCloseable {
                     e);
         }
         if (wanted(watch)) {
-            after(watch.interval(), watch);
+            after(watch.pause(), watch);
         }
     }
 

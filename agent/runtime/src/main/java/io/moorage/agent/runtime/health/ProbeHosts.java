@@ -13,8 +13,9 @@ import java.util.stream.Stream;
  * @param agentIp the address that the agent advertises, and on which it publishes mapped ports
  * @param agentHostname what tasks receive as {@code HOST}; it may resolve to yet another address of this host
  * @param containerIp the container's own address; empty in the host's network
+ * @param pid of the container's first process; 0 if unknown
  */
-record ProbeHosts(String agentIp, String agentHostname, String containerIp) {
+record ProbeHosts(String agentIp, String agentHostname, String containerIp, long pid) {
     /**
      * Returns the addresses to try in turn until one accepts a connection; never empty. The first is the one that
      * clients use, so a failure names it. Evaluate the stream lazily: the last element needs a name lookup.
@@ -45,7 +46,7 @@ record ProbeHosts(String agentIp, String agentHostname, String containerIp) {
     }
 
     /** Services name the host port; Mesos frameworks name the port inside the container. */
-    private static boolean isPublished(ContainerConfig container, int port) {
+    static boolean isPublished(ContainerConfig container, int port) {
         return container.portMappings().stream()
                 .anyMatch(mapping ->
                         mapping.hostPort() == port && !mapping.protocol().equalsIgnoreCase("udp"));

@@ -19,12 +19,20 @@ final class Watch {
     private final CheckInfo schedule;
     private final long startedNanos = System.nanoTime();
     private volatile @Nullable HealthTally tally;
-    private volatile Optional<CheckStatus> found = Optional.empty();
+    private final CheckTally found;
+    private final ProbePace pace;
     private volatile boolean over;
     private volatile HealthResult health;
     private volatile boolean readsBody;
 
-    private Watch(ContainerConfig container, ProbeHosts hosts, CheckInfo schedule, @Nullable HealthTally tally) {
+    private Watch(
+            ContainerConfig container,
+            ProbeHosts hosts,
+            CheckInfo schedule,
+            @Nullable HealthTally tally,
+            Optional<CheckStatus> last) {
+        found = new CheckTally(schedule, last);
+        pace = new ProbePace(schedule, tally == null ? found.passing() : tally.everHealthy());
         this.container = container;
         this.schedule = schedule;
         this.tally = tally;
@@ -36,11 +44,12 @@ final class Watch {
     static Watch ofHealth(ContainerConfig container, ProbeHosts hosts, HealthTally tally) {
         var check = tally.check();
         var schedule = new CheckInfo(check.probe(), check.delay(), check.interval(), check.timeout());
-        return new Watch(container, hosts, schedule, tally);
+        return new Watch(
+                container, hosts, check.quickStart() ? schedule.withQuickStart() : schedule, tally, Optional.empty());
     }
 
-    static Watch ofCheck(ContainerConfig container, ProbeHosts hosts, CheckInfo check) {
-        return new Watch(container, hosts, check, null);
+    static Watch ofCheck(ContainerConfig container, ProbeHosts hosts, CheckInfo check, Optional<CheckStatus> last) {
+        return new Watch(container, hosts, check, null, last);
     }
 
     ContainerId id() {
@@ -48,15 +57,19 @@ final class Watch {
     }
 
     Duration delay() {
-        return schedule.delay();
+        return pace.delay();
     }
 
     Duration timeout() {
         return schedule.timeout();
     }
 
-    Duration interval() {
-        return schedule.interval();
+    Duration pause() {
+        return pace.pause(sinceStart());
+    }
+
+    private Duration sinceStart() {
+        return Duration.ofNanos(System.nanoTime() - startedNanos);
     }
 
     /** Whether the task is to be killed for what this found. */
@@ -70,10 +83,37 @@ final class Watch {
             case HealthCheck.Http http ->
                 HttpProbe.run(
                         hosts(http.port()), http, timeout, readsBody, port -> hosts.owns(container, http.port(), port));
-            case HealthCheck.Tcp tcp ->
-                TcpProbe.run(hosts(tcp.port()), tcp.port(), timeout, hosts.owns(container, tcp.port(), tcp.port()));
+            case HealthCheck.Tcp tcp -> connect(tcp.port());
             case HealthCheck.Command command -> commands.run(container, command.command(), timeout);
         };
+    }
+
+    private ProbeResult connect(int port) {
+        var result = TcpProbe.run(hosts(port), port, schedule.timeout(), hosts.owns(container, port, port));
+        return containerPort(port)
+                .filter(inside -> result.works()
+                        && ProbeHosts.isPublished(container, port)
+                        && !inside.listens(hosts(port).findFirst().orElseThrow(), port))
+                .map(inside -> new ProbeResult(
+                        new CheckStatus.Tcp(Optional.of(false)),
+                        Optional.of("Nothing listens on port %d of the container".formatted(inside.port()))))
+                .orElse(result);
+    }
+
+    /** Checks without a quick start trust the published port, as in Mesos. */
+    private Optional<ContainerPort> containerPort(int port) {
+        return schedule.quickStart()
+                ? ContainerPort.of(container, hosts.containerIp(), port, hosts.pid())
+                : Optional.empty();
+    }
+
+    private String problem(ProbeResult result) {
+        var inside = switch (schedule.probe()) {
+            case HealthCheck.Http http -> containerPort(http.port());
+            case HealthCheck.Tcp tcp -> containerPort(tcp.port());
+            case HealthCheck.Command command -> Optional.<ContainerPort>empty();
+        };
+        return inside.map(port -> port.explain(result)).orElse(result).problem().orElse("");
     }
 
     private Stream<String> hosts(int port) {
@@ -84,6 +124,9 @@ final class Watch {
     /** What is to be told of a result. */
     Optional<HealthReport> observe(ProbeResult result) {
         var before = tally;
+        if (!pace.counts(before == null ? found.passes(result.found()) : result.works(), sinceStart())) {
+            return Optional.empty();
+        }
         if (before == null) {
             if (result.found() instanceof CheckStatus.Http http
                     && http.statusCode()
@@ -91,30 +134,27 @@ final class Watch {
                             .isPresent()) {
                 readsBody = false;
             }
-            boolean news = !found.equals(Optional.of(result.found()));
-            found = Optional.of(result.found());
-            return news ? Optional.of(new HealthReport.Found(id(), result.found())) : Optional.empty();
+            return found.observe(result.found())
+                    ? Optional.of(new HealthReport.Found(id(), result.found()))
+                    : Optional.empty();
         }
         if (before.check().ignoreHttp1xx() && result.informational()) {
             return Optional.empty();
         }
-        var step = before.observe(result.works(), Duration.ofNanos(System.nanoTime() - startedNanos));
+        var step = before.observe(result.works(), sinceStart());
         tally = step.next();
+        var problem = step.verdict() == HealthTally.Verdict.NOTHING ? "" : problem(result);
         if (result.works()) {
             health = health.afterSuccess(Instant.now());
         } else if (step.verdict() != HealthTally.Verdict.NOTHING) {
-            health = health.afterFailure(Instant.now(), result.problem().orElse(""));
+            health = health.afterFailure(Instant.now(), problem);
         }
         over = step.verdict() == HealthTally.Verdict.KILL;
         return switch (step.verdict()) {
             case NOTHING -> Optional.empty();
             case HEALTHY -> Optional.of(new HealthReport.Healthy(id()));
             case UNHEALTHY, KILL ->
-                Optional.of(new HealthReport.Unhealthy(
-                        id(),
-                        step.next().consecutiveFailures(),
-                        over,
-                        result.problem().orElse("")));
+                Optional.of(new HealthReport.Unhealthy(id(), step.next().consecutiveFailures(), over, problem));
         };
     }
 

@@ -338,7 +338,7 @@ class HealthCheckerTest {
                 var task = task(probe, LATE, 1, info);
 
                 // when
-                checker.resume(task, info.isPresent() ? "127.0.0.2" : "", false);
+                checker.watch(task, info.isPresent() ? "127.0.0.2" : "", 0, false, Optional.empty());
 
                 // then
                 if (passes) {
