@@ -1,6 +1,7 @@
 package io.moorage.cli.text;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.moorage.workload.format.Units;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -12,10 +13,13 @@ public record TaskResources(Map<String, Double> amounts) {
     /** The resources that have a field of their own in a definition. */
     public static final List<String> BUILT_IN = List.of("cpus", "mem", "disk", "gpus");
 
-    /** Reads the definition of an app, cron job or batch job. */
+    /** Reads the definition of an app, cron job or batch job. Sizes may have a unit. */
     public static TaskResources of(JsonNode definition) {
         var amounts = new LinkedHashMap<String, Double>();
-        BUILT_IN.forEach(name -> amounts.put(name, definition.path(name).asDouble()));
+        BUILT_IN.forEach(name -> amounts.put(
+                name,
+                Units.mib(definition.path(name).asText())
+                        .orElse(definition.path(name).asDouble())));
         definition.path("resources").forEachEntry((name, amount) -> amounts.putIfAbsent(name, amount.asDouble()));
         return new TaskResources(Collections.unmodifiableMap(amounts));
     }

@@ -134,13 +134,18 @@ public record VolumeCommands(Verb verb, MasterClient master) {
     /** Warns that a new workload starts empty although an earlier one with its ID has left data. */
     public void warnOfKept(String id, JsonNode definition) {
         if (definition.findValue("persistent") != null) {
-            newestKept(id)
-                    .filter(volume ->
-                            volume.has("keptUntil") && !volume.path("adoptable").asBoolean())
-                    .ifPresent(volume -> verb.warn(
-                            "'%s' starts with empty volumes. Its earlier data is kept until %s; to use it, run 'moor volume restore %s'."
-                                    .formatted(id, until(volume), id)));
+            warnOfKept(id);
         }
+    }
+
+    /** The same for a workload that is known to have persistent volumes. */
+    public void warnOfKept(String id) {
+        newestKept(id)
+                .filter(volume ->
+                        volume.has("keptUntil") && !volume.path("adoptable").asBoolean())
+                .ifPresent(volume -> verb.warn(
+                        "'%s' starts with empty volumes. Its earlier data is kept until %s; to use it, run 'moor volume restore %s'."
+                                .formatted(id, until(volume), id)));
     }
 
     public boolean hasKept(String workload) {

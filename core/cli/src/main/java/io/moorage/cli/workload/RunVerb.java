@@ -13,25 +13,33 @@ import io.moorage.cli.command.AskingVerb;
 import io.moorage.cli.text.Words;
 import io.moorage.cli.workload.compose.ComposeRun;
 import io.moorage.cli.workload.definition.Definition;
+import io.moorage.cli.workload.definition.DefinitionDirectory;
 import io.moorage.cli.workload.definition.DefinitionFile;
+import io.moorage.cli.workload.definition.PassedVariables;
 import io.moorage.cli.workload.definition.VariableOptions;
 import io.moorage.cli.workload.kind.BundledKind;
 import io.moorage.cli.workload.kind.ChangeOptions;
+import io.moorage.cli.workload.kind.KindClient;
 import io.moorage.cli.workload.kind.KindRun;
+import io.moorage.cli.workload.kind.NativeRun;
 import io.moorage.cli.workload.kind.RunHooks;
 import io.moorage.cli.workload.kind.RunRequest;
 import io.moorage.cli.workload.kind.Submission;
 import io.moorage.cli.workload.service.JointDeployment;
 import io.moorage.cli.workload.service.Pod;
 import io.moorage.workload.spec.SharedFieldsOptIn;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -39,10 +47,15 @@ import picocli.CommandLine.Parameters;
 
 @Command(
         name = "run",
-        description = "Run the services, jobs or other workloads defined in a file and follow their progress.",
+        description =
+                "Run the services, jobs or other workloads defined in a file or directory and follow their progress.",
         footer = {
             "",
-            "A definition with 'kind' goes to the plugin that serves that kind.",
+            "A definition with 'moorage: 1' is complete: an omitted field has its default, and an unchanged file changes nothing.",
+            "In a directory and its subdirectories, every YAML or JSON file with 'moorage: 1' counts, except hidden ones. All are validated first, and then applied in the order of 'after', which may name another kind.",
+            "A directory owns its workloads. It is identified by its git remote and path, or else by its host and path, and by the values of the variables in IDs.",
+            "",
+            "In the older syntax, a definition with 'kind' goes to the plugin that serves that kind.",
             "Without it, a definition with 'schedule' or 'parents' is a cron job, with 'tasks', 'array', 'matrix' "
                     + "or 'steps' a batch job, otherwise a service.",
             "With 'kind', the fields 'command', 'image', 'env' and 'workdir' mean the same in all three.",
@@ -52,7 +65,7 @@ import picocli.CommandLine.Parameters;
             "A batch definition with 'parameters' is only stored; run it with 'moor batch dispatch'."
         })
 public final class RunVerb extends AskingVerb {
-    @Parameters(paramLabel = "FILE", description = "a JSON or YAML file, or - for standard input")
+    @Parameters(paramLabel = "FILE", description = "a JSON or YAML file, a directory, or - for standard input")
     private String file = "";
 
     @Mixin
@@ -64,16 +77,33 @@ public final class RunVerb extends AskingVerb {
     @Option(names = "--dry-run", description = "validate, preview the changes and check for capacity; apply nothing")
     private boolean dryRun;
 
+    @Option(names = "--check", description = "like --dry-run, but exit with 1 if anything would change")
+    private boolean check;
+
+    @Option(
+            names = "--prune",
+            description = "remove the directory's workloads that it no longer defines; keep their volumes")
+    private boolean prune;
+
+    @Option(
+            names = "--source",
+            paramLabel = "NAME",
+            description = "identify the directory by this name, such as in a checkout without a git remote")
+    private Optional<String> source = Optional.empty();
+
     @Option(names = "--replace", description = "reset service fields that the file omits to their defaults")
     private boolean replace;
 
-    @Option(names = "--take-over", description = "let a Compose file replace services that come from another source")
+    @Option(
+            names = "--take-over",
+            description = "let a directory or Compose file replace workloads that come from another source")
     private boolean takeOver;
 
     @Option(
             names = "--watch",
             paramLabel = "TIME",
-            description = "how long new instances of a service or pod must stay up (default: MOOR_WATCH, or 3s)")
+            description =
+                    "how long new instances of a service or pod must stay up (default: MOOR_WATCH, or 3s; 0s with 'moorage: 1' and a health check)")
     private Optional<String> watch = Optional.empty();
 
     public RunVerb(Surroundings surroundings) {
@@ -83,6 +113,16 @@ public final class RunVerb extends AskingVerb {
     @Override
     protected ExitCode run() throws InterruptedException {
         var values = variables.values();
+        dryRun |= check;
+        if (!file.equals("-") && !file.isEmpty() && Files.isDirectory(Path.of(file))) {
+            return runDirectory(DefinitionDirectory.read(file, values.orElse(Map.of()), this::warn));
+        }
+        if (prune || source.isPresent()) {
+            throw FailedException.usage(
+                    "Cannot use '%s' with '%s'.".formatted(prune ? "--prune" : "--source", file),
+                    "Only a directory owns workloads.",
+                    "Name the directory, or leave out the flag.");
+        }
         var compose = new ComposeRun(this, file, values.orElse(Map.of()), takeOver);
         var definitions = UserFile.read(file, text -> DefinitionFile.parse(file, text, values, this::warn, compose));
         if (compose.translated()) {
@@ -96,29 +136,68 @@ public final class RunVerb extends AskingVerb {
                     "Retry without --force.");
         }
         definitions.forEach(this::removeIgnoredFields);
-        definitions.forEach(new Workdirs(this, master(), !dryRun, replace)::resolve);
-        var submissions = submissions(definitions);
-        var results = dryRun ? submissions.stream().map(Submission::preview).toList() : apply(definitions, submissions);
+        var sequence = sequence(definitions);
+        var results = dryRun
+                ? sequence.submissions().stream().map(Submission::preview).toList()
+                : sequence.apply();
         answer(
                 results.size() == 1
                         ? results.getFirst()
                         : Json.object().arrayNode().addAll(results));
-        if (dryRun && definitions.stream().anyMatch(definition -> definition.kind() != Definition.Kind.BATCH)) {
-            say("To apply: moor run %s%s%s%s%s"
-                    .formatted(
-                            file,
-                            variables.asArguments(),
-                            replace ? " --replace" : "",
-                            options.force() ? " --force" : "",
-                            sameMaster()));
+        return dryRun ? endPreview(definitions, sequence, results) : ExitCode.OK;
+    }
+
+    /** Prunes last, so that a failure leaves the old workloads in place. */
+    private ExitCode runDirectory(DefinitionDirectory directory) throws InterruptedException {
+        if (source.filter(String::isBlank).isPresent()) {
+            throw FailedException.usage(
+                    "Cannot run '%s'.".formatted(file), "The value of --source is empty.", "Specify a name.");
         }
-        return submissions.stream().anyMatch(Submission::neverFits) ? ExitCode.REFUSED : ExitCode.OK;
+        var owned = OwnedWorkloads.of(this, file, source, directory);
+        directory.definitions().forEach(definition -> definition.json().put("source", owned.source()));
+        var sequence = sequence(directory.definitions());
+        var obsolete =
+                prune || dryRun ? outage().bridge(() -> owned.obsolete(directory)) : List.<OwnedWorkloads.Owned>of();
+        var results = new ArrayList<>(
+                dryRun
+                        ? sequence.submissions().stream()
+                                .map(Submission::preview)
+                                .toList()
+                        : sequence.apply());
+        if (prune || check) {
+            results.addAll(dryRun ? obsolete.stream().map(owned::preview).toList() : owned.prune(obsolete));
+        }
+        if (!prune && !obsolete.isEmpty()) {
+            warn("The directory no longer defines %s. To remove, pass --prune."
+                    .formatted(
+                            obsolete.stream().map(OwnedWorkloads.Owned::label).collect(Collectors.joining(", "))));
+        }
+        answer(Json.object().arrayNode().addAll(results));
+        return dryRun ? endPreview(directory.definitions(), sequence, results) : ExitCode.OK;
+    }
+
+    private ExitCode endPreview(List<Definition> definitions, RunSequence sequence, List<JsonNode> results) {
+        boolean differs = results.stream()
+                .anyMatch(result -> !result.path("exists").asBoolean()
+                        || result.path("changed").asBoolean()
+                        || !result.path("changes").isEmpty());
+        if (!differs && definitions.stream().allMatch(Definition::isNative)) {
+            say("No changes.");
+        } else if (definitions.stream().anyMatch(definition -> definition.kind() != Definition.Kind.BATCH)) {
+            say("To apply: moor run " + file + variables.asArguments() + (replace ? " --replace" : "")
+                    + (options.force() ? " --force" : "") + (prune ? " --prune" : "") + (takeOver ? " --take-over" : "")
+                    + source.map(" --source '%s'"::formatted).orElse("") + sameMaster());
+        }
+        return (check && differs) || sequence.submissions().stream().anyMatch(Submission::neverFits)
+                ? ExitCode.REFUSED
+                : ExitCode.OK;
     }
 
     /** The master would ignore these fields too, but a {@code workdir} must not be uploaded first. */
     private void removeIgnoredFields(Definition definition) {
         var keys = SharedFieldsOptIn.keysWithoutOptIn(definition.kindName(), definition.json());
         if (!definition.namesKind()
+                || definition.isNative()
                 || keys.isEmpty()
                 || MasterDefaults.read(master()).hasBehaviorOf04()) {
             return;
@@ -136,7 +215,8 @@ public final class RunVerb extends AskingVerb {
     }
 
     private void warnOfIgnoredHold(Definition definition) {
-        if (definition.json().path("onVolumeLoss").asText().equalsIgnoreCase("hold")
+        if (!definition.isNative()
+                && definition.json().path("onVolumeLoss").asText().equalsIgnoreCase("hold")
                 && !MasterDefaults.hasRelease05(master())) {
             warn(
                     "'onVolumeLoss' is ignored by masters before release 0.5, so '%s' starts empty if its volume is lost. Upgrade the masters and run the file again."
@@ -146,6 +226,10 @@ public final class RunVerb extends AskingVerb {
 
     /** A Compose file describes its services completely, so it replaces them. */
     private ExitCode runCompose(ComposeRun compose, List<Definition> definitions) throws InterruptedException {
+        if (check) {
+            throw FailedException.usage(
+                    "Cannot use '--check' with '%s'.".formatted(file), "It is a Compose file.", "Use --dry-run.");
+        }
         replace = true;
         if (dryRun) {
             compose.preview(definitions);
@@ -153,80 +237,89 @@ public final class RunVerb extends AskingVerb {
         }
         var results = Json.object().arrayNode();
         for (var stage : compose.prepare(definitions, options.detach())) {
-            results.addAll(apply(stage, submissions(stage)));
+            results.addAll(submissions(stage).apply());
         }
         compose.printAddresses();
         answer(results);
         return ExitCode.OK;
     }
 
-    /** Validates every definition before submitting any, and submits all before waiting for any. */
-    private List<JsonNode> apply(List<Definition> definitions, List<Submission> submissions)
-            throws InterruptedException {
-        if (submissions.size() == 1) {
-            return List.of(submissions.getFirst().run(repeating(definitions.getFirst())));
-        }
-        submissions.forEach(submission -> repeat(submission::validate));
-        for (int i = 0; i < submissions.size(); i++) {
-            repeating(definitions.get(i)).accept(submissions.get(i)::submit);
-        }
-        var results = new ArrayList<JsonNode>();
-        for (var submission : submissions) {
-            results.add(submission.await());
-        }
-        return results;
-    }
-
-    private Consumer<Runnable> repeating(Definition definition) {
-        return definition.runsAtEachSubmission() ? Runnable::run : this::repeat;
-    }
-
-    private void repeat(Runnable step) {
-        outage().bridge(() -> {
-            step.run();
-            return true;
-        });
-    }
-
     private Outage outage() {
         return new Outage(master(), Outage.SUBMIT_MAX, line -> warn(line.strip()));
     }
 
-    private List<Submission> submissions(List<Definition> definitions) {
-        var watchTime = watchTime();
-        master().get("/health"); // Without any master, the command fails at once.
-        repeat(() -> definitions.forEach(this::warnOfIgnoredHold));
-        return outage().bridge(() -> submissions(master(), definitions, watchTime));
+    private RunSequence sequence(List<Definition> definitions) {
+        definitions.stream()
+                .filter(Definition::isNative)
+                .forEach(definition ->
+                        PassedVariables.expand(definition.json(), surroundings().environment(), this::warn));
+        definitions.forEach(new Workdirs(this, master(), !dryRun, replace)::resolve);
+        return submissions(definitions);
     }
 
-    private List<Submission> submissions(MasterClient master, List<Definition> definitions, Duration watchTime) {
+    private RunSequence submissions(List<Definition> definitions) {
+        var watchTime = watchTime();
+        var master = master();
+        master.get("/health"); // Without any master, the command fails at once.
+        var after = new AfterField(master, definitions);
+        var waits = definitions.stream()
+                .map(definition -> outage().bridge(() -> {
+                    warnOfIgnoredHold(definition);
+                    return after.resolve(definition);
+                }))
+                .toList();
+        var needed = Collections.newSetFromMap(new IdentityHashMap<Definition, Boolean>());
+        waits.forEach(each -> needed.addAll(each.siblings()));
         var byKind = definitions.stream()
                 .collect(Collectors.groupingBy(
                         Definition::kindName, Collectors.toMap(Definition::id, Function.identity())));
-        var resolver = new WorkloadResolver(master);
-        var submissions = new ArrayList<Submission>();
-        for (var definition : definitions) {
-            var siblings = byKind.getOrDefault(definition.kindName(), Map.of());
-            var request = new RunRequest(this, definition, siblings, options, replace, watchTime);
-            var bundled = resolver.bundled(definition.kindName());
-            var hooks = bundled.map(BundledKind::runHooks).orElse(RunHooks.NONE);
-            submissions.add(bundled.filter(kind -> !definition.namesKind()
-                            || definition.isStored()
-                            || definition.kind() == Definition.Kind.SERVICE)
-                    .map(kind -> kind.submission(request))
-                    .orElseGet(() -> definition.kindName().equals("pod")
-                            ? Pod.submission(master, request)
-                            : new KindRun(master, request, hooks)));
-        }
-        return JointDeployment.combine(master, submissions);
+        var requests = definitions.stream()
+                .map(definition -> new RunRequest(
+                        this,
+                        definition,
+                        byKind.getOrDefault(definition.kindName(), Map.of()),
+                        needed.contains(definition) ? options.waiting() : options,
+                        replace,
+                        takeOver,
+                        watchTime))
+                .toList();
+        var submissions = outage().bridge(() -> JointDeployment.combine(
+                master,
+                requests.stream().map(request -> submission(master, request)).toList()));
+        return new RunSequence(
+                this,
+                outage(),
+                options.timeout(),
+                IntStream.range(0, definitions.size())
+                        .mapToObj(i -> new RunSequence.Step(definitions.get(i), submissions.get(i), waits.get(i)))
+                        .toList());
     }
 
-    private Duration watchTime() {
-        var text = watch.or(() -> surroundings().variable("MOOR_WATCH")).orElse("3s");
-        return Words.parsedDuration(text)
-                .orElseThrow(() -> FailedException.usage(
-                        "Invalid value for --watch or MOOR_WATCH: '%s'.".formatted(text),
-                        "Expected a number followed by s, m or h.",
-                        "moor run FILE --watch 10s"));
+    private static Submission submission(MasterClient master, RunRequest request) {
+        var definition = request.definition();
+        var bundled = new WorkloadResolver(master).bundled(definition.kindName());
+        if (definition.isNative()) {
+            return new NativeRun(
+                    KindClient.forFormat(master, definition.kindName()),
+                    request,
+                    bundled.map(kind -> kind.outcome(request)).orElseGet(() -> NativeRun.byReport(request)));
+        }
+        var hooks = bundled.map(BundledKind::runHooks).orElse(RunHooks.NONE);
+        return bundled.filter(kind -> !definition.namesKind()
+                        || definition.isStored()
+                        || definition.kind() == Definition.Kind.SERVICE)
+                .map(kind -> kind.submission(request))
+                .orElseGet(() -> definition.kindName().equals("pod")
+                        ? Pod.submission(master, request)
+                        : new KindRun(master, request, hooks));
+    }
+
+    private Optional<Duration> watchTime() {
+        return watch.or(() -> surroundings().variable("MOOR_WATCH"))
+                .map(text -> Words.parsedDuration(text)
+                        .orElseThrow(() -> FailedException.usage(
+                                "Invalid value for --watch or MOOR_WATCH: '%s'.".formatted(text),
+                                "Expected a number followed by s, m or h.",
+                                "moor run FILE --watch 10s")));
     }
 }

@@ -46,6 +46,7 @@ final class Workdirs {
         // A plugin that accepts the path has a field of this name for another purpose.
         if (holders.isEmpty()
                 || (definition.kind() == Definition.Kind.OTHER
+                        && !definition.isNative()
                         && dryRun(definition, definition.json()).ok())) {
             return;
         }
@@ -95,6 +96,9 @@ final class Workdirs {
      */
     private String role(Definition definition, LocalBundle bundle) {
         var probe = definition.json().deepCopy();
+        if (definition.isNative()) {
+            probe.remove(List.of("after", "source"));
+        }
         holders(probe).forEach(holder -> holder.put(SharedFields.WORKDIR, PLACEHOLDER));
         var known = definition.isStored()
                 ? master.get(MasterClient.path("/moorage/v1/batch/_stored", definition.id()))
@@ -107,6 +111,9 @@ final class Workdirs {
     }
 
     private Answer dryRun(Definition definition, JsonNode json) {
-        return KindClient.named(master, definition.kindName()).submit(json, true, true, replace);
+        var kind = definition.isNative()
+                ? KindClient.forFormat(master, definition.kindName())
+                : KindClient.named(master, definition.kindName());
+        return kind.submit(json, true, true, replace);
     }
 }

@@ -105,7 +105,12 @@ record BatchJob(BatchJobs jobs, JsonNode json) implements Workload {
 
     /** Waits for a job that has just been submitted, and fails if one of its tasks does. */
     JsonNode follow(Verb verb, boolean detach, Duration timeout) throws InterruptedException {
-        submittedNeverFits().ifPresent(why -> {
+        return follow(verb, submittedNeverFits(), detach, timeout);
+    }
+
+    JsonNode follow(Verb verb, Optional<String> neverFits, boolean detach, Duration timeout)
+            throws InterruptedException {
+        neverFits.ifPresent(why -> {
             throw FailedException.refused(
                     "The tasks of '%s' cannot be placed on any agent.".formatted(id()),
                     why,

@@ -12,6 +12,7 @@ import io.moorage.cli.tasks.client.Sandbox;
 import io.moorage.cli.text.Table;
 import io.moorage.cli.workload.kind.BundledKind;
 import io.moorage.cli.workload.kind.Listing;
+import io.moorage.cli.workload.kind.NativeRun;
 import io.moorage.cli.workload.kind.RunHooks;
 import io.moorage.cli.workload.kind.RunRequest;
 import io.moorage.cli.workload.kind.Submission;
@@ -73,6 +74,26 @@ public record BatchJobs(MasterClient master) implements BundledKind {
         return request.definition().isStored()
                 ? new StoredSubmission(new StoredDefinitions(master), request)
                 : new BatchRun(this, request);
+    }
+
+    @Override
+    public NativeRun.Outcome outcome(RunRequest request) {
+        return submitted -> {
+            if (request.definition().json().hasNonNull("parameters")) {
+                var stored = new StoredDefinitions(master).get(submitted.id());
+                request.verb()
+                        .say("Run it with: moor batch dispatch %s %s"
+                                .formatted(submitted.id(), StoredDefinitions.usage(stored))
+                                .strip());
+                return stored;
+            }
+            return get(submitted.id())
+                    .follow(
+                            request.verb(),
+                            submitted.neverFits(),
+                            request.options().detach(),
+                            request.options().timeout());
+        };
     }
 
     /** A job's report lists only its first tasks, and with {@code reuse} only the running slots. */

@@ -32,18 +32,25 @@ public record StoredDefinitions(MasterClient master) {
     }
 
     JsonNode definition(String id) {
+        return get(id).path("definition");
+    }
+
+    JsonNode get(String id) {
         return master.get(path(id))
                 .orFail("Cannot read stored definition '%s'.".formatted(id), REMEDY)
-                .json()
-                .path("definition");
+                .json();
     }
 
     Answer put(String id, JsonNode definition, boolean dryRun) {
         return master.put(path(id) + (dryRun ? "?dryRun=true" : ""), definition);
     }
 
+    public Answer delete(String id) {
+        return master.delete(path(id));
+    }
+
     JsonNode remove(String id) {
-        return master.delete(path(id))
+        return delete(id)
                 .orFail("Cannot remove stored definition '%s'.".formatted(id), REMEDY)
                 .json();
     }

@@ -11,6 +11,7 @@ import io.moorage.cli.tasks.client.PlacedTask;
 import io.moorage.cli.text.Table;
 import io.moorage.cli.workload.kind.BundledKind;
 import io.moorage.cli.workload.kind.Listing;
+import io.moorage.cli.workload.kind.NativeRun;
 import io.moorage.cli.workload.kind.RunRequest;
 import io.moorage.cli.workload.kind.Submission;
 import io.moorage.cli.workload.kind.Workload;
@@ -56,6 +57,19 @@ public record CronJobs(MasterClient master) implements BundledKind {
     @Override
     public Submission submission(RunRequest request) {
         return new CronRun(request.verb(), this, request.definition(), request.siblings());
+    }
+
+    @Override
+    public NativeRun.Outcome outcome(RunRequest request) {
+        return submitted -> {
+            submitted
+                    .neverFits()
+                    .ifPresent(why -> request.verb()
+                            .warn("The runs of '%s' cannot be placed on any agent. %s".formatted(submitted.id(), why)));
+            var job = get(submitted.id());
+            job.sentences().forEach(sentence -> request.verb().say("  " + sentence));
+            return job.json();
+        };
     }
 
     List<JsonNode> summaries() {

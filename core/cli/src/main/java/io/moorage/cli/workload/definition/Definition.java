@@ -4,6 +4,8 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.moorage.cli.client.Json;
 import io.moorage.codec.text.SourceMap;
+import io.moorage.workload.format.FieldTable;
+import io.moorage.workload.format.bundled.BundledFields;
 import io.moorage.workload.spec.SharedFields;
 import java.util.List;
 import java.util.Locale;
@@ -11,7 +13,7 @@ import java.util.stream.Stream;
 
 /** One workload definition from a file, with the settings of the enclosing groups that have any. */
 public record Definition(Kind kind, ObjectNode json, String file, SourceMap source, List<JsonNode> groups) {
-    /** The formats whose fields the CLI knows. */
+    /** The kinds of the older syntax whose fields the CLI knows. A definition in the format {@code moorage: 1} is {@link #OTHER}. */
     public enum Kind {
         SERVICE,
         POD,
@@ -51,6 +53,15 @@ public record Definition(Kind kind, ObjectNode json, String file, SourceMap sour
         return json.has("schedule") || json.has("parents");
     }
 
+    /** Returns whether the definition is in the format {@code moorage: 1}. */
+    public boolean isNative() {
+        return FieldTable.selects(json);
+    }
+
+    boolean isSameWorkload(Definition other) {
+        return kindName().equals(other.kindName()) && id().equals(other.id());
+    }
+
     public boolean namesKind() {
         return json.path("kind").isTextual();
     }
@@ -86,6 +97,9 @@ public record Definition(Kind kind, ObjectNode json, String file, SourceMap sour
 
     /** Returns the kind that the definition names, or else the kind that its fields imply. */
     public String kindName() {
+        if (isNative()) {
+            return BundledFields.route(json);
+        }
         return namesKind() ? json.get("kind").asText() : kind.name().toLowerCase(Locale.ROOT);
     }
 
@@ -95,8 +109,12 @@ public record Definition(Kind kind, ObjectNode json, String file, SourceMap sour
         return hasPathId() && !id.startsWith("/") ? "/" + id : id;
     }
 
-    /** Returns the IDs of the jobs that must exist before this one. */
+    /** Returns the IDs of the workloads that must exist before this one. */
     public List<String> prerequisites() {
+        if (isNative()) {
+            var after = json.path("after");
+            return after.isTextual() ? List.of(after.asText()) : Json.texts(after);
+        }
         return hasPathId() || kind == Kind.OTHER
                 ? List.of()
                 : Json.elements(json.path(kind == Kind.CRON ? "parents" : "after")).stream()
@@ -105,7 +123,9 @@ public record Definition(Kind kind, ObjectNode json, String file, SourceMap sour
     }
 
     boolean hasPathId() {
-        return kind == Kind.SERVICE || kind == Kind.POD;
+        return kind == Kind.SERVICE
+                || kind == Kind.POD
+                || (isNative() && kindName().equals("service"));
     }
 
     int line() {

@@ -6,6 +6,7 @@ import io.moorage.cli.client.Json;
 import io.moorage.codec.text.InvalidTextException;
 import io.moorage.codec.text.SourceMap;
 import io.moorage.codec.text.UserJson;
+import io.moorage.workload.format.FieldTable;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -52,7 +53,7 @@ public final class DefinitionFile {
         return parse(file, text, Optional.empty(), warnings);
     }
 
-    /** The same, with the values of variables. If they are absent, references to variables are plain text. */
+    /** The same, with the values of variables. If they are absent, references to variables are plain text in the older syntax. */
     public static List<Definition> parse(
             String file, String text, Optional<Map<String, String>> variables, Consumer<String> warnings) {
         return parse(file, text, variables, warnings, (documents, source) -> Optional.empty());
@@ -68,38 +69,85 @@ public final class DefinitionFile {
         return new DefinitionFile(file, warnings).read(text, variables, translator);
     }
 
-    private List<Definition> read(String text, Optional<Map<String, String>> values, Translator translator) {
+    /** Parses one file of a directory, whose files share their variables. Returns nothing unless it is in the format {@code moorage: 1}. */
+    static List<Definition> parseNative(
+            String file, String text, DefinitionVariables variables, Consumer<String> warnings) {
+        var reader = new DefinitionFile(file, warnings);
+        var documents = documents(file, text, reader.source);
+        if (documents.stream().noneMatch(DefinitionFile::isNative)) {
+            return List.of();
+        }
+        reader.reportDuplicates(true);
+        reader.substitute(documents, variables, text);
+        documents.forEach(document -> reader.collect(document, "", 1));
+        for (var definition : reader.definitions) {
+            if (!definition.isNative()) {
+                throw new InvalidTextException(
+                        definition.line(),
+                        "the definition lacks 'moorage: 1', which a directory requires; see 'moor convert'");
+            }
+        }
+        return reader.definitions;
+    }
+
+    static List<JsonNode> documents(String file, String text, SourceMap source) {
         boolean json = UserJson.looksLikeJson(text) && !file.matches("(?i).*\\.ya?ml");
-        var documents = json ? UserJson.parseAll(text, source) : YamlReader.parseAll(text, source);
+        return json ? UserJson.parseAll(text, source) : YamlReader.parseAll(text, source);
+    }
+
+    private static boolean isNative(JsonNode document) {
+        return document.isArray()
+                ? document.valueStream().anyMatch(DefinitionFile::isNative)
+                : FieldTable.selects(document);
+    }
+
+    private void reportDuplicates(boolean fail) {
         for (var duplicate : source.duplicates()) {
+            if (fail) {
+                throw new InvalidTextException(
+                        duplicate.line(),
+                        "key '%s' is already set on line %d; combine the two, or separate definitions with '---'"
+                                .formatted(duplicate.key(), duplicate.earlierLine()));
+            }
             warn(
                     duplicate.line(),
                     "Duplicate key '%s' overrides the value on line %d."
                             .formatted(duplicate.key(), duplicate.earlierLine()));
         }
+    }
+
+    private void substitute(List<JsonNode> documents, DefinitionVariables variables, String text) {
+        variables.cautions(documents).forEach(caution -> warnings.accept(file + ": " + caution));
+        documents.forEach(document -> variables.substitute(document, source, text));
+    }
+
+    private List<Definition> read(String text, Optional<Map<String, String>> values, Translator translator) {
+        var documents = documents(file, text, source);
+        reportDuplicates(documents.stream().anyMatch(DefinitionFile::isNative));
         var translated = translator.translate(documents, source);
         if (translated.isPresent()) {
             collect(translated.get(), "", 1);
             return List.copyOf(definitions);
         }
+        var filled = documents.stream()
+                .filter(document -> values.isPresent() || isNative(document))
+                .toList();
         if (values.isEmpty()
                 && documents.stream()
+                        .filter(document -> !isNative(document))
                         .anyMatch(document -> Json.compact(document).contains("${var."))) {
             warnings.accept("%s is sent with its ${var.NAME} as text. To fill variables, pass --var or --vars."
                     .formatted(file));
         }
-        values.map(DefinitionVariables::new).ifPresent(variables -> {
-            variables.cautions(documents).forEach(caution -> warnings.accept(file + ": " + caution));
-            documents.forEach(document -> variables.substitute(document, source, text));
-            variables
-                    .unused()
-                    .forEach(name -> warnings.accept("%s does not use the variable '%s'.".formatted(file, name)));
-        });
+        var variables = new DefinitionVariables(values.orElse(Map.of()));
+        substitute(filled, variables, text);
+        variables.unused().forEach(name -> warnings.accept("%s does not use the variable '%s'.".formatted(file, name)));
         documents.forEach(document -> collect(document, "", 1));
         if (definitions.isEmpty()) {
             throw new InvalidTextException(1, "the file is empty or defines no service or job");
         }
-        return SubmissionOrder.sort(definitions);
+        return SubmissionOrder.sort(
+                definitions, (definition, cause) -> new InvalidTextException(definition.line(), cause));
     }
 
     private void collect(JsonNode node, String group, int line) {
@@ -108,6 +156,13 @@ public final class DefinitionFile {
         } else if (!(node instanceof ObjectNode object)) {
             throw new InvalidTextException(
                     line, "expected a JSON or YAML definition, such as {\"id\": \"/web\", \"cmd\": \"...\"}");
+        } else if (FieldTable.selects(node)) {
+            if (!group.isEmpty()) {
+                throw new InvalidTextException(
+                        line, "a group cannot contain the format 'moorage: 1'; write the full path in 'id'");
+            }
+            NativeSyntax.prepare(object, source);
+            definitions.add(new Definition(Definition.Kind.OTHER, object, file, source, List.of()));
         } else if (node.path("kind").isTextual()) {
             // The output of 'moor describe -o json' wraps the definition.
             add(
@@ -172,6 +227,11 @@ public final class DefinitionFile {
                     "'revocable' is ignored: services always run on regular resources. It applies to batch jobs, cron jobs and the workers of engines.");
             json.remove("revocable");
         }
+        NativeSyntax.misplacedKey(definition)
+                .ifPresent(key -> warn(
+                        source.line(json, key),
+                        "This '%s' belongs to the format 'moorage: 1', but the definition is read in the older syntax. Add the line 'moorage: 1'."
+                                .formatted(key)));
         catalog.apply(kind, json);
         IgnoredSettings.report(definition, this::warn);
         if (kind == Definition.Kind.POD && !enclosingGroups.isEmpty()) {

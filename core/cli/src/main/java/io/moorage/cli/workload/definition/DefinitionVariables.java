@@ -6,11 +6,13 @@ import com.fasterxml.jackson.databind.node.TextNode;
 import io.moorage.cli.client.Json;
 import io.moorage.codec.text.InvalidTextException;
 import io.moorage.codec.text.SourceMap;
+import io.moorage.workload.format.FieldTable;
 import io.moorage.workload.format.Spelling;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
@@ -39,6 +41,7 @@ final class DefinitionVariables {
 
     private final Map<String, String> values;
     private final Set<String> used = new HashSet<>();
+    private final SortedMap<String, String> usedInIds = new TreeMap<>();
     private long inserted;
 
     DefinitionVariables(Map<String, String> values) {
@@ -48,6 +51,11 @@ final class DefinitionVariables {
     /** Returns the sorted names that nothing has referred to. */
     List<String> unused() {
         return values.keySet().stream().filter(name -> !used.contains(name)).toList();
+    }
+
+    /** Returns the values that have become part of the ID of a definition in the format {@code moorage: 1}. */
+    SortedMap<String, String> usedInIds() {
+        return usedInIds;
     }
 
     /** Returns warnings about references and values that are probably mistakes. Call it before substituting. */
@@ -68,7 +76,7 @@ final class DefinitionVariables {
 
     /** Changes a document in place. The file's text is used only to find the line of an error. */
     void substitute(JsonNode document, SourceMap source, String text) {
-        substitute(document, new Position(source, text, 1, false, false));
+        substitute(document, new Position(source, text, 1, false, false, false));
     }
 
     private JsonNode substitute(JsonNode node, Position at) {
@@ -114,6 +122,9 @@ final class DefinitionVariables {
                             .formatted(name));
         }
         used.add(name);
+        if (at.inId()) {
+            usedInIds.put(name, value);
+        }
         inserted += value.length();
         if (inserted > INSERTED_MAX) {
             throw new InvalidTextException(
@@ -122,14 +133,16 @@ final class DefinitionVariables {
         return value;
     }
 
-    private record Position(SourceMap source, String text, int keyLine, boolean textOnly, boolean inFiles) {
+    private record Position(
+            SourceMap source, String text, int keyLine, boolean textOnly, boolean inFiles, boolean inId) {
         Position below(JsonNode object, String key) {
             return new Position(
                     source,
                     text,
                     source.line(object, key),
                     textOnly || TEXT_KEYS.contains(key),
-                    inFiles || key.equals("files"));
+                    inFiles || key.equals("files"),
+                    key.equals("id") && FieldTable.selects(object));
         }
 
         /** Only keys have recorded lines, but a list or a block of text continues below its key. */

@@ -76,7 +76,7 @@ record FieldCatalog(SourceMap source, BiConsumer<Integer, String> warnings) {
     }
 
     /** Returns whether the key is reserved for YAML anchors and editor settings. */
-    private static boolean isExtension(String key) {
+    static boolean isExtension(String key) {
         return key.startsWith("x-") || key.equals("$schema");
     }
 

@@ -6,6 +6,9 @@ import io.moorage.cli.client.Answer;
 import io.moorage.cli.client.FailedException;
 import io.moorage.cli.client.Json;
 import io.moorage.cli.text.Words;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.Map;
 import java.util.Objects;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
@@ -22,6 +25,17 @@ public final class Rejections {
     public static Answer check(Answer answer, Definition definition, String what, String remedy) {
         if (answer.status() != 400 && answer.status() != 422) {
             return answer.orFail(what, remedy);
+        }
+        if (definition.isNative()
+                && !Json.elements(answer.json().path("details")).isEmpty()) {
+            throw FailedException.refused(
+                    what,
+                    answer.json()
+                            .get("details")
+                            .valueStream()
+                            .map(detail -> located(detail, definition))
+                            .collect(Collectors.joining("\n")),
+                    remedy);
         }
         var body = answer.json().deepCopy();
         var lines = new TreeSet<Integer>();
@@ -42,6 +56,32 @@ public final class Rejections {
                                 reason,
                                 lines.stream().map(line -> "line " + line).collect(Collectors.joining(", "))),
                 remedy);
+    }
+
+    /** Returns an error of the format {@code moorage: 1} with its file and line. A key in the path can contain slashes. */
+    private static String located(JsonNode detail, Definition definition) {
+        var path = detail.path("path").asText();
+        var names = new ArrayList<String>();
+        JsonNode value = definition.json();
+        int line = definition.line();
+        while (path.length() > 1) {
+            var rest = path.substring(1) + "/";
+            var key = value.propertyStream()
+                    .map(Map.Entry::getKey)
+                    .filter(name -> rest.startsWith(name + "/"))
+                    .max(Comparator.comparing(String::length))
+                    .orElse(rest.substring(0, rest.indexOf('/')));
+            line = value.has(key) ? definition.source().line(value, key) : line;
+            value = value.isArray() && key.matches("\\d{1,9}") ? value.path(Integer.parseInt(key)) : value.path(key);
+            names.add(key);
+            path = path.substring(key.length() + 1);
+        }
+        return "%s, line %d: %s%s"
+                .formatted(
+                        definition.file(),
+                        line,
+                        names.isEmpty() ? "" : "'" + String.join(".", names) + "': ",
+                        String.join(" ", Json.texts(detail.path("errors"))));
     }
 
     /** Rewords a detail in place and returns the line of its path, such as {@code /healthChecks(0)/port}. */

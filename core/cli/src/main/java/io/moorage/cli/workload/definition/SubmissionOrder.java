@@ -1,40 +1,47 @@
 package io.moorage.cli.workload.definition;
 
-import io.moorage.codec.text.InvalidTextException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.function.BiFunction;
 
-/** Orders a file's definitions so that each job follows its prerequisites. Rejects duplicates and cycles. */
+/** Orders definitions so that each follows its prerequisites. Rejects duplicates and cycles. */
 final class SubmissionOrder {
-    private record Key(String kind, String id) {}
+    private record Key(String kind, String id) {
+        Key(Definition definition) {
+            this(definition.kindName(), definition.id());
+        }
+    }
 
     private SubmissionOrder() {}
 
-    static List<Definition> sort(List<Definition> definitions) {
+    /** {@code error} creates the exception for a definition and a cause. */
+    static List<Definition> sort(List<Definition> definitions, BiFunction<Definition, String, RuntimeException> error) {
         var remaining = new LinkedHashMap<Key, Definition>();
         for (var definition : definitions) {
-            var earlier = remaining.put(new Key(definition.kindName(), definition.id()), definition);
+            var earlier = remaining.put(new Key(definition), definition);
             if (earlier != null) {
-                throw new InvalidTextException(
-                        definition.line(),
-                        "'%s' is already defined on line %d".formatted(definition.id(), earlier.line()));
+                throw error.apply(
+                        definition,
+                        "'%s' is already defined %son line %d"
+                                .formatted(
+                                        definition.id(),
+                                        earlier.file().equals(definition.file()) ? "" : "in '" + earlier.file() + "' ",
+                                        earlier.line()));
             }
         }
+        var prerequisites = new Prerequisites(definitions);
         var sorted = new ArrayList<Definition>();
         while (!remaining.isEmpty()) {
-            // The master rejects a job that depends on itself.
             var ready = remaining.values().stream()
-                    .filter(next -> next.prerequisites().stream()
-                            .allMatch(
-                                    id -> id.equals(next.id()) || !remaining.containsKey(new Key(next.kindName(), id))))
+                    .filter(next ->
+                            prerequisites.of(next).stream().map(Key::new).noneMatch(remaining::containsKey))
                     .toList();
             if (ready.isEmpty()) {
                 var first = remaining.values().iterator().next();
-                throw new InvalidTextException(
-                        first.line(), "the dependencies of '%s' form a cycle".formatted(first.id()));
+                throw error.apply(first, "the dependencies of '%s' form a cycle".formatted(first.id()));
             }
-            ready.forEach(next -> remaining.remove(new Key(next.kindName(), next.id())));
+            ready.forEach(next -> remaining.remove(new Key(next)));
             sorted.addAll(ready);
         }
         return sorted;

@@ -1,6 +1,9 @@
 package io.moorage.cli.workload.definition;
 
 import io.moorage.cli.client.FailedException;
+import io.moorage.cli.client.UserFile;
+import io.moorage.codec.text.InvalidTextException;
+import io.moorage.codec.text.SourceMap;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -20,10 +23,18 @@ public final class VariableOptions {
     @Option(names = "--vars", description = "fill the file's variables from their defaults; implied by --var")
     private boolean enabled;
 
-    /** Returns the values by name, or empty if neither flag was given. The last value of a name wins. */
+    @Option(
+            names = "--var-file",
+            paramLabel = "FILE",
+            description =
+                    "a YAML or JSON file of NAME: VALUE, such as one for each environment; may be repeated, and --var overrides it")
+    private List<String> files = new ArrayList<>();
+
+    /** Returns the values by name, or empty if no flag was given. The last value of a name wins. */
     public Optional<Map<String, String>> values() {
 
         var values = new HashMap<String, String>();
+        files.forEach(file -> values.putAll(UserFile.read(file, VariableOptions::parse)));
         for (var assignment : assignments) {
             var parts = assignment.split("=", 2);
             if (parts.length < 2 || !DefinitionVariables.NAME.matcher(parts[0]).matches()) {
@@ -34,15 +45,45 @@ public final class VariableOptions {
             }
             values.put(parts[0], parts[1]);
         }
-        return enabled || !values.isEmpty() ? Optional.of(values) : Optional.empty();
+        return enabled || !files.isEmpty() || !values.isEmpty() ? Optional.of(values) : Optional.empty();
     }
 
     /** Returns the same flags for a shell, each with a leading space. */
     public String asArguments() {
-        return enabled && assignments.isEmpty()
+        return enabled && assignments.isEmpty() && files.isEmpty()
                 ? " --vars"
-                : assignments.stream()
-                        .map(assignment -> " --var '%s'".formatted(assignment.replace("'", "'\\''")))
-                        .collect(Collectors.joining());
+                : arguments("--var-file", files) + arguments("--var", assignments);
+    }
+
+    private static String arguments(String flag, List<String> values) {
+        return values.stream()
+                .map(value -> " %s '%s'".formatted(flag, value.replace("'", "'\\''")))
+                .collect(Collectors.joining());
+    }
+
+    /** JSON is read as YAML, which keeps the spelling of numbers. */
+    private static Map<String, String> parse(String text) {
+        var source = new SourceMap();
+        var values = new HashMap<String, String>();
+        for (var document : YamlReader.parseAll(text, source)) {
+            if (!document.isObject()) {
+                throw new InvalidTextException(1, "expected lines of the form 'NAME: VALUE'");
+            }
+            document.forEachEntry((name, value) -> {
+                if (!DefinitionVariables.NAME.matcher(name).matches() || !value.isTextual()) {
+                    throw new InvalidTextException(
+                            source.line(document, name),
+                            "expected 'NAME: VALUE' with one value, or \"\" for an empty one; a name has letters, digits, '_' and '-'");
+                }
+                values.put(name, value.asText());
+            });
+        }
+        if (!source.duplicates().isEmpty()) {
+            var duplicate = source.duplicates().getFirst();
+            throw new InvalidTextException(
+                    duplicate.line(),
+                    "'%s' is already set on line %d".formatted(duplicate.key(), duplicate.earlierLine()));
+        }
+        return values;
     }
 }

@@ -33,6 +33,9 @@ public interface BundledKind {
 
     Submission submission(RunRequest request);
 
+    /** Returns how {@code moor run} follows a workload that is defined in the format {@code moorage: 1}. */
+    NativeRun.Outcome outcome(RunRequest request);
+
     /** Returns the kind's additions to the run of a definition that has a {@code kind} field. */
     default RunHooks runHooks() {
         return RunHooks.NONE;

@@ -17,6 +17,14 @@ public final class ChangeOptions {
             description = "stop waiting after this long without progress (default: ${DEFAULT-VALUE})")
     private int timeoutSeconds = 60;
 
+    /** Returns the same options without {@code --detach}. */
+    public ChangeOptions waiting() {
+        var copy = new ChangeOptions();
+        copy.force = force;
+        copy.timeoutSeconds = timeoutSeconds;
+        return copy;
+    }
+
     public boolean detach() {
         return detach;
     }

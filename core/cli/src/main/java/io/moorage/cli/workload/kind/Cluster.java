@@ -1,6 +1,8 @@
 package io.moorage.cli.workload.kind;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.fasterxml.jackson.databind.node.TextNode;
 import io.moorage.api.Resources;
 import io.moorage.api.Role;
 import io.moorage.api.Value.Scalar;
@@ -16,6 +18,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** The agents as {@code /moorage/v1/state} shows them, whether a node pool can add more, and what would fit. */
 public record Cluster(List<Agent> agents, boolean renting) {
@@ -86,6 +89,38 @@ public record Cluster(List<Agent> agents, boolean renting) {
                 ? missing(app, "has", (agent, resource) -> agent.total(resource, app))
                         .filter(why -> !renting)
                 : Optional.empty();
+    }
+
+    /** The same for a complete definition in the format {@code moorage: 1}, whose steps and components are placed separately. */
+    Optional<String> neverFitsNative(ObjectNode definition) {
+        var parts = Stream.of("steps", "components")
+                .flatMap(field -> definition.path(field).propertyStream())
+                .filter(part -> part.getValue().isObject())
+                .toList();
+        for (var part : parts) {
+            var why = neverFits(part.getValue()
+                    .<ObjectNode>deepCopy()
+                    .set("role", definition.optional("role").orElse(TextNode.valueOf("*"))));
+            if (why.isPresent()) {
+                return why.map(text -> "'%s': %s".formatted(part.getKey(), text));
+            }
+        }
+        var task = definition.deepCopy();
+        if (definition.has("containers")) {
+            var sums = new HashMap<String, Double>();
+            definition
+                    .get("containers")
+                    .valueStream()
+                    .filter(container -> !container.path("kind").asText().equals("init"))
+                    .forEach(container -> TaskResources.of(container)
+                            .amounts()
+                            .forEach((name, amount) -> sums.merge(name, amount, Double::sum)));
+            sums.forEach((name, amount) -> (TaskResources.BUILT_IN.contains(name)
+                            ? task
+                            : task.withObjectProperty("resources"))
+                    .put(name, amount));
+        }
+        return parts.isEmpty() && task.has("cpus") ? neverFits(task) : Optional.empty();
     }
 
     /** Why no agent has room for one instance now; empty if one has. */

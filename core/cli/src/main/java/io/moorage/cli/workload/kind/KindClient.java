@@ -7,7 +7,10 @@ import io.moorage.cli.client.ExitCode;
 import io.moorage.cli.client.FailedException;
 import io.moorage.cli.client.Json;
 import io.moorage.cli.client.MasterClient;
+import io.moorage.cli.client.MasterDefaults;
 import io.moorage.cli.command.Verb;
+import io.moorage.workload.format.FieldTable;
+import java.net.HttpURLConnection;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -98,7 +101,47 @@ public record KindClient(MasterClient master, String name, String plugin, String
                 "List the workloads with 'moor ps'."));
     }
 
+    /** Finds the kind for a definition in the format {@code moorage: 1}. */
+    public static KindClient forFormat(MasterClient master, String name) {
+        try {
+            return named(master, name);
+        } catch (FailedException failed) {
+            throw failed.exitCode() == ExitCode.REFUSED && !failed.denied() && !MasterDefaults.hasRelease05(master)
+                    ? tooOld(master)
+                    : failed;
+        }
+    }
+
+    /** Sends a request of the format {@code moorage: 1}. It is a PUT, which a master that would misread the format rejects. */
+    public Answer put(String query, JsonNode definition) {
+        var answer = master.put(path("") + "?" + query, definition);
+        if (answer.status() == HttpURLConnection.HTTP_BAD_METHOD) {
+            throw tooOld(master);
+        }
+        return answer;
+    }
+
+    /** Reads a view of the format {@code moorage: 1}, of one workload or, with an empty ID, of the kind. */
+    public Answer view(String id, String view) {
+        return master.get(path(id) + "?view=" + view);
+    }
+
+    /** Removes a workload and keeps its volumes. */
+    public Answer delete(String id) {
+        return master.delete(path(id) + "?purge=false");
+    }
+
+    public static FailedException tooOld(MasterClient master) {
+        return FailedException.refused(
+                "The master at %s does not support the format 'moorage: 1'.".formatted(master.address()),
+                "The format needs release 0.5 or later of the masters and of the kind's plugin.",
+                "Upgrade them, or use the older syntax ('moor fields --older').");
+    }
+
     public Answer submit(JsonNode definition, boolean dryRun, boolean force, boolean replace) {
+        if (FieldTable.selects(definition)) {
+            return put("dryRun=%b&force=%b".formatted(dryRun, force), definition);
+        }
         return master.post(
                 path("") + "?dryRun=%b&force=%b&replace=%b".formatted(dryRun, force, replace), Optional.of(definition));
     }

@@ -92,6 +92,13 @@ public final class KindRun implements Submission {
 
     @Override
     public JsonNode await() throws InterruptedException {
+        return await(request, kind, id, hooks);
+    }
+
+    /** Follows a submitted workload by its report, unless detached. */
+    public static JsonNode await(RunRequest request, KindClient kind, String id, RunHooks hooks)
+            throws InterruptedException {
+        var verb = request.verb();
         if (request.options().detach()) {
             request.printDetached(kind.reference(id));
             return kind.get(id).json();

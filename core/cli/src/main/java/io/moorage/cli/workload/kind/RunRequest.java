@@ -4,11 +4,13 @@ import io.moorage.cli.command.AskingVerb;
 import io.moorage.cli.workload.definition.Definition;
 import java.time.Duration;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * One definition of {@code moor run}, with the flags that apply to its whole file.
  *
- * @param siblings the file's definitions of the same kind, by ID
+ * @param siblings the command's definitions of the same kind, by ID
+ * @param requestedWatch how long new instances must stay up, if the user has specified it
  */
 public record RunRequest(
         AskingVerb verb,
@@ -16,7 +18,14 @@ public record RunRequest(
         Map<String, Definition> siblings,
         ChangeOptions options,
         boolean replace,
-        Duration watch) {
+        boolean takeOver,
+        Optional<Duration> requestedWatch) {
+    private static final Duration WATCH = Duration.ofSeconds(3);
+
+    public Duration watch() {
+        return requestedWatch.orElse(WATCH);
+    }
+
     /** Prints how to follow a workload after {@code --detach}. */
     public void printDetached(String id) {
         verb.say("Check progress with 'moor describe %s%s'.".formatted(id, verb.sameMaster()));

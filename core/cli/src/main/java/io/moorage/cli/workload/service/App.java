@@ -2,8 +2,10 @@ package io.moorage.cli.workload.service;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.moorage.cli.client.Json;
+import io.moorage.cli.command.Verb;
 import io.moorage.cli.tasks.client.Task;
 import io.moorage.cli.text.Words;
+import io.moorage.cli.workload.kind.Suspension;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -118,6 +120,23 @@ public record App(JsonNode json) {
     /** Returns the app's step in its open deployment, or 0. */
     int step() {
         return explanation().deployment().map(AppDeployment::step).orElse(0);
+    }
+
+    /** Prints the last lines of {@code moor run}. */
+    void printOutcome(Verb verb, Runnable printRoutes) {
+        var notRunning = onHold().or(() -> Suspension.notice(id(), json));
+        if (notRunning.isPresent()) {
+            verb.say(notRunning.get());
+            return;
+        }
+        verb.say(runningLine() + (checked() && (instances() > 0 || finished() == 0) ? ", healthy." : "."));
+        printRoutes.run();
+        tasks().stream()
+                .filter(Task::running)
+                .flatMap(task -> task.address().stream())
+                .findFirst()
+                .map(address -> firstPortScheme().map(scheme -> scheme + "://").orElse("") + address)
+                .ifPresent(verb::say);
     }
 
     String runningLine() {

@@ -47,7 +47,7 @@ public final class AppFollower extends Follower<App> implements AutoCloseable {
         events = subscribe(services.master());
         services.app(id).ifPresent(app -> {
             app.tasks().forEach(task -> printedStages.put(task.id(), stage(task)));
-            app.explanation().exits().forEach(exit -> knownExits.add(exit.taskId() + exit.at()));
+            app.explanation().exits().forEach(exit -> knownExits.add(exit.taskId() + " " + exit.at()));
         });
     }
 
@@ -57,6 +57,11 @@ public final class AppFollower extends Follower<App> implements AutoCloseable {
         this.watch = watch;
         submitted = !version.isEmpty();
         return await();
+    }
+
+    /** Reports the exits since a version too, which was submitted before this follower existed. */
+    void includeExitsSince(String version) {
+        knownExits.removeIf(key -> key.substring(key.lastIndexOf(' ') + 1).compareTo(version) > 0);
     }
 
     @Override
@@ -141,7 +146,7 @@ public final class AppFollower extends Follower<App> implements AutoCloseable {
             }
         }
         for (var exit : app.explanation().exits().reversed()) {
-            if (knownExits.add(exit.taskId() + exit.at())) {
+            if (knownExits.add(exit.taskId() + " " + exit.at())) {
                 print(exit.sentence());
                 exitsSeen += app.finished() > 0 && exit.how().equals("exit code 0") ? 0 : 1;
                 changed = true;

@@ -38,7 +38,8 @@ public final class Pod extends WorkloadReport implements Deployable {
 
     /** Adds the warnings, the watch and the public URLs of services to the submission of a pod. */
     public static Submission submission(MasterClient master, RunRequest request) {
-        return new KindRun(master, request, new PodHooks(new Services(master), request));
+        return new KindRun(
+                master, request, new PodHooks(new Services(master), request.verb(), request.watch(), Optional.empty()));
     }
 
     @Override

@@ -8,7 +8,6 @@ import io.moorage.cli.client.Json;
 import io.moorage.cli.client.MasterClient;
 import io.moorage.cli.command.Verb;
 import io.moorage.cli.explain.causes.Causes;
-import io.moorage.cli.tasks.client.Task;
 import io.moorage.cli.text.Words;
 import io.moorage.cli.volumes.VolumeCommands;
 import io.moorage.cli.workload.definition.Definition;
@@ -17,7 +16,6 @@ import io.moorage.cli.workload.kind.ChangeOptions;
 import io.moorage.cli.workload.kind.Cluster;
 import io.moorage.cli.workload.kind.FieldDiff;
 import io.moorage.cli.workload.kind.RunRequest;
-import io.moorage.cli.workload.kind.Suspension;
 import io.moorage.workload.spec.LoadBalancerLabels;
 import java.util.List;
 import java.util.Optional;
@@ -193,21 +191,7 @@ final class ServiceRun implements AppSubmission {
             return services.app(id).map(App::json).orElse(response);
         }
         App app = follower.awaitVersion(response.path("version").asText(), request.watch());
-        var notRunning = app.onHold().or(() -> Suspension.notice(app.id(), app.json()));
-        if (notRunning.isPresent()) {
-            verb.say(notRunning.get());
-            return app.json();
-        }
-        verb.say(app.runningLine()
-                + (app.checked() && (app.instances() > 0 || app.finished() == 0) ? ", healthy." : "."));
-        routes().ifPresent(service -> ProxyRoutes.printUrls(service, verb::say));
-        app.tasks().stream()
-                .filter(Task::running)
-                .flatMap(task -> task.address().stream())
-                .findFirst()
-                .map(address ->
-                        app.firstPortScheme().map(scheme -> scheme + "://").orElse("") + address)
-                .ifPresent(verb::say);
+        app.printOutcome(verb, () -> routes().ifPresent(service -> ProxyRoutes.printUrls(service, verb::say)));
         return app.json();
     }
 

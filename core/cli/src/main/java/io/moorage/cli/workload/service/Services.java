@@ -13,6 +13,7 @@ import io.moorage.cli.text.Table;
 import io.moorage.cli.text.Words;
 import io.moorage.cli.workload.kind.BundledKind;
 import io.moorage.cli.workload.kind.Listing;
+import io.moorage.cli.workload.kind.NativeRun;
 import io.moorage.cli.workload.kind.RunRequest;
 import io.moorage.cli.workload.kind.Submission;
 import io.moorage.cli.workload.kind.Workload;
@@ -69,6 +70,19 @@ public record Services(MasterClient master) implements BundledKind {
     @Override
     public Submission submission(RunRequest request) {
         return request.definition().namesKind() ? new ServiceKindRun(this, request) : new ServiceRun(this, request);
+    }
+
+    @Override
+    public NativeRun.Outcome outcome(RunRequest request) {
+        return new ServiceOutcome(this, request);
+    }
+
+    String podVersion(String id) {
+        return master.get(MasterClient.path("/v2/pods", id))
+                .orFail("Cannot read pod '%s'.".formatted(id), REMEDY)
+                .json()
+                .path("version")
+                .asText();
     }
 
     /** Returns whether the caller may not use the service framework. */

@@ -1,0 +1,99 @@
+package io.moorage.cli.workload;
+
+import io.moorage.cli.client.FailedException;
+import io.moorage.cli.client.MasterClient;
+import io.moorage.cli.workload.definition.Definition;
+import io.moorage.cli.workload.definition.Prerequisites;
+import io.moorage.cli.workload.kind.KindClient;
+import io.moorage.cli.workload.kind.WorkloadReport;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/**
+ * The {@code after} of definitions in the format {@code moorage: 1}. A framework knows only its own kind, so references to other kinds
+ * are taken out of the definition, and the CLI waits for those workloads.
+ */
+final class AfterField {
+    /** The kinds whose frameworks handle references to their own workloads. */
+    private static final Set<String> ORDERED_KINDS = Set.of("service", "batch", "cron");
+
+    /** What must be ready or have succeeded before a definition is submitted: definitions of this command, and existing workloads. */
+    record Waits(List<Definition> siblings, List<WorkloadReport> existing) {
+        static final Waits NONE = new Waits(List.of(), List.of());
+    }
+
+    private final MasterClient master;
+    private final Prerequisites prerequisites;
+
+    AfterField(MasterClient master, List<Definition> definitions) {
+        this.master = master;
+        prerequisites = new Prerequisites(definitions);
+    }
+
+    /** Leaves only the references that the framework handles. */
+    Waits resolve(Definition definition) {
+        if (!definition.isNative() || definition.prerequisites().isEmpty()) {
+            return Waits.NONE;
+        }
+        var waits = new Waits(new ArrayList<>(), new ArrayList<>());
+        var kept = definition.json().arrayNode();
+        for (var reference : definition.prerequisites()) {
+            var siblings = prerequisites.find(definition, reference);
+            var existing = siblings.isEmpty() ? existing(definition, reference) : List.<WorkloadReport>of();
+            var kinds = Stream.concat(
+                            siblings.stream().map(Definition::kindName),
+                            existing.stream().map(report -> route(report.kind())))
+                    .toList();
+            if (kinds.size() > 1) {
+                throw FailedException.refused(
+                        "Cannot run '%s' from '%s'.".formatted(definition.id(), definition.file()),
+                        "'%s' in 'after' is ambiguous: the kinds %s have this ID."
+                                .formatted(reference, String.join(" and ", kinds)),
+                        "Write it as '%s:%s'.".formatted(kinds.getFirst(), reference));
+            }
+            boolean own = kinds.equals(List.of(definition.kindName())) && ORDERED_KINDS.contains(definition.kindName());
+            if (own || kinds.isEmpty()) {
+                kept.add(own ? reference.substring(reference.indexOf(':') + 1) : reference);
+            }
+            // Services that are submitted separately do not share a deployment, which would order them.
+            if (!own || definition.kindName().equals("service")) {
+                waits.siblings().addAll(siblings);
+                waits.existing().addAll(own ? List.of() : existing);
+            }
+        }
+        if (kept.isEmpty()) {
+            definition.json().remove("after");
+        } else {
+            definition.json().set("after", kept);
+        }
+        return waits;
+    }
+
+    private List<WorkloadReport> existing(Definition definition, String reference) {
+        int colon = reference.indexOf(':');
+        var prefix = reference.substring(0, Math.max(0, colon));
+        var found = KindClient.all(master, loading -> {
+                    throw loading;
+                })
+                .stream()
+                .filter(kind -> prefix.isEmpty() || route(kind.name()).equals(route(prefix)))
+                .flatMap(kind -> kind.find(reference.substring(colon + 1)).stream())
+                .filter(report -> !route(report.kind()).equals(definition.kindName())
+                        || !report.id().equals(definition.id()))
+                .toList();
+        var own = found.stream()
+                .filter(report -> route(report.kind()).equals(definition.kindName()))
+                .toList();
+        return own.isEmpty() ? found : own;
+    }
+
+    private static String route(String kind) {
+        return switch (kind) {
+            case "pod" -> "service";
+            case "job", "workflow" -> "batch";
+            default -> kind;
+        };
+    }
+}

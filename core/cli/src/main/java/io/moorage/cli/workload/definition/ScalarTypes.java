@@ -1,0 +1,103 @@
+package io.moorage.cli.workload.definition;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.fasterxml.jackson.databind.node.TextNode;
+import io.moorage.cli.client.Json;
+import io.moorage.workload.format.FieldTable;
+import io.moorage.workload.format.JsonSchema;
+import io.moorage.workload.format.bundled.BundledFields;
+import io.moorage.workload.spec.TaskFields;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.UnaryOperator;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Assigns types to the unquoted YAML values of a definition in the format {@code moorage: 1}. The kind's JSON Schema decides, so that
+ * text such as 1.10, 010 or {@code no} stays as it was written.
+ */
+final class ScalarTypes {
+    private static final Pattern EXACT_NUMBER =
+            Pattern.compile("0|-?[1-9]\\d{0,8}|(0|-?[1-9]\\d{0,5})\\.\\d{0,2}[1-9]");
+    private static final Map<String, JsonNode> SCHEMAS = new ConcurrentHashMap<>();
+
+    private ScalarTypes() {}
+
+    /** Changes the definition in place. Of a plugin's kind, only the task fields are known here. */
+    static void apply(ObjectNode definition) {
+        convert(
+                definition,
+                List.of(SCHEMAS.computeIfAbsent(definition.path("kind").asText(), ScalarTypes::schema)));
+    }
+
+    private static JsonNode schema(String kind) {
+        var table = BundledFields.all().stream()
+                .filter(one -> one.kind().equals(kind))
+                .findFirst()
+                .orElseGet(() -> new FieldTable(kind, TaskFields.ALL));
+        return JsonSchema.of(List.of(table)).at("/allOf/0/then");
+    }
+
+    private static JsonNode convert(JsonNode value, List<JsonNode> schemas) {
+        var choices = schemas.stream().flatMap(ScalarTypes::choices).toList();
+        if (value instanceof ArrayNode array) {
+            var items = below(choices, choice -> choice.path("items"));
+            for (int i = 0; i < array.size(); i++) {
+                array.set(i, convert(array.get(i), items));
+            }
+        } else if (value.isObject()) {
+            for (var field : value.properties()) {
+                field.setValue(convert(
+                        field.getValue(),
+                        below(
+                                choices,
+                                choice -> choice.path("properties")
+                                        .optional(field.getKey())
+                                        .orElse(choice.path("additionalProperties")))));
+            }
+        } else if (value instanceof PlainScalar plain) {
+            return scalar(plain, choices);
+        }
+        return value;
+    }
+
+    private static JsonNode scalar(PlainScalar plain, List<JsonNode> choices) {
+        var types = choices.stream()
+                .map(choice -> choice.path("type").isArray()
+                        ? "text"
+                        : choice.path("type").asText())
+                .collect(Collectors.toSet());
+        boolean text = types.contains("text");
+        boolean numeric = types.contains("number") || types.contains("integer");
+        if (text && !numeric && !types.contains("boolean")) {
+            return TextNode.valueOf(plain.asText());
+        }
+        if (plain.asText().matches("true|false")
+                || (types.contains("boolean") && !text && plain.toBoolean().isBoolean())) {
+            return plain.toBoolean();
+        }
+        // An unknown field may be a plugin's. If that takes text, the master rejects a decimal number and asks for
+        // quotes.
+        boolean number = EXACT_NUMBER.matcher(plain.asText()).matches() || (!text && (numeric || choices.isEmpty()));
+        return Json.read(Json.compact(number ? plain.toNumber() : plain));
+    }
+
+    private static Stream<JsonNode> choices(JsonNode schema) {
+        return schema.has("anyOf")
+                ? schema.get("anyOf").valueStream().flatMap(ScalarTypes::choices)
+                : Stream.of(schema);
+    }
+
+    /** A schema without a type or a list of words allows anything, also in its members. */
+    private static List<JsonNode> below(List<JsonNode> choices, UnaryOperator<JsonNode> member) {
+        return choices.stream()
+                .map(choice -> Stream.of("type", "enum", "const").anyMatch(choice::has) ? member.apply(choice) : choice)
+                .filter(JsonNode::isObject)
+                .toList();
+    }
+}

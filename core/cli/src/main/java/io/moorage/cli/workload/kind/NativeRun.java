@@ -1,0 +1,187 @@
+package io.moorage.cli.workload.kind;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.moorage.cli.client.ExitCode;
+import io.moorage.cli.client.FailedException;
+import io.moorage.cli.client.Json;
+import io.moorage.cli.command.Verb;
+import io.moorage.cli.volumes.VolumeCommands;
+import io.moorage.cli.workload.definition.Definition;
+import io.moorage.cli.workload.definition.Rejections;
+import io.moorage.workload.format.bundled.BundledFields;
+import io.moorage.workload.json.Dialect;
+import io.moorage.workload.json.Problems;
+import java.util.Optional;
+
+/** Submits a definition in the format {@code moorage: 1}, of any kind. */
+public final class NativeRun implements Submission {
+    /** The part that differs between kinds. */
+    @FunctionalInterface
+    public interface Outcome {
+        /** Reports the outcome of a submission, waiting for it unless detached. Returns the result for JSON output. */
+        JsonNode await(Submitted submitted) throws InterruptedException;
+
+        /** Is called right after the master has accepted the definition. Other workloads may be awaited before this one. */
+        default void accepted(String id) {}
+    }
+
+    /** A definition that the master has accepted. {@code complete} has all its defaults if the kind is bundled. */
+    public record Submitted(KindClient kind, String id, boolean changed, ObjectNode complete) {
+        /** Returns why a task is too large for every agent. It is empty during a failover, which must not fail an accepted workload. */
+        public Optional<String> neverFits() {
+            try {
+                return changed ? Cluster.read(kind.master()).neverFitsNative(complete) : Optional.empty();
+            } catch (FailedException e) {
+                if (e.exitCode() != ExitCode.UNREACHABLE) {
+                    throw e;
+                }
+                return Optional.empty();
+            }
+        }
+    }
+
+    private final KindClient kind;
+    private final RunRequest request;
+    private final Verb verb;
+    private final Definition definition;
+    private final Outcome outcome;
+    private JsonNode response = Json.object();
+    private boolean sent;
+    private boolean changed;
+    private boolean neverFits;
+
+    public NativeRun(KindClient kind, RunRequest request, Outcome outcome) {
+        this.kind = kind;
+        this.request = request;
+        this.outcome = outcome;
+        verb = request.verb();
+        definition = request.definition();
+    }
+
+    /** Returns the outcome for a kind that is followed by its report. */
+    public static Outcome byReport(RunRequest request) {
+        return submitted -> {
+            submitted
+                    .neverFits()
+                    .ifPresent(why -> request.verb()
+                            .warn("'%s' cannot be placed on any agent. %s".formatted(submitted.id(), why)));
+            return KindRun.await(request, submitted.kind(), submitted.id(), RunHooks.NONE);
+        };
+    }
+
+    @Override
+    public void validate() {
+        // These workloads do not exist yet, but will when this one is submitted.
+        var pending = definition.prerequisites().stream()
+                .filter(id ->
+                        request.siblings().containsKey(id) || request.siblings().containsKey("/" + id))
+                .filter(id -> !id.equals(definition.id())
+                        && kind.view(id, "definition").notFound())
+                .toList();
+        var json = definition.json().deepCopy();
+        if (!pending.isEmpty()) {
+            var after = json.putArray("after");
+            definition.prerequisites().stream()
+                    .filter(id -> !pending.contains(id))
+                    .forEach(after::add);
+        }
+        response = send(json, true);
+        if (!pending.isEmpty() && response instanceof ObjectNode plan) {
+            definition
+                    .prerequisites()
+                    .forEach(plan.put("changed", true)
+                            .withObjectProperty("after")
+                            .putArray("after")::add);
+        }
+    }
+
+    @Override
+    public JsonNode preview() {
+        validate();
+        printWarnings();
+        boolean exists = response.has("before");
+        boolean differs = response.path("changed").asBoolean();
+        var json = Json.object()
+                .put("kind", kind.name())
+                .put("id", id())
+                .put("exists", exists)
+                .put("changed", differs)
+                .put("validated", true);
+        FieldDiff.print(
+                verb,
+                (exists ? (differs ? "~ " : "= ") : "+ ") + kind.reference(id()),
+                FieldDiff.ofDryRun(response, definition.json()),
+                json);
+        if (response.path("converted").asBoolean()) {
+            verb.say("  Would change from the older syntax to the format 'moorage: 1'.");
+        }
+        var never = new Submitted(kind, id(), differs, response.withObjectProperty("after")).neverFits();
+        never.ifPresent(why -> verb.say("Cannot be placed on any agent: " + why));
+        never.ifPresent(why -> json.put("whyNot", why));
+        neverFits = never.isPresent();
+        return json.put("fits", !neverFits);
+    }
+
+    @Override
+    public boolean neverFits() {
+        return neverFits;
+    }
+
+    @Override
+    public void submit() {
+        // An attempt whose response was lost may have made the change.
+        changed = sent;
+        sent = true;
+        response = send(definition.json(), false);
+        changed |= response.path("changed").asBoolean();
+        outcome.accepted(id());
+        boolean created = response.path("created").asBoolean();
+        verb.say((created ? "Created %s." : changed ? "Updated %s." : "%s is unchanged.")
+                .formatted(kind.reference(id())));
+        printWarnings();
+        if (created
+                && definition.json().findValues("volumes").stream()
+                        .anyMatch(volumes -> volumes.findValue("size") != null)) {
+            new VolumeCommands(verb, kind.master()).warnOfKept(id());
+        }
+    }
+
+    @Override
+    public JsonNode await() throws InterruptedException {
+        var complete = BundledFields.all().stream()
+                .filter(table ->
+                        table.kind().equals(definition.json().path("kind").asText()))
+                .findFirst()
+                .map(table -> table.read(definition.json(), new Problems(Dialect.NATIVE))
+                        .json())
+                .orElseGet(Json::object);
+        return outcome.await(new Submitted(
+                kind, id(), changed, complete.put("role", response.path("role").asText("*"))));
+    }
+
+    /** Returns the ID as the master spells it, once the definition has been validated or submitted. */
+    public String id() {
+        return response.path("id").asText(definition.id());
+    }
+
+    private void printWarnings() {
+        Json.texts(response.path("warnings")).forEach(verb::warn);
+    }
+
+    private JsonNode send(JsonNode json, boolean dryRun) {
+        var answer = kind.put(
+                "dryRun=%b&force=%b&takeOver=%b"
+                        .formatted(dryRun, request.options().force(), request.takeOver()),
+                json);
+        var remedy = answer.conflict() && answer.json().has("deployments")
+                ? "Wait for the current deployment ('moor deployments'), or override it with --force."
+                : "Fix the error above and retry.";
+        return Rejections.check(
+                        answer,
+                        definition,
+                        "Cannot run '%s' from '%s'.".formatted(kind.reference(id()), definition.file()),
+                        remedy)
+                .json();
+    }
+}

@@ -1,0 +1,197 @@
+package io.moorage.cli.workload;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.moorage.cli.Terminal;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class DirectoryRunTest {
+    @TempDir
+    Path home;
+
+    private FormatMaster master;
+
+    @BeforeEach
+    void start() throws IOException {
+        master = new FormatMaster(home);
+    }
+
+    @AfterEach
+    void stop() {
+        master.close();
+    }
+
+    @Test
+    void shouldWaitForPrerequisitesOfOtherFilesAndKindsEvenIfDetached() throws IOException {
+        master.acceptCrews("a")
+                .answer("PUT batch", 200, "{'changed': true}")
+                .answer("GET /moorage/v1/batch/migrate", 200, "{'id': 'migrate', 'state': 'succeeded'}");
+        master.write("shop/a.yaml", crew("a") + "after: [migrate]\n");
+        master.write("shop/jobs/z.json", "{\"moorage\": 1, \"kind\": \"job\", \"id\": \"migrate\"}");
+
+        var result = run("shop", "--detach");
+
+        assertThat(master.writes()).as(result.errors()).containsExactly("PUT batch", "PUT crew");
+        assertThat(result.output()).containsSubsequence("migrate finished", "Created crew:a");
+        assertThat(master.lastBody().has("after")).isFalse();
+    }
+
+    @Test
+    void shouldChangeAndPruneNothingIfOneFileIsInvalid() throws IOException {
+        master.acceptCrews("a")
+                .answer("PUT batch", 422, "{'details': [{'path': '/mem', 'errors': ['No.']}]}")
+                .answer("GET crew", 200, "{'ids': ['old']}");
+        master.write("shop/a.yaml", crew("a"));
+        master.write("shop/b.yaml", "{moorage: 1, kind: job, id: b, mem: 1}");
+        assertThat(run("shop", "--prune").errors()).contains("b.yaml, line 1: 'mem': No.");
+
+        master.write("shop/b.yaml", "moorage: 1\nid: [");
+        assertThat(run("shop", "--prune").errors()).contains("b.yaml", "invalid YAML");
+        assertThat(master.writes()).isEmpty();
+    }
+
+    @Test
+    void shouldRejectDuplicatesAndCyclesAcrossFiles() throws IOException {
+        master.write("shop/a.yaml", crew("a") + "after: b\n");
+        master.write("shop/b.yaml", crew("a"));
+        assertThat(run("shop").errors()).contains("b.yaml", "'a' is already defined in", "a.yaml' on line 3");
+
+        master.write("shop/b.yaml", "{moorage: 1, kind: job, id: b, after: a}");
+        assertThat(run("shop").errors()).contains("form a cycle");
+    }
+
+    @Test
+    void shouldSkipFilesThatAreNoDefinitions() throws IOException {
+        master.acceptCrews("a");
+        master.write("shop/a.yaml", crew("a"));
+        master.write("shop/.a.yaml", crew("a"));
+        master.write("shop/a.yaml~", crew("a"));
+        master.write("shop/.git/a.yaml", crew("a"));
+        master.write("shop/compose.yaml", "x-moorage: {}\nservices: {web: {image: x}}");
+        master.write("shop/code/package.json", "{\"name\": \"x\", \"dependencies\": {\"moorage\": \"1\"}}");
+        master.write("shop/code/broken.yaml", "a: [");
+        master.write("shop/prod.yaml", "TAG: 1");
+        var older = master.write("shop/older.json", "{\"id\": \"/older\", \"cmd\": \"x\"}");
+
+        var result = run("shop");
+
+        assertThat(master.writes()).containsExactly("PUT crew");
+        assertThat(result.errors())
+                .startsWith("moor: warning: " + older + " is skipped")
+                .hasLineCount(1);
+    }
+
+    @Test
+    void shouldPruneLastAndOnlyOnRequest() throws IOException {
+        master.acceptCrews("a")
+                .answer("GET crew", 200, "{'ids': ['a', 'old']}")
+                .answer("DELETE crew/old", 200, "{}")
+                .answer("GET batch", 422, "{}")
+                .answer("GET service", 200, "{'ids': ['/pod']}")
+                .answer("DELETE pod/pod", 200, "{}");
+        master.write("shop/a.yaml", crew("a"));
+
+        run("shop");
+        assertThat(run("shop", "--prune", "--dry-run").output()).contains("- crew:old");
+        assertThat(master.writes()).containsExactly("PUT crew");
+
+        assertThat(run("shop", "--prune").output()).contains("Pruned crew:old.", "Pruned service:/pod.");
+        assertThat(master.writes()).endsWith("PUT crew", "DELETE service/pod", "DELETE pod/pod", "DELETE crew/old");
+        assertThat(master.fake().requests()).noneMatch(request -> request.contains("purge=true"));
+    }
+
+    @Test
+    void shouldNotPruneAfterAFailure() throws IOException {
+        master.acceptCrews()
+                .answer("GET crew/a", 200, "{'id': 'a', 'state': 'failed'}")
+                .answer("GET crew", 200, "{'ids': ['old']}");
+        master.write("shop/a.yaml", crew("a"));
+
+        assertThat(run("shop", "--prune").exitCode()).isEqualTo(1);
+        assertThat(master.writes()).containsExactly("PUT crew");
+    }
+
+    @Test
+    void shouldFailTheCheckForAPendingPrune() throws IOException {
+        master.answer("PUT crew", 200, "{'changed': false, 'before': {}, 'after': {}}")
+                .answer("GET crew", 200, "{'ids': ['a']}");
+        master.write("shop/a.yaml", crew("a"));
+        assertThat(run("shop", "--check").exitCode()).isZero();
+
+        master.answer("GET crew", 200, "{'ids': ['a', 'old']}");
+        assertThat(run("shop", "--check").exitCode()).isEqualTo(1);
+    }
+
+    @Test
+    void shouldRefuseToPruneForAnEmptyDirectoryAFileOrALostMarker() throws IOException {
+        master.acceptCrews("a").answer("GET crew", 200, "{'ids': ['a', 'b']}");
+        master.write("shop/b.yaml", "kind: crew\nid: b\n");
+        assertThat(run("shop", "--prune").errors()).contains("has no YAML or JSON file with 'moorage: 1'");
+
+        master.write("shop/a.yaml", crew("a"));
+        assertThat(run("shop/a.yaml", "--prune").errors()).contains("Only a directory owns workloads");
+        assertThat(run("shop", "--prune").errors()).contains("Cannot prune 'b'", "lacks 'moorage: 1'");
+        assertThat(master.writes()).isEmpty();
+    }
+
+    @Test
+    void shouldTellApartDirectoriesOfOneNameButNotSpellingsOfOnePath() throws IOException {
+        master.acceptCrews("a");
+        master.write("one/deploy/a.yaml", crew("a"));
+        master.write("two/deploy/a.yaml", crew("a"));
+
+        assertThat(source("one/deploy"))
+                .isEqualTo(source("two/../one/deploy/."))
+                .isNotEqualTo(source("two/deploy"));
+        assertThat(source("one/deploy", "--source", "shop", "--take-over")).isEqualTo("shop");
+        assertThat(master.fake().requests()).anyMatch(request -> request.endsWith("takeOver=true"));
+    }
+
+    @Test
+    void shouldGiveEachEnvironmentItsOwnSource() throws IOException {
+        master.acceptCrews("prod-a", "test-a");
+        master.write("shop/a.yaml", crew("${var.STAGE}-a") + "env: {TAG: '${var.TAG}'}\n");
+        var prod = master.write("shop/prod.yaml", "STAGE: prod\nTAG: 1.10\n");
+
+        var source = source("shop", "--var-file", prod);
+
+        assertThat(master.lastBody().at("/env/TAG").asText()).isEqualTo("1.10");
+        assertThat(source)
+                .endsWith("shop STAGE=prod")
+                .isEqualTo(source("shop", "--var-file", prod, "--var", "TAG=2"))
+                .isNotEqualTo(source("shop", "--var-file", prod, "--var", "STAGE=test"));
+    }
+
+    @Test
+    void shouldRejectAMalformedFileOfVariables() throws IOException {
+        master.write("shop/a.yaml", crew("a"));
+
+        assertThat(run("shop", "--var-file", master.write("v", "A=1")).errors()).contains("NAME: VALUE");
+        assertThat(run("shop", "--var-file", master.write("v", "A: 1\nB: [2]")).errors())
+                .contains("Line 2");
+        assertThat(run("shop", "--var-file", master.write("v", "A: 1\nA: 2")).errors())
+                .contains("already set");
+    }
+
+    private String source(String directory, String... flags) {
+        var result = run(directory, flags);
+        assertThat(result.exitCode()).as(result.errors()).isZero();
+        return master.lastBody().path("source").asText();
+    }
+
+    private Terminal.Result run(String directory, String... flags) {
+        return master.moor(
+                Stream.concat(Stream.of("run", home.resolve(directory).toString()), Stream.of(flags))
+                        .toArray(String[]::new));
+    }
+
+    private static String crew(String id) {
+        return "moorage: 1\nkind: crew\nid: " + id + "\n";
+    }
+}

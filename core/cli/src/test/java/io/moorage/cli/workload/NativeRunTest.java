@@ -1,0 +1,164 @@
+package io.moorage.cli.workload;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.moorage.cli.Terminal;
+import java.io.IOException;
+import java.nio.file.Path;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class NativeRunTest {
+    private static final String CREW = "moorage: 1\nkind: crew\nid: a\n";
+    private static final String WEB = "moorage: 1\nkind: service\nid: web\ncommand: serve\n";
+
+    @TempDir
+    Path home;
+
+    private FormatMaster master;
+
+    @BeforeEach
+    void start() throws IOException {
+        master = new FormatMaster(home);
+    }
+
+    @AfterEach
+    void stop() {
+        master.close();
+    }
+
+    @Test
+    void shouldSendOnlyByPutAndPrintWarnings() throws IOException {
+        master.acceptCrews("a")
+                .answer("PUT crew", 201, "{'created': true, 'changed': true, 'warnings': ['Mind the gap.']}");
+
+        var result = master.moor("run", master.write("a.yaml", CREW + "x-anchor: 1\nsize: 2\n"));
+
+        assertThat(result.exitCode()).as(result.errors()).isZero();
+        assertThat(result.output()).startsWith("Created crew:a.");
+        assertThat(result.errors()).isEqualTo("moor: warning: Mind the gap.\n");
+        assertThat(master.writes()).containsExactly("PUT crew");
+        assertThat(master.lastBody()).hasToString("{\"moorage\":1,\"kind\":\"crew\",\"id\":\"a\",\"size\":2}");
+    }
+
+    @Test
+    void shouldReportAMasterThatIsTooOld() throws IOException {
+        var file = master.write("a.yaml", CREW);
+        master.answer("PUT crew", 405, "{'message': 'Use GET or POST.'}");
+        assertThat(master.moor("run", file).errors())
+                .contains("does not support the format 'moorage: 1'", "release 0.5");
+
+        master.answer("GET " + FormatMaster.ROOT, 404, "{}");
+        assertThat(master.moor("run", file).errors()).contains("does not support the format 'moorage: 1'");
+        assertThat(master.fake().requests()).noneMatch(request -> request.startsWith("POST"));
+    }
+
+    @Test
+    void shouldLocateEachError() throws IOException {
+        master.answer(
+                "PUT crew",
+                422,
+                "{'details': [{'path': '/helth', 'errors': ['Did you mean `health`?']}, {'path': '/files//etc/a.conf/txt', 'errors': ['Unknown.']}]}");
+        var file = master.write("a.yaml", CREW + "helth: /\nfiles:\n  /etc/a.conf:\n    template: false\n    txt: x\n");
+
+        var result = master.moor("run", file);
+
+        assertThat(result.exitCode()).isEqualTo(1);
+        assertThat(result.errors())
+                .contains(
+                        file + ", line 4: 'helth': Did you mean 'health'?",
+                        file + ", line 8: 'files./etc/a.conf.txt': Unknown.");
+    }
+
+    @Test
+    void shouldReportAnUnchangedFileAndPassTheCheck() throws IOException {
+        master.acceptCrews("a")
+                .answer("PUT crew", 200, "{'changed': false, 'before': {'size': 1}, 'after': {'size': 1}}");
+        var file = master.write("a.yaml", CREW);
+
+        assertThat(master.moor("run", file).output()).startsWith("crew:a is unchanged.");
+        assertThat(master.moor("run", file, "--check"))
+                .isEqualTo(new Terminal.Result(0, "= crew:a\nNo changes.\n", ""));
+    }
+
+    @Test
+    void shouldShowRemovedFieldsAndFailTheCheck() throws IOException {
+        master.answer("PUT crew", 200, "{'changed': true, 'before': {'size': 1, 'user': 'x'}, 'after': {'size': 2}}");
+        var file = master.write("a.yaml", CREW);
+
+        assertThat(master.moor("run", file, "--dry-run").exitCode()).isZero();
+        var result = master.moor("run", file, "--check");
+
+        assertThat(result.exitCode()).isEqualTo(1);
+        assertThat(result.output()).contains("~ size: 1 -> 2", "- user: \"x\"");
+        assertThat(master.writes()).isEmpty();
+    }
+
+    @Test
+    void shouldReportAStepThatCanNeverFit() throws IOException {
+        master.answer(
+                "PUT batch", 200, "{'changed': true, 'after': {'steps': {'big': {'cpus': 0.1, 'mem': '9000GiB'}}}}");
+
+        var result = master.moor("run", master.write("a.yaml", "{moorage: 1, kind: workflow, id: w}"), "--dry-run");
+
+        assertThat(result.exitCode()).isEqualTo(1);
+        assertThat(result.output()).contains("Cannot be placed on any agent: 'big': One instance needs");
+    }
+
+    @Test
+    void shouldFailWhenTheUpdateIsRolledBack() throws IOException {
+        master.answer("PUT service", 200, "{'id': '/web', 'changed': true}")
+                .answer("GET /v2/apps/web", 200, "{'app': {'id': '/web', 'version': '2'}}")
+                .fake()
+                .answer("GET /v2/apps/web", 200, """
+            {"app": {"id": "/web", "version": "3", "instances": 1, "tasksRunning": 1, "moorage.explain": {
+              "failedDeployment": {"version": "2", "message": "A new instance exited."},
+              "lastExits": [{"taskId": "web.1", "agentId": "A1", "at": "2.5", "exit": {"code": 7}}]}}}""");
+
+        var result = master.moor("run", master.write("web.yaml", WEB));
+
+        assertThat(result.exitCode()).isEqualTo(1);
+        assertThat(result.output()).contains("exit code 7");
+        assertThat(result.errors()).contains("failed and is being rolled back", "A new instance exited.");
+    }
+
+    @Test
+    void shouldFailWhenTheUpdateOfAPodIsRolledBack() throws IOException {
+        master.answer("PUT service", 200, "{'id': '/web', 'changed': true}")
+                .answer("GET pod/web", 200, "{'id': '/web', 'state': 'ready'}")
+                .answer("GET /v2/status/web", 200, "{'failedDeployment': {'version': '2', 'message': 'Too slow.'}}")
+                .answer("GET /v2/pods/web", 200, "{'version': '2'}")
+                .fake()
+                .answer("GET /v2/pods/web", 200, "{\"version\": \"3\"}");
+
+        var result = master.moor(
+                "run", master.write("web.yaml", "{moorage: 1, kind: service, id: web, containers: {a: {command: x}}}"));
+
+        assertThat(result.errors()).contains("'pod:/web' failed and is being rolled back", "Too slow.");
+    }
+
+    @Test
+    void shouldWaitForAnExistingWorkloadOfAnotherKind() throws IOException {
+        master.acceptCrews("a").answer("GET batch/migrate", 200, "{'id': 'migrate', 'state': 'failed'}");
+        var file = master.write("a.yaml", CREW + "after: migrate\n");
+
+        assertThat(master.moor("run", file).errors()).contains("'batch:migrate' has failed");
+        assertThat(master.writes()).isEmpty();
+
+        master.answer("GET batch/migrate", 200, "{'id': 'migrate', 'state': 'succeeded'}");
+        assertThat(master.moor("run", file).exitCode()).isZero();
+        assertThat(master.lastBody().has("after")).isFalse();
+    }
+
+    @Test
+    void shouldPassVariablesOfTheShell() throws IOException {
+        master.acceptCrews("a");
+
+        master.moor("run", master.write("a.yaml", CREW + "passEnv: MOOR_WATCH\n"));
+
+        assertThat(master.lastBody().get("env")).hasToString("{\"MOOR_WATCH\":\"0s\"}");
+        assertThat(master.lastBody().has("passEnv")).isFalse();
+    }
+}
