@@ -28,7 +28,9 @@ record ClusterReport(Clusters clusters, Controller controller, Cluster cluster, 
 
     Workload build() {
         ObjectNode definition = cluster.definition().deepCopy();
-        definition.remove("kind");
+        if (!cluster.inFormat()) {
+            definition.remove("kind");
+        }
         var report = new Workload(cluster.id(), cluster.role())
                 .definition(definition)
                 .portsProtected(cluster.protect());

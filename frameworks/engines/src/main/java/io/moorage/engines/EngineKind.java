@@ -18,6 +18,7 @@ import io.moorage.workload.json.Dialect;
 import io.moorage.workload.json.JsonText;
 import io.moorage.workload.json.Problems;
 import io.moorage.workload.kind.Change;
+import io.moorage.workload.kind.KindFormat;
 import io.moorage.workload.kind.ListEntry;
 import io.moorage.workload.kind.RejectedException;
 import io.moorage.workload.kind.Workload;
@@ -42,6 +43,11 @@ record EngineKind(Clusters clusters, Controller controller, Notifier notifier) i
     @Override
     public Optional<Notifier> workloadNotifier() {
         return Optional.of(notifier);
+    }
+
+    @Override
+    public Optional<KindFormat> format() {
+        return Optional.of(new EngineFormat(this, clusters));
     }
 
     @Override
@@ -77,12 +83,7 @@ record EngineKind(Clusters clusters, Controller controller, Notifier notifier) i
 
     @Override
     public Runnable prepare(Change change, Cursor definition) {
-        if (definition.node().toString().length() > DEFINITION_CHARS_MAX) {
-            throw new RejectedException(
-                    422,
-                    "The definition exceeds %d characters. Fetch large files with 'uris'."
-                            .formatted(DEFINITION_CHARS_MAX));
-        }
+        checkSize(definition.node(), "uris");
         // ClusterReader rejects unknown fields, after it has merged the definition with its template.
         definition.node().fieldNames().forEachRemaining(definition::get);
         var template = template(definition);
@@ -90,15 +91,30 @@ record EngineKind(Clusters clusters, Controller controller, Notifier notifier) i
         if (!definition.problems().all().isEmpty()) {
             return () -> {};
         }
+        var cluster = admit(change, spec, template, definition.node());
+        return () -> clusters.put(cluster);
+    }
+
+    static void checkSize(JsonNode definition, String fetchField) {
+        if (definition.toString().length() > DEFINITION_CHARS_MAX) {
+            throw new RejectedException(
+                    422,
+                    "The definition exceeds %d characters. Fetch large files with '%s'."
+                            .formatted(DEFINITION_CHARS_MAX, fetchField));
+        }
+    }
+
+    /** Returns the cluster to store for a valid definition, or rejects it. */
+    Cluster admit(Change change, ClusterSpec spec, JsonNode template, JsonNode definition) {
         var role = role(change, spec);
-        var users = admit(change, role, spec);
+        var users = users(change, role, spec);
         boolean protect = PortProtection.decide(
                 spec, users, clusters.find(change.id()), change.turn().caller().confined());
-        var cluster = new Cluster(change.id(), role, template, definition.node(), users, Cluster.Phase.ACTIVE, protect);
+        var cluster = new Cluster(change.id(), role, template, definition, users, Cluster.Phase.ACTIVE, protect);
         conflict(change.turn().caller(), cluster, spec).ifPresent(message -> {
             throw new RejectedException(409, message);
         });
-        return () -> clusters.put(cluster);
+        return cluster;
     }
 
     @Override
@@ -106,11 +122,11 @@ record EngineKind(Clusters clusters, Controller controller, Notifier notifier) i
         return role(change, ClusterReader.read(template(definition), definition.node(), definition.problems()));
     }
 
-    private static Role role(Change change, ClusterSpec spec) {
+    static Role role(Change change, ClusterSpec spec) {
         return spec.hasVolumes() ? PersistentVolumes.roleFor(change.role()) : change.role();
     }
 
-    private static JsonNode template(Cursor definition) {
+    static JsonNode template(Cursor definition) {
         var given = definition.get("template");
         return given.isObject()
                 ? given
@@ -125,7 +141,7 @@ record EngineKind(Clusters clusters, Controller controller, Notifier notifier) i
     }
 
     /** Applies the launch policy, and returns the user of each component that has one. */
-    private Map<String, String> admit(Change change, Role role, ClusterSpec spec) {
+    private Map<String, String> users(Change change, Role role, ClusterSpec spec) {
         var users = new HashMap<String, String>();
         spec.components().forEach((name, component) -> {
             ParameterProblem.find(component.task()).ifPresent(problem -> {
@@ -178,7 +194,7 @@ record EngineKind(Clusters clusters, Controller controller, Notifier notifier) i
             throw new RejectedException(
                     409, "Cluster '%s' was removed. Start it with 'moor run'.".formatted(change.id()));
         }
-        var scaled = cluster.withCount(component, count);
+        var scaled = cluster.withCount(clusters.spec(cluster).component(component), count);
         var problems = new Problems(Dialect.NATIVE);
         ClusterReader.read(scaled.template(), scaled.definition(), problems);
         if (!problems.all().isEmpty()) {

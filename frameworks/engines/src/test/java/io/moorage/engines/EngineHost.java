@@ -45,6 +45,11 @@ final class EngineHost {
                 "{'id': 'c', 'template': %s%s}".formatted(TEMPLATE, fields.isEmpty() ? "" : ", " + fields));
     }
 
+    /** Sends the definition of the cluster 'c' in the format 'moorage: 1'. */
+    Response put(String fields) {
+        return host.request("PUT", PATH, "{'moorage': 1, 'kind': 'engine', 'id': 'c', %s}".formatted(fields));
+    }
+
     void start(String fields) {
         var response = submit(fields);
         assertThat(response.status()).as(response.body().toUtf8()).isBetween(200, 201);

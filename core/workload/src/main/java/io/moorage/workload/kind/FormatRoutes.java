@@ -50,9 +50,10 @@ record FormatRoutes(WorkloadKind kind, KindFormat format, Optional<Notifier> not
         requireValid(problems);
         var after = complete(prepared.definition());
         // The text shows the order of keys too.
-        boolean changed = before.filter(
-                        old -> !old.converted() && old.definition().toString().equals(after.toString()))
-                .isEmpty();
+        boolean changed = format.needsRestart(turn, id)
+                || before.filter(old ->
+                                !old.converted() && old.definition().toString().equals(after.toString()))
+                        .isEmpty();
         boolean dryRun = call.flag("dryRun", false);
         if (changed && !dryRun) {
             prepared.action().run();

@@ -68,6 +68,11 @@ public interface KindFormat {
         return describe(turn, id).filter(found -> !found.converted()).map(found -> Origin.of(found.definition()));
     }
 
+    /** Returns whether a workload has stopped or given up, so that even its unchanged definition must be applied. */
+    default boolean needsRestart(Turn turn, String id) {
+        return false;
+    }
+
     /** Returns the IDs of the definitions that are stored, but that {@link WorkloadKind#ids} does not list. */
     default Collection<String> unlistedIds() {
         return List.of();

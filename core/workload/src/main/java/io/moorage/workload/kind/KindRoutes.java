@@ -19,6 +19,7 @@ import io.moorage.workload.json.Parsed;
 import io.moorage.workload.json.Problems;
 import io.moorage.workload.notify.Notifier;
 import io.moorage.workload.spec.Admission;
+import io.moorage.workload.spec.NotifyField;
 import io.moorage.workload.spec.NotifySpec;
 import io.moorage.workload.spec.Origin;
 import io.moorage.workload.spec.SpecReader;
@@ -137,7 +138,11 @@ public final class KindRoutes {
         ownNotifier().flatMap(notifier -> notifier.spec(id)).ifPresent(spec -> {
             if (report.get("definition") instanceof ObjectNode stored) {
                 var definition = stored.deepCopy();
-                spec.write(definition);
+                if (FieldTable.selects(definition)) {
+                    NotifyField.write(definition, spec);
+                } else {
+                    spec.write(definition);
+                }
                 report.set("definition", definition);
             }
         });

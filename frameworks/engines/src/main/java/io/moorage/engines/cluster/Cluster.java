@@ -2,7 +2,9 @@ package io.moorage.engines.cluster;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.moorage.api.Role;
+import io.moorage.engines.model.ClusterReader;
 import io.moorage.engines.model.Component;
+import io.moorage.workload.format.FieldTable;
 import io.moorage.workload.gang.Member;
 import io.moorage.workload.spec.TaskSpec;
 import io.moorage.workload.volume.VolumeSpec;
@@ -37,9 +39,23 @@ public record Cluster(
         return new Cluster(id, role, template, definition, users, next, protect);
     }
 
-    public Cluster withCount(String component, int count) {
+    /** Returns whether the definition is in the format {@code moorage: 1}. */
+    public boolean inFormat() {
+        return FieldTable.selects(definition);
+    }
+
+    public Cluster withCount(Component component, int count) {
         JsonNode changed = definition.deepCopy();
-        changed.withObjectProperty("components").withObjectProperty(component).put("count", count);
+        var own = changed.withObjectProperty("components").withObjectProperty(component.name());
+        var scaling = component.scaling();
+        if (!inFormat()) {
+            own.put("count", count);
+        } else if (count <= ClusterReader.DEMAND_MAX && (scaling.max() > scaling.count() || own.has("scale"))) {
+            own.remove("instances");
+            own.putObject("scale").put("min", count).put("max", Math.max(count, scaling.max()));
+        } else {
+            own.put("instances", count).remove("scale");
+        }
         return new Cluster(id, role, template, changed, users, phase, protect);
     }
 

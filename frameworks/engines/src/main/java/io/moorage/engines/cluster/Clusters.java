@@ -133,6 +133,15 @@ public final class Clusters implements VolumeOwner {
         return new TreeMap<>(histories.all().subMap(cluster.id() + "/", cluster.id() + "/~"));
     }
 
+    /** Returns whether a component is not tried again, at all or on some agent, until the next {@link #put}. */
+    public boolean hasGivenUp(Cluster cluster) {
+        return historiesOf(cluster).values().stream()
+                .anyMatch(history -> !history.setupErrors().isEmpty()
+                        || history.failure()
+                                .filter(ComponentHistory.Failure::permanent)
+                                .isPresent());
+    }
+
     public ComponentHistory history(String cluster, String component) {
         return histories.get(cluster + "/" + component).orElse(ComponentHistory.NONE);
     }

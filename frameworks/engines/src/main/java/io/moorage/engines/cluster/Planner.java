@@ -160,7 +160,14 @@ record Planner(Clusters clusters, Cluster cluster, Turn turn) {
 
     void stop(Instance task) {
         if (task.goal() != Goal.STOP) {
-            kill(task, Goal.STOP, Supervisor.GRACE_PERIOD);
+            kill(
+                    task,
+                    Goal.STOP,
+                    Optional.ofNullable(clusters.spec(cluster)
+                                    .components()
+                                    .get(task.launch().component()))
+                            .map(Component::stopTimeout)
+                            .orElse(Component.OLDER_STOP_TIMEOUT));
         }
     }
 

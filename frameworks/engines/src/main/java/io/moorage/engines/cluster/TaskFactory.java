@@ -70,7 +70,7 @@ record TaskFactory(Clusters clusters, Cluster cluster, Component component) {
         return withGeneratedSecrets(task)
                 .check(Optional.of(Supervisor.check(
                         place.member().spec(), component.scaling().separateDemands())))
-                .killGracePeriod(Optional.of(Supervisor.GRACE_PERIOD))
+                .killGracePeriod(Optional.of(component.stopTimeout()))
                 .build();
     }
 

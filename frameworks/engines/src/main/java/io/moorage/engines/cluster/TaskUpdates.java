@@ -76,7 +76,7 @@ record TaskUpdates(Clusters clusters) implements InstanceListener<Instance> {
         // Tasks that were launched together count as one attempt.
         var backoff = previous.filter(last -> task.since().isBefore(last.notBefore()))
                 .orElseGet(() -> Backoff.afterFailure(previous, BACKOFF, now));
-        var setupError = Supervisor.setupError(spec(task).name(), component.program(), status);
+        var setupError = Supervisor.setupError(spec(task).name(), component, status);
         var message = "%s failed on %s: %.1024s"
                 .formatted(task.launch().name(), task.launch().ip(), setupError.orElse(status.message()));
         var failure = new Failure(

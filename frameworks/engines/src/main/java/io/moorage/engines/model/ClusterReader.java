@@ -2,6 +2,7 @@ package io.moorage.engines.model;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.moorage.workload.format.FieldTable;
 import io.moorage.workload.json.Cursor;
 import io.moorage.workload.json.JsonText;
 import io.moorage.workload.json.Problems;
@@ -13,13 +14,13 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 
-/** Merges a definition with its template and validates the result. It also reads stored definitions. */
+/** Merges a definition with its template and validates the result. It also reads stored definitions, in either syntax. */
 public final class ClusterReader {
     static final int TASKS_MAX = 2000;
-    static final int DEMAND_MAX = 100;
+    public static final int DEMAND_MAX = 100;
     static final String REVOCABLE = "revocable";
     private static final String PROTECTED = "protected";
-    private static final String COMPONENTS = "components";
+    static final String COMPONENTS = "components";
     private static final List<String> CLUSTER_FIELDS =
             List.of("kind", "id", "role", "template", "name", COMPONENTS, "endpoints", "hints", PROTECTED);
 
@@ -27,6 +28,9 @@ public final class ClusterReader {
 
     /** Returns a result that is meaningful only if there are no problems. Each stage needs the previous one to pass. */
     public static ClusterSpec read(JsonNode template, JsonNode definition, Problems problems) {
+        if (FieldTable.selects(definition)) {
+            return new FormatReader(template, definition).read(problems);
+        }
         var root = new Cursor(merge(template, definition), problems);
         CLUSTER_FIELDS.forEach(root::get);
         // Reports an error in a shared field once, at the place where the user wrote it.
@@ -38,9 +42,7 @@ public final class ClusterReader {
                 root.textByName("endpoints", ComponentReader.ENTRIES_MAX),
                 root.textByName("hints", ComponentReader.ENTRIES_MAX),
                 root.has(PROTECTED) ? Optional.of(root.bool(PROTECTED, false)) : Optional.empty());
-        if (!spec.name().matches("[a-z][a-z0-9_-]{0,62}")) {
-            root.invalidAt("name", "Must be a lower-case letter and up to 62 more letters, digits, '-' or '_'.");
-        }
+        checkEngineName(spec.name(), root, "name");
         var names = root.entries(COMPONENTS, ComponentReader.ENTRIES_MAX);
         names.forEach((name, entry) -> {
             ComponentReader.checkName(name, entry);
@@ -62,6 +64,12 @@ public final class ClusterReader {
             new ClusterRules(spec, root).check();
         }
         return spec;
+    }
+
+    static void checkEngineName(String name, Cursor root, String field) {
+        if (!name.matches("[a-z][a-z0-9_-]{0,62}")) {
+            root.invalidAt(field, "Must be a lower-case letter and up to 62 more letters, digits, '-' or '_'.");
+        }
     }
 
     private static Map<String, Component> readComponents(
@@ -87,7 +95,7 @@ public final class ClusterReader {
         return components;
     }
 
-    private static void order(Map<String, Component> unordered, Map<String, Component> ordered, Cursor root) {
+    static void order(Map<String, Component> unordered, Map<String, Component> ordered, Cursor root) {
         for (int round = 0; round < unordered.size(); round++) {
             for (var component : unordered.values()) {
                 if (ordered.keySet().containsAll(component.dependencies())) {

@@ -117,10 +117,16 @@ record ClusterRules(ClusterSpec spec, Cursor root) {
                         name));
     }
 
-    private void checkFiles(String path, Component component) {
+    /** Returns the variables of a component's tasks, with their longest values. */
+    Map<String, String> variables(Component component) {
         var variables = Variables.ofTask(spec, component, "", 0, false, false);
         variables.putAll(Variables.ownAddress(component, LONGEST_IP, samplePorts(component)));
         component.dependencies().forEach(name -> variables.putAll(sampleAddress(spec.component(name))));
+        return variables;
+    }
+
+    private void checkFiles(String path, Component component) {
+        var variables = variables(component);
         var program = component.program();
         program.files().forEach((file, text) -> checkFile(path + "/files/" + file, file, List.of(text), variables));
         program.config()

@@ -1,6 +1,7 @@
 package io.moorage.engines.model;
 
 import io.moorage.workload.spec.TaskSpec;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -27,6 +28,8 @@ public record Component(
         Program program,
         List<String> generatedSecrets,
         String digest) {
+    /** The {@link #stopTimeout} of the older syntax, and of a component that has been removed. */
+    public static final Duration OLDER_STOP_TIMEOUT = Duration.ofSeconds(10);
 
     /**
      * The number of instances.
@@ -56,6 +59,11 @@ public record Component(
         return scaling.handOver()
                 && scaling.max() > scaling.count()
                 && program.hooks().containsKey("stop");
+    }
+
+    /** Returns the time between SIGTERM and SIGKILL when a task is stopped without a drain. */
+    public Duration stopTimeout() {
+        return task.options().stopTimeout().orElse(OLDER_STOP_TIMEOUT);
     }
 
     public boolean revocable() {

@@ -19,7 +19,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.UUID;
 
-/** Reads the fields of one component. */
+/** Reads a component in the older syntax. {@link ComponentFields} shares the fields that are spelled alike. */
 final class ComponentReader extends SpecReader {
     static final int ENTRIES_MAX = 32;
     /** The master expects a task to stop within this time, and then looks for other room. */
@@ -32,10 +32,7 @@ final class ComponentReader extends SpecReader {
 
     Component component(String name, Cursor json) {
         var task = read(json);
-        task.env().keySet().stream()
-                .filter(Variables::reserved)
-                .sorted()
-                .forEach(variable -> json.invalidAt("env", "The variable '%s' is reserved.", variable));
+
         var settings = new TreeMap<String, JsonNode>();
         json.node().forEachEntry(settings::put);
         settings.keySet().removeAll(Set.of("count", "max", "handOver", "handOverSeconds", "stopSeconds", "stopHint"));
@@ -47,14 +44,27 @@ final class ComponentReader extends SpecReader {
                 json.texts("uses", ENTRIES_MAX, NAME_LENGTH_MAX),
                 ports(json),
                 json.integer("volume", 0, 0, Integer.MAX_VALUE),
-                program(json),
+                program(
+                        json,
+                        json.textByName("files", ENTRIES_MAX),
+                        config(json),
+                        json.integer("readySeconds", 600, 1, SECONDS_MAX),
+                        json.integer("stopSeconds", 24 * 3600, 1, SECONDS_MAX)),
                 generatedSecrets(json),
                 UUID.nameUUIDFromBytes(settings.toString().getBytes(UTF_8)).toString());
+        check(component, json);
+        json.rejectUnknown();
+        return component;
+    }
+
+    static void check(Component component, Cursor json) {
+        component.task().env().keySet().stream()
+                .filter(Variables::reserved)
+                .sorted()
+                .forEach(variable -> json.invalidAt("env", "The variable '%s' is reserved.", variable));
         if (component.portCount() > PORTS_MAX) {
             json.invalidAt("ports", "Too many ports (limit %d).", PORTS_MAX);
         }
-        json.rejectUnknown();
-        return component;
     }
 
     /** Returns a placeholder, because every task starts the supervisor. */
@@ -107,7 +117,7 @@ final class ComponentReader extends SpecReader {
                 json.integer("handOverSeconds", HAND_OVER_SECONDS, 1, SECONDS_MAX));
     }
 
-    private static List<String> generatedSecrets(Cursor json) {
+    static List<String> generatedSecrets(Cursor json) {
         var names = json.texts("generatedSecrets", GENERATED_MAX, NAME_LENGTH_MAX);
         if (!names.stream().allMatch(name -> name.matches("(?!std(out|err)$)\\w[\\w.-]{0,62}"))) {
             json.invalidAt("generatedSecrets", "Must be names of files in the sandbox, such as 'cluster.key'.");
@@ -115,7 +125,7 @@ final class ComponentReader extends SpecReader {
         return names;
     }
 
-    private static SortedMap<String, Integer> ports(Cursor json) {
+    static SortedMap<String, Integer> ports(Cursor json) {
         var ports = new TreeMap<String, Integer>();
         json.entries("ports", ENTRIES_MAX).forEach((name, entry) -> {
             checkName(name, entry);
@@ -124,7 +134,12 @@ final class ComponentReader extends SpecReader {
         return ports;
     }
 
-    private static Program program(Cursor json) {
+    static Program program(
+            Cursor json,
+            SortedMap<String, String> files,
+            SortedMap<String, SortedMap<String, String>> config,
+            int readySeconds,
+            int stopSeconds) {
         var version = json.text("version", "", 64);
         if (!version.matches("[\\w.+-]*")) {
             json.invalidAt("version", "Must consist of letters, digits, '.', '+', '-' and '_'.");
@@ -147,10 +162,10 @@ final class ComponentReader extends SpecReader {
                         .map(ComponentReader::requirement)
                         .toList(),
                 hooks,
-                json.textByName("files", ENTRIES_MAX),
-                config(json),
-                json.integer("readySeconds", 600, 1, SECONDS_MAX),
-                json.integer("stopSeconds", 24 * 3600, 1, SECONDS_MAX),
+                files,
+                config,
+                readySeconds,
+                stopSeconds,
                 json.text("stopHint", "", 1024));
     }
 
@@ -164,19 +179,23 @@ final class ComponentReader extends SpecReader {
     private static SortedMap<String, SortedMap<String, String>> config(Cursor json) {
         var files = new TreeMap<String, SortedMap<String, String>>();
         for (var path : json.entries("config", ENTRIES_MAX).keySet()) {
-            var properties = new TreeMap<String, String>();
-            json.object("config").orElseThrow().entries(path, PROPERTIES_MAX).forEach((key, value) -> {
-                if (key.chars().anyMatch(Character::isISOControl)) {
-                    value.invalid("The name must not contain control characters.");
-                }
-                properties.put(
-                        key,
-                        value.node().isNumber() || value.node().isBoolean()
-                                ? value.node().asText()
-                                : value.asText(VALUE_LENGTH_MAX).orElse(""));
-            });
-            files.put(path, properties);
+            files.put(path, properties(json, path));
         }
         return files;
+    }
+
+    static SortedMap<String, String> properties(Cursor json, String path) {
+        var properties = new TreeMap<String, String>();
+        json.object("config").orElseThrow().entries(path, PROPERTIES_MAX).forEach((key, value) -> {
+            if (key.chars().anyMatch(Character::isISOControl)) {
+                value.invalid("The name must not contain control characters.");
+            }
+            properties.put(
+                    key,
+                    value.node().isNumber() || value.node().isBoolean()
+                            ? value.node().asText()
+                            : value.asText(VALUE_LENGTH_MAX).orElse(""));
+        });
+        return properties;
     }
 }

@@ -7,6 +7,7 @@ import io.moorage.api.ExitStatus;
 import io.moorage.api.HealthCheck;
 import io.moorage.api.TaskStatus;
 import io.moorage.api.containerizer.SigtermScope;
+import io.moorage.engines.model.Component;
 import io.moorage.engines.model.Placeholders;
 import io.moorage.engines.model.Program;
 import io.moorage.workload.spec.TaskCommand;
@@ -32,8 +33,6 @@ public final class Supervisor {
 
     /** A ready instance that is no longer needed, and asks to be drained. */
     public static final int RETIRING = 4;
-
-    public static final Duration GRACE_PERIOD = Duration.ofSeconds(10);
 
     private static final int DEMAND_FIRST = 10;
     private static final int DEMAND_LAST = 124;
@@ -154,7 +153,8 @@ public final class Supervisor {
     }
 
     /** Returns the error message for an exit that another attempt would only repeat. */
-    public static Optional<String> setupError(String engine, Program program, TaskStatus status) {
+    public static Optional<String> setupError(String engine, Component component, TaskStatus status) {
+        var program = component.program();
         int code = exitCode(status);
         if (code >= REQUIREMENT_FIRST
                 && code < REQUIREMENT_FIRST + program.requires().size()) {
@@ -172,8 +172,10 @@ public final class Supervisor {
                 Optional.of(
                         "The agent cannot keep the ports from other tenants. Ask an operator to run 'moor plugin install firewall' on every agent, or set 'protected' to false.");
             case NOT_READY ->
-                Optional.of("It was not ready within %d s. Check the task's stderr, or raise 'readySeconds'."
-                        .formatted(program.readySeconds()));
+                Optional.of("It was not ready within %d s. Check the task's stderr, or raise '%s'."
+                        .formatted(
+                                program.readySeconds(),
+                                component.task().options().origin().isPresent() ? "readyTimeout" : "readySeconds"));
             default -> Optional.empty();
         };
     }
