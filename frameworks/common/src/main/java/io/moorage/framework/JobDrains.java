@@ -8,6 +8,7 @@ import io.moorage.api.scheduler.SchedulerCall;
 import io.moorage.api.scheduler.Start;
 import io.moorage.workload.Turn;
 import io.moorage.workload.spec.MachineChoice;
+import io.moorage.workload.spec.TaskSpec;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -17,7 +18,7 @@ import java.util.function.Predicate;
 /**
  * Lets the tasks of jobs use the time until the deadline of a drain.
  *
- * @param enabled false in a cluster with defaults before 0.5, where a drain does not wait for jobs
+ * @param enabled false in a cluster with defaults before 0.5, where a drain does not wait for jobs in the older syntax
  */
 public record JobDrains(boolean enabled) {
     /** Short, so that the drain continues soon after the last task that is worth waiting for was cancelled. */
@@ -35,6 +36,11 @@ public record JobDrains(boolean enabled) {
         return !revocable && !MachineChoice.onInterruptible(location);
     }
 
+    /** Returns whether drains wait for a job's tasks. They always do for a job in the format {@code moorage: 1}. */
+    public boolean covers(TaskSpec job) {
+        return enabled || job.options().origin().isPresent();
+    }
+
     /**
      * Accepts the inverse offers of drains, which postpones their kills, and returns the other inverse offers.
      *
@@ -43,7 +49,7 @@ public record JobDrains(boolean enabled) {
     public List<InverseOffer> postpone(Turn turn, List<InverseOffer> offers, Predicate<AgentId> worthWaiting) {
         var others = new ArrayList<InverseOffer>();
         for (var offer : offers) {
-            if (enabled && offer.drainDeadline().isPresent() && worthWaiting.test(offer.agentId())) {
+            if (offer.drainDeadline().isPresent() && worthWaiting.test(offer.agentId())) {
                 turn.call(new SchedulerCall.AcceptInverseOffers(List.of(offer.id()), ASK_AGAIN));
             } else {
                 others.add(offer);

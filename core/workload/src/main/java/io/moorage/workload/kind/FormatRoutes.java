@@ -74,11 +74,20 @@ record FormatRoutes(WorkloadKind kind, KindFormat format, Optional<Notifier> not
     }
 
     Response definition(String id) {
-        var found = describe(id)
+        var found = visible(id);
+        return Answer.json(200, toJson(found).put("revision", Revision.of(found.definition())));
+    }
+
+    /** Returns the role of one of the caller's definitions. */
+    Role roleOf(String id) {
+        return role(visible(id));
+    }
+
+    private KindFormat.Described visible(String id) {
+        return describe(id)
                 .filter(described -> turn.caller().owns(role(described)))
                 .orElseThrow(() ->
                         new RejectedException(404, "No %s with ID '%.200s' exists.".formatted(call.resource(), id)));
-        return Answer.json(200, toJson(found).put("revision", Revision.of(found.definition())));
     }
 
     Response convert(ObjectNode json) {

@@ -99,6 +99,13 @@ public final class KindRoutes {
         if (call.method().equals("GET") && call.parameter("view").equals(Optional.of("definition"))) {
             return formatRoutes().definition(id);
         }
+        if (call.method().equals("DELETE")
+                && kind.format()
+                        .filter(format -> format.unlistedIds().contains(id))
+                        .isPresent()) {
+            kind.remove(new Change(turn, id, formatRoutes().roleOf(id), call));
+            return Answer.json(200, result(id));
+        }
         var workload = kind.find(turn, id)
                 .filter(this::visible)
                 .orElseThrow(() ->

@@ -51,6 +51,15 @@ public record TaskOptions(
         return new TaskOptions(outputs, Optional.empty(), stopTimeout, Optional.empty());
     }
 
+    /**
+     * Returns a copy with other notifications, such as those of the workload for one of its parts.
+     *
+     * @since 0.5
+     */
+    public TaskOptions withNotifications(Optional<NotifySpec> other) {
+        return new TaskOptions(outputs, other, stopTimeout, origin);
+    }
+
     static TaskOptions read(Values task) {
         return new TaskOptions(
                 SpecReader.outputs(task.cursor()),

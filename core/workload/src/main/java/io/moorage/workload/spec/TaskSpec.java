@@ -196,6 +196,29 @@ public record TaskSpec(
                         other);
     }
 
+    /**
+     * Returns a copy with another command.
+     *
+     * @since 0.5
+     */
+    public TaskSpec withCommand(TaskCommand other) {
+        return new TaskSpec(
+                other,
+                env,
+                fetch,
+                user,
+                executor,
+                container,
+                network,
+                sizes,
+                claim,
+                constraints,
+                secrets,
+                files,
+                machines,
+                options);
+    }
+
     /** Returns the Docker image, or empty for a process. */
     public Optional<String> image() {
         return container.map(ContainerSpec::image).filter(name -> !name.isEmpty());

@@ -25,6 +25,7 @@ public final class BatchEngine {
     private final JobQueue queue;
     private final Commands commands;
     private final Slots slots;
+    private final Submissions submissions;
 
     /** @param framework as it subscribes */
     public BatchEngine(BatchState state, FrameworkInfo framework, HomeRegion home, boolean archived, JobDrains drains) {
@@ -33,10 +34,12 @@ public final class BatchEngine {
         queue = new JobQueue(state, framework, home);
         slots = new Slots(state, queue::otherJobWaits);
         reconciliation = new Reconciliation<>(state.tracker(), slots);
-        steering = new Steering(state, reconciliation, queue, new KeptOutputs(state, archived), slots, drains);
+        var outputs = new KeptOutputs(state, archived);
+        steering = new Steering(state, reconciliation, queue, outputs, slots, drains);
         var updates = new StatusUpdates<>(state.tracker(), reconciliation, slots, state::unreadable);
         dispatcher = new EventDispatcher<>(reconciliation, updates, steering);
         commands = new Commands(state, reconciliation, queue);
+        submissions = new Submissions(state, commands, queue, outputs);
     }
 
     public void on(Turn turn, SchedulerEvent event) {
@@ -57,6 +60,10 @@ public final class BatchEngine {
 
     public Leases leases() {
         return steering.leases();
+    }
+
+    public Submissions submissions() {
+        return submissions;
     }
 
     public Commands commands() {

@@ -186,15 +186,15 @@ public final class BatchState {
                 job.definition().spec().options().notifications());
     }
 
-    /** Gives a step a definition with the same indices, and keeps its results. */
+    /** Gives a job or step a definition with the same indices and {@code after}, and keeps its results. */
     void redefine(Job job, JobDefinition definition) {
         if (!definition.equals(job.definition())) {
-            var workflow = workflowOf(job).orElseThrow();
-            workflow.remove(job);
+            var workflow = workflowOf(job);
+            workflow.ifPresent(own -> own.remove(job));
             roles.remove(job.definition().claim());
             job.redefine(definition);
             roles.add(definition.claim());
-            workflow.add(job);
+            workflow.ifPresent(own -> own.add(job));
             writer.put(StateKey.JOB.of(job.id()), StateCodec.writeJob(job));
             watch(job);
             touch(job);

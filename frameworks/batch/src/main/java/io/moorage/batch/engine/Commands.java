@@ -1,17 +1,21 @@
 package io.moorage.batch.engine;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.moorage.api.scheduler.ClusterDefaults;
 import io.moorage.batch.model.DefinitionReader;
 import io.moorage.batch.model.JobDefinition;
+import io.moorage.batch.model.Step;
 import io.moorage.framework.model.Refusal;
 import io.moorage.framework.model.Refusal.Kind;
 import io.moorage.framework.model.Result;
 import io.moorage.workload.Turn;
+import io.moorage.workload.spec.Origin;
 import io.moorage.workload.task.Reconciliation;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** What users ask for. Each either changes the state, or is refused and changes nothing. */
 public final class Commands {
@@ -35,28 +39,45 @@ public final class Commands {
     public Result<List<Job>> create(Turn turn, JsonNode body, Optional<String> runOf, boolean keep) {
         var defaults = runOf.map(state.stored()::recordedDefaults).orElseGet(state.defaults()::current);
         return DefinitionReader.read(body)
-                .flatMap(given -> JobAdmission.admit(turn.caller(), given, List.of()))
-                .flatMap(given -> JobAdmission.checkPrefixes(
-                        turn.caller(),
-                        given,
-                        state.stored().jobsOfRun(body.path("id").asText())))
-                .flatMap(given -> checkIds(List.of(body.path("id").asText()), given))
-                .flatMap(given -> checkIds(given.stream().map(JobDefinition::id).toList(), given))
-                .flatMap(given -> capacity.check(turn, given, List.of()))
-                .map(given -> given.stream()
-                        .map(job -> new Job(job, turn.entropy().hex(), turn.now(), defaults))
-                        .toList())
-                .flatMap(jobs -> checkDependencies(turn, jobs))
+                .flatMap(given -> newJobs(turn, given, List.of(), defaults))
                 .map(jobs -> {
                     if (keep) {
-                        capacity.expiredFor(
-                                        turn, jobs.stream().map(Job::definition).toList())
-                                .forEach(state::remove);
-                        jobs.forEach(state::add);
-                        state.workflowOf(jobs.getFirst()).ifPresent(state::evaluate);
+                        add(turn, jobs);
                     }
                     return jobs;
                 });
+    }
+
+    /** Validates new jobs, which take the place of {@code replaced}, without adding them. */
+    Result<List<Job>> newJobs(
+            Turn turn, List<JobDefinition> definitions, List<Job> replaced, Optional<ClusterDefaults> defaults) {
+        var id = definitions
+                .getFirst()
+                .step()
+                .map(Step::workflow)
+                .orElse(definitions.getFirst().id());
+        var previous = replaced.stream().map(Job::definition).toList();
+        var taken = replaced.stream().flatMap(job -> Stream.of(job.id(), id)).collect(Collectors.toSet());
+        var ids = Stream.concat(Stream.of(id), definitions.stream().map(JobDefinition::id))
+                .filter(one -> !taken.contains(one))
+                .toList();
+        return JobAdmission.admit(turn.caller(), definitions, previous)
+                .flatMap(given -> JobAdmission.checkPrefixes(
+                        turn.caller(),
+                        given,
+                        previous.isEmpty() ? state.stored().jobsOfRun(id) : previous))
+                .flatMap(given -> checkIds(ids, given))
+                .flatMap(given -> capacity.check(turn, given, replaced))
+                .map(given -> given.stream()
+                        .map(job -> new Job(job, turn.entropy().hex(), turn.now(), defaults))
+                        .toList())
+                .flatMap(jobs -> checkDependencies(turn, jobs));
+    }
+
+    void add(Turn turn, List<Job> jobs) {
+        capacity.expiredFor(turn, jobs.stream().map(Job::definition).toList()).forEach(state::remove);
+        jobs.forEach(state::add);
+        state.workflowOf(jobs.getFirst()).ifPresent(state::evaluate);
     }
 
     /** Returns the caller's job or workflow that an earlier request with the same definition created. */
@@ -80,6 +101,9 @@ public final class Commands {
         var jobs = state.members(id);
         if (jobs.isEmpty()) {
             return new Result.Refused<>(noJob(id));
+        }
+        if (jobs.getFirst().definition().inFormat()) {
+            return Result.refused(Kind.CONFLICT, "%s", Origin.olderSyntaxError(id));
         }
         var workflow = state.workflow(id);
         if (workflow.isEmpty() || !body.has("steps")) {
@@ -113,7 +137,7 @@ public final class Commands {
     }
 
     /** Returns the value if all IDs are free. */
-    private <T> Result<T> checkIds(List<String> ids, T value) {
+    <T> Result<T> checkIds(List<String> ids, T value) {
         for (var id : ids) {
             var same = state.members(id);
             if (!same.isEmpty() || state.isSetAside(id)) {

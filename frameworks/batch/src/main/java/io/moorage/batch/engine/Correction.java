@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.moorage.api.FetchUri;
 import io.moorage.batch.model.JobDefinition;
 import io.moorage.batch.model.JobDefinition.Work;
+import io.moorage.batch.model.JobFormatWriter;
 import io.moorage.batch.model.JobWriter;
 import io.moorage.batch.model.Step;
 import io.moorage.framework.model.Refusal.Kind;
@@ -161,7 +162,8 @@ public final class Correction {
                 .toList();
         return after.containsKey(job.id())
                 && (!correctable(job) || !job.live().isEmpty())
-                && changedFields(job).equals(Set.of("fetch"))
+                && !changedFields(job).isEmpty()
+                && Set.of("fetch", "workdir").containsAll(changedFields(job))
                 && otherFiles.apply(job.definition()).equals(otherFiles.apply(corrected(job)));
     }
 
@@ -174,8 +176,9 @@ public final class Correction {
     }
 
     private Set<String> changedFields(Job job) {
-        var old = fields(job.definition());
-        var given = fields(corrected(job));
+        boolean inFormat = after.values().stream().anyMatch(JobDefinition::inFormat);
+        var old = fields(job.definition(), inFormat);
+        var given = fields(corrected(job), inFormat);
         var names = new TreeSet<String>();
         old.fieldNames().forEachRemaining(names::add);
         given.fieldNames().forEachRemaining(names::add);
@@ -183,7 +186,11 @@ public final class Correction {
         return names;
     }
 
-    private static ObjectNode fields(JobDefinition step) {
+    private static ObjectNode fields(JobDefinition step, boolean inFormat) {
+        if (inFormat) {
+            return JobFormatWriter.EXACT.tasks(step);
+        }
+
         // A change of the notifications must not discard results.
         return JobWriter.write(step)
                 .<ObjectNode>without("notify")

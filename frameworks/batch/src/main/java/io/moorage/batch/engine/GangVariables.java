@@ -18,10 +18,7 @@ record GangVariables(JobDefinition job, ClusterDefaults defaults) {
         if (member.ports().size() > 1) {
             variables.put("PORT", member.ports().getFirst().toString());
         }
-        // A gang that was written for 0.3 may use these names for something else.
-        if (job.options()
-                .torchVariables()
-                .orElse(defaults.hasBehaviorOf04() || job.options().needsRelease04())) {
+        if (job.options().hasTorchVariables(defaults)) {
             addTorch(variables, member, peers);
         }
         return variables;

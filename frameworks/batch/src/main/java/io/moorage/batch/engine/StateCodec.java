@@ -12,10 +12,13 @@ import io.moorage.api.AgentId;
 import io.moorage.api.FrameworkId;
 import io.moorage.api.TaskId;
 import io.moorage.batch.model.JobDefinition;
+import io.moorage.batch.model.JobFormatReader;
+import io.moorage.batch.model.JobFormatWriter;
 import io.moorage.batch.model.JobReader;
 import io.moorage.batch.model.JobWriter;
 import io.moorage.batch.model.Step;
 import io.moorage.batch.slot.Slot;
+import io.moorage.workload.format.FieldTable;
 import io.moorage.workload.json.Cursor;
 import io.moorage.workload.json.Dialect;
 import io.moorage.workload.json.Problems;
@@ -39,8 +42,12 @@ final class StateCodec {
 
     static ObjectNode writeJob(Job job) {
         var json = begin(VERSION);
-        var definition = JobWriter.write(job.definition());
-        IMPLIED_FIELDS.stream().filter(definition::has).forEach(field -> json.set(field, definition.remove(field)));
+        var definition = job.definition().inFormat()
+                ? JobFormatWriter.EXACT.write(List.of(job.definition()))
+                : JobWriter.write(job.definition());
+        if (!job.definition().inFormat()) {
+            IMPLIED_FIELDS.stream().filter(definition::has).forEach(field -> json.set(field, definition.remove(field)));
+        }
         json.set("definition", definition);
         job.definition()
                 .step()
@@ -66,6 +73,9 @@ final class StateCodec {
     }
 
     private static JobDefinition readDefinition(JsonNode json, Optional<Step> step) {
+        if (FieldTable.selects(json)) {
+            return JobFormatReader.readStored(json, step);
+        }
         return JobReader.read(json, step).orElseThrow(refusal -> {
             // The list of jobs shows this text under "unreadableRecords".
             var details = refusal.details().stream()

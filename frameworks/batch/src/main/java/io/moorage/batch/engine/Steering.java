@@ -86,7 +86,9 @@ final class Steering implements EventDispatcher.Planner {
     private boolean shouldFinish(LiveTask task) {
         boolean revocable =
                 task.slot().isPresent() ? task.fallback() : state.jobOf(task).revocable(task.ordinal());
-        return !slots.stopping(task) && JobDrains.waitsFor(task.location(), revocable);
+        return drains.covers(state.jobOf(task).definition().spec())
+                && !slots.stopping(task)
+                && JobDrains.waitsFor(task.location(), revocable);
     }
 
     void settle(Turn turn) {

@@ -11,7 +11,9 @@ import io.moorage.framework.model.Refusal.Kind;
 import io.moorage.framework.model.Result;
 import io.moorage.framework.model.SharedLimit;
 import io.moorage.framework.state.Quarantine;
+import io.moorage.workload.format.FieldTable;
 import io.moorage.workload.spec.Admission;
+import io.moorage.workload.spec.Origin;
 import io.moorage.workload.state.StateWriter;
 import io.moorage.workload.state.StoredJson;
 import java.util.HashMap;
@@ -65,6 +67,9 @@ public final class StoredDefinitions {
         var key = StateKey.STORED.of(id);
         if (old.isPresent() ? !caller.owns(old.get().role()) : caller.confined() && quarantine.contains(key)) {
             return Result.refused(Kind.CONFLICT, "%s", Admission.taken(id));
+        }
+        if (old.filter(StoredDefinition::inFormat).isPresent() && !FieldTable.selects(body)) {
+            return Result.refused(Kind.CONFLICT, "%s", Origin.olderSyntaxError(id));
         }
         var previous = old.map(StoredDefinition::jobs).orElse(List.of());
         return StoredDefinition.read(
@@ -128,7 +133,7 @@ public final class StoredDefinitions {
 
     private void write(StoredDefinition stored) {
         var record = JobDefaults.write(StoredJson.begin(StateCodec.VERSION), recordedDefaults(stored.id()));
-        writer.put(StateKey.STORED.of(stored.id()), record.<JsonNode>set("definition", stored.toJson()));
+        writer.put(StateKey.STORED.of(stored.id()), record.<JsonNode>set("definition", stored.storedForm()));
     }
 
     private boolean hasRoom(Requester caller, Role role) {

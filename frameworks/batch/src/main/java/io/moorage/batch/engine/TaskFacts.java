@@ -180,7 +180,12 @@ final class TaskFacts implements InstanceListener<LiveTask> {
         if (outcome.kind() == Outcome.Kind.NOT_STARTED) {
             pause(turn, job);
         }
-        endAttempt(turn, task, outcome, triedAgain(job, outcome, job.tries(task.ordinal()) + 1));
+        boolean retry = triedAgain(job, outcome, job.tries(task.ordinal()) + 1);
+        var backoff = job.definition().retry().backoff();
+        if (retry && !backoff.isZero()) {
+            state.pause(job, Optional.of(new Backoff(backoff, turn.now().plus(backoff), 1)));
+        }
+        endAttempt(turn, task, outcome, retry);
     }
 
     private void endAttempt(Turn turn, LiveTask task, Outcome outcome, boolean retry) {
@@ -214,7 +219,11 @@ final class TaskFacts implements InstanceListener<LiveTask> {
             case EXITED ->
                 tries < policy.attempts()
                         && (policy.exitCodes().isEmpty() || policy.exitCodes().contains(outcome.detail()));
-            case SIGNALLED, OUT_OF_MEMORY, TIMED_OUT, KILLED ->
+            case TIMED_OUT ->
+                policy.timedOut()
+                        && tries < policy.attempts()
+                        && policy.exitCodes().isEmpty();
+            case SIGNALLED, OUT_OF_MEMORY, KILLED ->
                 tries < policy.attempts() && policy.exitCodes().isEmpty();
             case UNKNOWN -> tries < policy.attempts();
             case NOT_STARTED -> tries < Math.max(policy.attempts(), STARTS_MIN);

@@ -11,6 +11,7 @@ import io.moorage.workload.Turn;
 import io.moorage.workload.json.Cursor;
 import io.moorage.workload.kind.Change;
 import io.moorage.workload.kind.ForwardingKind;
+import io.moorage.workload.kind.KindFormat;
 import io.moorage.workload.kind.ListEntry;
 import io.moorage.workload.kind.Workload;
 import io.moorage.workload.notify.Notifier;
@@ -34,6 +35,11 @@ public final class BatchKind extends ForwardingKind {
     @Override
     public Optional<Notifier> workloadNotifier() {
         return Optional.of(engine.state().notifier());
+    }
+
+    @Override
+    public Optional<KindFormat> format() {
+        return Optional.of(new BatchFormat(engine));
     }
 
     @Override
@@ -117,7 +123,8 @@ public final class BatchKind extends ForwardingKind {
 
     @Override
     public void remove(Change change) {
-        forwardDelete(change, Api.PATH + "/" + change.id());
+        boolean stored = engine.state().members(change.id()).isEmpty();
+        forwardDelete(change, Api.PATH + "/" + (stored ? StoredRoutes.SEGMENT + "/" : "") + change.id());
     }
 
     private static String component(Job job) {

@@ -18,6 +18,7 @@ import io.moorage.batch.model.IndexRange;
 import io.moorage.batch.model.JobWriter;
 import io.moorage.framework.model.Refusal.Kind;
 import io.moorage.workload.Turn;
+import io.moorage.workload.format.FieldTable;
 import io.moorage.workload.http.Answer;
 import io.moorage.workload.http.Call;
 import io.moorage.workload.json.JsonText;
@@ -85,6 +86,11 @@ record JobRoutes(BatchEngine engine) {
 
     static JsonNode body(Call call) {
         return switch (call.body()) {
+            case Parsed.Document(var json)
+            when FieldTable.selects(json) ->
+                throw reject(
+                        Kind.INVALID,
+                        "This route takes the older syntax. Submit a definition with 'moorage: 1' with 'moor run', or to PUT /moorage/v1/workloads/batch.");
             case Parsed.Document document -> document.node();
             case Parsed.Malformed malformed -> throw reject(Kind.MALFORMED, malformed.sentence());
         };

@@ -1,5 +1,6 @@
 package io.moorage.batch.model;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.moorage.workload.json.Cursor;
 import io.moorage.workload.offer.RoleClaim;
 import io.moorage.workload.spec.ContainerSpec;
@@ -82,13 +83,18 @@ final class BatchSpecReader extends SpecReader {
 
     @Override
     protected Optional<Predicate<String>> launchVariables(Cursor job) {
-        if (job.node().path("reuse").asBoolean()) {
+        return Optional.of(launchVariables(job.node(), parameters));
+    }
+
+    /** Tests for the variables that the file templates of a job may use. */
+    static Predicate<String> launchVariables(JsonNode job, Set<String> parameters) {
+        if (job.path("reuse").asBoolean()) {
             // A slot's files are written once for all its indexes.
-            return Optional.of(name -> parameters.contains(name)
-                    || (JobVariable.exists(name) && !name.equals("MOORAGE_INDEX") && !name.equals("MOORAGE_TRY")));
+            return name -> parameters.contains(name)
+                    || (JobVariable.exists(name) && !name.equals("MOORAGE_INDEX") && !name.equals("MOORAGE_TRY"));
         }
-        return Optional.of(name -> JobVariable.exists(name)
+        return name -> JobVariable.exists(name)
                 || parameters.contains(name)
-                || job.node().path("matrix").has(name));
+                || job.path("matrix").has(name);
     }
 }

@@ -3,6 +3,7 @@ package io.moorage.batch.model;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.moorage.framework.model.Refusal.Kind;
 import io.moorage.framework.model.Result;
+import io.moorage.workload.format.FieldTable;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
@@ -18,6 +19,9 @@ public final class DefinitionReader {
 
     /** Reads a definition whose templates may use the given parameters. */
     static Result<List<JobDefinition>> read(JsonNode body, Set<String> parameters) {
+        if (FieldTable.selects(body)) {
+            return JobFormatReader.read(body, JobFormatReader::read);
+        }
         int bytes = body.toString().getBytes(StandardCharsets.UTF_8).length;
         if (bytes > JobLimits.DEFINITION_BYTES_MAX) {
             return Result.refused(

@@ -1,9 +1,13 @@
 package io.moorage.batch.model;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.moorage.api.scheduler.ClusterDefaults;
 import io.moorage.workload.json.Cursor;
+import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 
 /**
  * The further fields of a job. The steps of a workflow can have only {@code torchVariables}.
@@ -15,6 +19,7 @@ import java.util.Optional;
  * @param reuse whether each task is a slot, which runs many indexes
  * @param torchVariables whether a gang gets the variables of PyTorch; if absent, the cluster's defaults decide
  * @param retryDisrupted whether a task that is stopped for a drain or for other work runs again without using an attempt
+ * @param labels notes that have no effect
  */
 public record JobOptions(
         int ports,
@@ -23,10 +28,15 @@ public record JobOptions(
         boolean partialOutputs,
         boolean reuse,
         Optional<Boolean> torchVariables,
-        boolean retryDisrupted) {
+        boolean retryDisrupted,
+        Map<String, String> labels) {
     private static final int PORTS_MAX = 32;
     private static final List<String> FIELDS =
             List.of("ports", "leaseSeconds", "outputsFrom", "partialOutputs", "reuse", "retryDisrupted");
+
+    public JobOptions {
+        labels = Collections.unmodifiableMap(new TreeMap<>(labels));
+    }
 
     static JobOptions read(Cursor job, Optional<IndexRange> range, boolean step) {
         var options = new JobOptions(
@@ -36,30 +46,40 @@ public record JobOptions(
                 job.bool("partialOutputs", false),
                 job.bool("reuse", false),
                 Optional.of(job.bool("torchVariables", false)).filter(any -> job.has("torchVariables")),
-                job.bool("retryDisrupted", true));
+                job.bool("retryDisrupted", true),
+                Map.of());
         FIELDS.stream()
                 .filter(field -> step && job.has(field))
                 .forEach(field -> job.invalidAt(field, "Cannot be set in a workflow."));
         if (options.reuse() && !options.retryDisrupted()) {
             job.invalidAt("retryDisrupted", "Cannot be false in a job with 'reuse'.");
         }
-        if (options.ports() > 0
+        options.check(job, range);
+        return options;
+    }
+
+    /** Reports the fields that do not suit the job's tasks. */
+    void check(Cursor job, Optional<IndexRange> range) {
+        if (ports > 0
                 && !job.bool("gang", false)
                 && range.filter(one -> one.count() > 1).isPresent()) {
             job.invalidAt("ports", "Needs a job with one task, or a gang.");
         }
-        options.outputsFrom()
-                .ifPresent(index -> range.filter(all -> !contains(all, index))
-                        .ifPresent(all ->
-                                job.invalidAt("outputsFrom", "Must be one of the job's indices, which are %s.", all)));
-        if (options.partialOutputs() && options.outputsFrom().isEmpty()) {
+        outputsFrom.ifPresent(index -> range.filter(all -> !contains(all, index))
+                .ifPresent(
+                        all -> job.invalidAt("outputsFrom", "Must be one of the job's indices, which are %s.", all)));
+        if (partialOutputs && outputsFrom.isEmpty()) {
             job.invalidAt("partialOutputs", "Needs 'outputsFrom', the index that must have all outputs.");
         }
-        return options;
+    }
+
+    /** Returns whether a gang gets the variables of PyTorch. One that was written for 0.3 may use their names for something else. */
+    public boolean hasTorchVariables(ClusterDefaults defaults) {
+        return torchVariables.orElse(defaults.hasBehaviorOf04() || needsRelease04());
     }
 
     /** Returns whether the job has a field that release 0.3 rejected. */
-    public boolean needsRelease04() {
+    private boolean needsRelease04() {
         return ports > 0 || leaseSeconds.isPresent() || outputsFrom.isPresent();
     }
 

@@ -101,7 +101,7 @@ public final class JobReader {
                 : new Result.Refused<>(Refusal.of(Kind.INVALID, message, details));
     }
 
-    private static void checkReuse(Cursor fields, TaskSpec spec, boolean gang, Optional<Work> work) {
+    static void checkReuse(Cursor fields, TaskSpec spec, boolean gang, Optional<Work> work) {
         if (gang || spec.executor().isPresent()) {
             fields.invalidAt("reuse", "Cannot be combined with 'gang', 'ports' or 'executor'.");
         }
@@ -125,7 +125,7 @@ public final class JobReader {
         }
     }
 
-    private static void checkGang(Cursor fields, int members, int concurrency) {
+    static void checkGang(Cursor fields, int members, int concurrency) {
         if (members > Gang.MEMBERS_MAX) {
             fields.invalidAt("gang", "Too many members: %d (limit %d).", members, Gang.MEMBERS_MAX);
         } else if (concurrency < members) {
@@ -133,7 +133,7 @@ public final class JobReader {
         }
     }
 
-    private static List<String> readAfter(Cursor fields, String id) {
+    static List<String> readAfter(Cursor fields, String id) {
         var after = fields.texts("after", JobLimits.AFTER_MAX, JobLimits.NAME_LENGTH_MAX);
         for (var other : after) {
             if (!JobDefinition.legalId(other) || other.equals(id)) {
@@ -185,7 +185,7 @@ public final class JobReader {
         return readRange(fields).map(range -> new Work.Indexed(command, range));
     }
 
-    private static Optional<Work> readTasks(Cursor fields) {
+    static Optional<Work> readTasks(Cursor fields) {
         var commands = fields.texts("tasks", JobLimits.LISTED_TASKS_MAX, JobLimits.COMMAND_LENGTH_MAX);
         if (commands.isEmpty() || commands.stream().anyMatch(String::isBlank)) {
             fields.invalidAt("tasks", "Must be a list of 1 to %d non-empty commands.", JobLimits.LISTED_TASKS_MAX);
@@ -194,7 +194,7 @@ public final class JobReader {
         return Optional.of(new Work.Listed(commands));
     }
 
-    private static Optional<IndexRange> readRange(Cursor fields) {
+    static Optional<IndexRange> readRange(Cursor fields) {
         var given = fields.get("array");
         if (given.isNumber()) {
             return fields.integer("array", 1, JobLimits.TASKS_MAX).map(IndexRange::ofCount);

@@ -41,7 +41,10 @@ public record Step(
 
     /** Reads the fields that a step has in addition to those of a job. */
     public static Step read(String workflow, int position, Cursor fields) {
-        var name = fields.text("name", "", JobLimits.NAME_LENGTH_MAX);
+        return read(workflow, fields.text("name", "", JobLimits.NAME_LENGTH_MAX), position, fields);
+    }
+
+    static Step read(String workflow, String name, int position, Cursor fields) {
         var after = new ArrayList<>(names(fields, "after"));
         var afterFailure = names(fields, "afterFailure");
         var afterAlways = names(fields, "afterAlways");

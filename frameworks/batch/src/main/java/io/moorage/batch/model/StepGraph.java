@@ -18,16 +18,16 @@ final class StepGraph {
     private StepGraph() {}
 
     /** Returns each step after its dependencies, and otherwise in the given order. Errors go to the cursors. */
-    static List<Node> sort(String workflow, List<Cursor> steps) {
+    static List<Node> sort(List<Node> steps) {
         var graph = new StepGraph();
-        steps.forEach(fields -> graph.add(new Node(Step.read(workflow, 0, fields), fields)));
+        steps.forEach(graph::add);
         graph.nodes.values().forEach(graph::visit);
         return List.copyOf(graph.sorted.values());
     }
 
     private void add(Node node) {
         var name = node.step().name();
-        if (!node.fields().has("name")) {
+        if (name.isEmpty() && !node.fields().has("name")) {
             node.fields().invalidAt("name", "Is missing. Give the step a name, such as 'build'.");
         } else if (!JobDefinition.legalId(name)) {
             node.fields()

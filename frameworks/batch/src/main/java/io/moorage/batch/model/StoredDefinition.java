@@ -5,6 +5,8 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.moorage.api.Role;
 import io.moorage.framework.model.Refusal.Kind;
 import io.moorage.framework.model.Result;
+import io.moorage.workload.format.FieldTable;
+import io.moorage.workload.format.Values;
 import io.moorage.workload.json.Cursor;
 import io.moorage.workload.json.Dialect;
 import io.moorage.workload.json.JsonText;
@@ -29,6 +31,9 @@ public record StoredDefinition(String id, List<Parameter> parameters, List<JobDe
         if (!(json instanceof ObjectNode object)) {
             return Result.malformed("The definition must be a JSON object.");
         }
+        if (FieldTable.selects(json)) {
+            return JobFormatReader.read(json, StoredDefinition::read);
+        }
         var names = Set.copyOf(json.path("parameters").findValuesAsText("name"));
         var jobs = DefinitionReader.read(object.deepCopy().without("parameters"), names);
         var problems = new Problems(Dialect.NATIVE);
@@ -38,19 +43,31 @@ public record StoredDefinition(String id, List<Parameter> parameters, List<JobDe
             if (!fields.has("parameters")) {
                 fields.invalidAt("parameters", "Is required. Use an empty list if there are none.");
             }
-            int max = JobDefinition.ID_LENGTH_MAX - 1 - SAMPLE_TAG.length();
-            valid.stream()
-                    .filter(job -> job.id().length() > max)
-                    .forEach(job -> fields.invalidAt(
-                            "id",
-                            "Too long: '%s' exceeds %d characters, so the ID of a run does not fit.",
-                            job.id(),
-                            max));
+            checkIds(valid, fields);
             return JobReader.result(
                     problems,
                     "The definition is not valid",
                     () -> new StoredDefinition(json.path("id").asText(), parameters, valid));
         });
+    }
+
+    private static StoredDefinition read(Values definition) {
+        var jobs = JobFormatReader.read(definition);
+        checkIds(jobs, definition.cursor());
+        return new StoredDefinition(definition.text("id"), Parameter.readAll(definition, jobs), jobs);
+    }
+
+    private static void checkIds(List<JobDefinition> jobs, Cursor fields) {
+        int max = JobDefinition.ID_LENGTH_MAX - 1 - SAMPLE_TAG.length();
+        jobs.stream()
+                .filter(job -> job.id().length() > max)
+                .forEach(job -> fields.invalidAt(
+                        "id", "Too long: '%s' exceeds %d characters, so the ID of a run does not fit.", job.id(), max));
+    }
+
+    /** Returns whether the definition is in the format {@code moorage: 1}. */
+    public boolean inFormat() {
+        return jobs.getFirst().inFormat();
     }
 
     public Role role() {
@@ -64,7 +81,7 @@ public record StoredDefinition(String id, List<Parameter> parameters, List<JobDe
                 .collect(Collectors.toMap(
                         Parameter::name, one -> one.defaultValue().orElse("")));
         return DefinitionReader.read(changed.definitionOfRun(id + "-" + SAMPLE_TAG, defaults))
-                .flatMap(valid -> read(changed.toJson()));
+                .flatMap(valid -> read(changed.storedForm()));
     }
 
     /** Returns the definition of one run. The request has the values in {@code parameters}, and may have an {@code id}. */
@@ -104,12 +121,19 @@ public record StoredDefinition(String id, List<Parameter> parameters, List<JobDe
     }
 
     private JsonNode definitionOfRun(String runId, Map<String, String> values) {
-        var json = jobsToJson().put("id", runId);
+        // A folder owns the definition, but not its runs.
+        ObjectNode json = inFormat() ? JobFormatWriter.EXACT.write(jobs).without("source") : jobsToJson();
+        json.put("id", runId);
         values.forEach((name, value) -> json.withObjectProperty("env").put(name, value));
         return json;
     }
 
-    /** Returns what {@link #read} reads. */
+    /** Returns what {@link #read} reads, in the definition's own syntax. */
+    public ObjectNode storedForm() {
+        return inFormat() ? JobFormatWriter.EXACT.write(this) : toJson();
+    }
+
+    /** Returns the definition in the older syntax. */
     public ObjectNode toJson() {
         return jobsToJson().set("parameters", parametersToJson());
     }

@@ -9,6 +9,7 @@ import io.moorage.workload.json.JsonText;
 import io.moorage.workload.json.Problems;
 import io.moorage.workload.spec.SharedFields;
 import java.nio.charset.StandardCharsets;
+import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -49,7 +50,9 @@ public final class WorkflowReader {
         STEP_ONLY.stream()
                 .filter(workflow::has)
                 .forEach(field -> workflow.invalidAt(field, "Must be set in a step, not in the workflow."));
-        var steps = StepGraph.sort(id, workflow.objects("steps", JobLimits.STEPS_MAX));
+        var steps = StepGraph.sort(workflow.objects("steps", JobLimits.STEPS_MAX).stream()
+                .map(fields -> new StepGraph.Node(Step.read(id, 0, fields), fields))
+                .toList());
         if (!problems.all().isEmpty()) {
             return;
         }
@@ -66,7 +69,11 @@ public final class WorkflowReader {
                 return;
             }
         }
-        long tasks = jobs.values().stream().mapToLong(JobDefinition::tasks).sum();
+        checkTasks(jobs.values(), workflow);
+    }
+
+    static void checkTasks(Collection<JobDefinition> steps, Cursor workflow) {
+        long tasks = steps.stream().mapToLong(JobDefinition::tasks).sum();
         if (tasks > JobLimits.TASKS_MAX) {
             workflow.invalidAt("steps", "Too many tasks: %d (limit %d).", tasks, JobLimits.TASKS_MAX);
         }
@@ -85,12 +92,7 @@ public final class WorkflowReader {
                             && !workflow.node().at(problem.path()).isMissingNode();
                     problems.value((inherited ? "" : fields.path()) + problem.path(), "%s", problem.error());
                 });
-            case Result.Ok<JobDefinition> ok -> {
-                int inputs = countInputs(step, fields);
-                checkFiles(ok.value(), inputs, fields);
-                jobs.put(
-                        step.name(), ok.value().withConcurrencyAtMost(JobLimits.LIVE_INPUTS_MAX / Math.max(1, inputs)));
-            }
+            case Result.Ok<JobDefinition> ok -> jobs.put(step.name(), limitInputs(ok.value(), jobs, fields));
         }
     }
 
@@ -113,7 +115,14 @@ public final class WorkflowReader {
         return json;
     }
 
-    private int countInputs(Step step, Cursor fields) {
+    /** Checks a step's inputs, and lowers its concurrency to their limit. {@code earlier} has the steps before it by name. */
+    static JobDefinition limitInputs(JobDefinition job, Map<String, JobDefinition> earlier, Cursor fields) {
+        int inputs = countInputs(job.step().orElseThrow(), earlier, fields);
+        checkFiles(job, inputs, fields);
+        return job.withConcurrencyAtMost(JobLimits.LIVE_INPUTS_MAX / Math.max(1, inputs));
+    }
+
+    private static int countInputs(Step step, Map<String, JobDefinition> jobs, Cursor fields) {
         int inputs = 0;
         for (var name : step.inputs()) {
             var producer = jobs.get(name);

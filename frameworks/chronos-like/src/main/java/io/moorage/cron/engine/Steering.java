@@ -74,8 +74,12 @@ final class Steering implements EventDispatcher.Planner {
                 turn,
                 offers,
                 agent -> state.tracker().on(agent).stream()
-                        .anyMatch(run ->
-                                run.stopping().isEmpty() && JobDrains.waitsFor(run.location(), run.revocable())));
+                        .anyMatch(run -> run.stopping().isEmpty()
+                                && state.job(run.run().job())
+                                        .filter(job ->
+                                                drains.covers(job.definition().spec()))
+                                        .isPresent()
+                                && JobDrains.waitsFor(run.location(), run.revocable())));
         if (!others.isEmpty()) {
             EventDispatcher.Planner.super.asked(turn, others);
         }

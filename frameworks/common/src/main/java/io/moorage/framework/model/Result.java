@@ -1,5 +1,7 @@
 package io.moorage.framework.model;
 
+import io.moorage.workload.http.Answer;
+import io.moorage.workload.kind.RejectedException;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -61,6 +63,12 @@ public sealed interface Result<T> {
     default T orElseThrow() {
         return orElseThrow(refusal -> new IllegalArgumentException(
                 refusal.message() + (refusal.details().isEmpty() ? "" : refusal.details())));
+    }
+
+    /** Returns the value, or rejects the request to a workload kind. */
+    default T orReject() {
+        return orElseThrow(
+                refusal -> new RejectedException(Answer.json(refusal.kind().status(), refusal.toJson())));
     }
 
     default T orElseThrow(Function<Refusal, RuntimeException> exception) {

@@ -1,0 +1,112 @@
+package io.moorage.batch.http;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.moorage.api.tenancy.Requester;
+import io.moorage.batch.engine.BatchEngine;
+import io.moorage.batch.engine.Job;
+import io.moorage.batch.model.DefinitionReader;
+import io.moorage.batch.model.JobDefinition;
+import io.moorage.batch.model.JobFormatReader;
+import io.moorage.batch.model.JobFormatWriter;
+import io.moorage.batch.model.StoredDefinition;
+import io.moorage.workload.Turn;
+import io.moorage.workload.format.FieldTable;
+import io.moorage.workload.format.Values;
+import io.moorage.workload.format.bundled.BundledFields;
+import io.moorage.workload.kind.Change;
+import io.moorage.workload.kind.KindFormat;
+import io.moorage.workload.kind.RejectedException;
+import io.moorage.workload.spec.Origin;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+
+/** The format {@code moorage: 1} for jobs, workflows and the stored definitions of both. */
+record BatchFormat(BatchEngine engine) implements KindFormat {
+    @Override
+    public List<FieldTable> tables() {
+        return List.of(BundledFields.job(), BundledFields.workflow());
+    }
+
+    @Override
+    public Prepared prepare(Change change, Values definition) {
+        var given = JobFormatReader.read(definition);
+        if (!definition.isValid()) {
+            return new Prepared(definition.json(), () -> {});
+        }
+        boolean stores = definition.has("parameters");
+        boolean hasJob = !engine.state().members(change.id()).isEmpty();
+        if (stores ? hasJob : (!hasJob && stored(change.id()).isPresent())) {
+            throw new RejectedException(
+                    409,
+                    "Cannot change '%s': it exists %s 'parameters'. Remove it first, or choose another ID."
+                            .formatted(change.id(), stores ? "without" : "with"));
+        }
+        if (stores) {
+            Function<Boolean, StoredDefinition> put = keep -> engine.state()
+                    .stored()
+                    .put(change.turn().caller(), change.id(), definition.json(), keep)
+                    .orReject();
+            return new Prepared(put.apply(false).storedForm(), () -> {
+                var unused = put.apply(true);
+            });
+        }
+        var plan = engine.submissions().plan(change.turn(), change.id(), given).orReject();
+        return new Prepared(JobFormatWriter.EXACT.write(plan.jobs()), plan.action(), plan.warnings());
+    }
+
+    /** A job that is being removed has no definition, so that the same file is not reported as unchanged. */
+    @Override
+    public Optional<Described> describe(Turn turn, String id) {
+        var lost = new ArrayList<String>();
+        var writer = new JobFormatWriter(engine.submissions().defaults(id), lost::add);
+        var jobs = jobs(id);
+        return jobs.isEmpty()
+                ? stored(id).map(stored -> new Described(writer.write(stored), !stored.inFormat(), lost))
+                : Optional.of(new Described(writer.write(jobs), !jobs.getFirst().inFormat(), lost));
+    }
+
+    @Override
+    public Optional<Origin> origin(Turn turn, String id) {
+        return jobs(id).stream()
+                .findFirst()
+                .or(() -> stored(id).map(stored -> stored.jobs().getFirst()))
+                .flatMap(job -> job.spec().options().origin());
+    }
+
+    @Override
+    public Collection<String> unlistedIds() {
+        return engine.state()
+                .stored()
+                .all(Requester.UNRESTRICTED)
+                .filter(StoredDefinition::inFormat)
+                .map(StoredDefinition::id)
+                .filter(id -> engine.state().members(id).isEmpty())
+                .toList();
+    }
+
+    @Override
+    public Described convert(Turn turn, ObjectNode older) {
+        var body = older.deepCopy().<ObjectNode>without("kind");
+        var lost = new ArrayList<String>();
+        var writer = new JobFormatWriter(
+                engine.submissions().defaults(body.path("id").asText()), lost::add);
+        var definition = body.has("parameters")
+                ? writer.write(StoredDefinition.read(body).orReject())
+                : writer.write(DefinitionReader.read(body).orReject());
+        return new Described(definition, true, lost);
+    }
+
+    private List<JobDefinition> jobs(String id) {
+        return engine.state().members(id).stream()
+                .filter(job -> !job.removing() && job.submissionId().equals(id))
+                .map(Job::definition)
+                .toList();
+    }
+
+    private Optional<StoredDefinition> stored(String id) {
+        return engine.state().stored().get(Requester.UNRESTRICTED, id).toOptional();
+    }
+}
