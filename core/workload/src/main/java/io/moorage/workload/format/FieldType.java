@@ -195,9 +195,10 @@ sealed interface FieldType {
     /** The first of two types that fits the value. */
     record Either(FieldType first, FieldType second) implements FieldType {
         FieldType typeOf(JsonNode given) {
-            return fits(first, given) || (!fits(second, given) && first instanceof Single != given.isContainerNode())
-                    ? first
-                    : second;
+            if (fits(first, given) || fits(second, given)) {
+                return fits(first, given) ? first : second;
+            }
+            return first instanceof Single && given.isContainerNode() ? second : first;
         }
 
         private static boolean fits(FieldType type, JsonNode given) {

@@ -2,7 +2,6 @@ package io.moorage.service.discovery;
 
 import io.moorage.api.discovery.ServiceAddresses;
 import io.moorage.api.discovery.ServiceAddresses.Address;
-import io.moorage.service.engine.ServicePorts;
 import io.moorage.service.engine.ServiceState;
 import io.moorage.service.engine.launch.TaskEnvironment;
 import io.moorage.service.engine.stored.App;
@@ -66,17 +65,7 @@ final class AppAddresses {
     /** Returns whether the user has asked for ingresses to serve a port. */
     private static boolean isPublished(AppDefinition app, int index) {
         var labels = new ProxyLabels(app);
-        return labels.enabled(index) && (!labels.hosts(index).isEmpty() || publishesServicePort(labels, index));
-    }
-
-    /**
-     * Returns whether the user has chosen or enabled a service port. A stored one in the automatic range may have been
-     * assigned, and clients send it back with every update, so it proves nothing.
-     */
-    static boolean publishesServicePort(ProxyLabels labels, int index) {
-        int port = labels.servicePort(index);
-        return "true".equalsIgnoreCase(labels.app().labels().get("HAPROXY_" + index + "_ENABLED"))
-                || (port != 0 && (port < ServicePorts.FIRST || port > ServicePorts.LAST));
+        return labels.enabled(index) && (!labels.hosts(index).isEmpty() || labels.publishesServicePort(index));
     }
 
     /** Returns the addresses that can have been published for an instance. */
@@ -93,6 +82,7 @@ final class AppAddresses {
     /** Returns the index of the port that each number leads to. A label wins over a container port, and that over a service port. */
     private static Map<Integer, Integer> stablePorts(List<Networking.Port> ports, List<Integer> indices) {
         var owners = new HashMap<Integer, Integer>();
+        indices.forEach(index -> ports.get(index).exposure().ifPresent(own -> owners.putIfAbsent(own.number(), index)));
         indices.forEach(index -> ports.get(index).labels().entrySet().stream()
                 .filter(label -> VIP_LABEL.matcher(label.getKey()).matches())
                 .map(label -> VIP.matcher(label.getValue()))

@@ -139,7 +139,7 @@ final class CatalogJson {
         var labels = new ProxyLabels(app.definition());
         var routes = state.routes().published(app);
         var backends = orUnreachable(state, app, instances);
-        var access = new LoadBalancerLabels(app.definition().labels());
+        var access = new LoadBalancerLabels(labels.labels());
         labels.served().filter(index -> serves(access, index, addressLists)).forEach(index -> {
             var port = ports.addObject();
             writePort(port, labels, index, backends);

@@ -38,7 +38,7 @@ final class IngressJson {
         this.state = state;
         this.app = app;
         labels = new ProxyLabels(app.definition());
-        options = new IngressLabels(app.definition().labels());
+        options = new IngressLabels(labels.labels());
         var rules = caller.rules(app.definition().roles().role());
         granted = rules.map(own -> own.lists().getOrDefault("proxy_hosts", List.of()))
                 .orElse(List.of("*"));
@@ -174,7 +174,7 @@ final class IngressJson {
 
     /** Returns 0 for a service port that may have been assigned, unless a label publishes it. */
     private int explicitPort(int index) {
-        return AppAddresses.publishesServicePort(labels, index) ? labels.servicePort(index) : 0;
+        return labels.publishesServicePort(index) ? labels.servicePort(index) : 0;
     }
 
     private IngressLabels.Port options(int index) {

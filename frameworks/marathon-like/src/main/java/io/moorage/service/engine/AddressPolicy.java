@@ -34,8 +34,8 @@ public final class AddressPolicy {
                 .flatMap(rules ->
                         hosts(app).filter(host -> !rules.allowsProxyHost(host)).findFirst())
                 .map(host ->
-                        "Launch policy rule 'proxy_hosts' of role '%s' does not allow '%.253s'. Remove the label, or ask an operator to grant it."
-                                .formatted(role.value(), host));
+                        "Launch policy rule 'proxy_hosts' of role '%s' does not allow '%.253s'. Remove the %s, or ask an operator to grant it."
+                                .formatted(role.value(), host, app.isNative() ? "route" : "label"));
     }
 
     Optional<Refusal> check(AppDefinition app, Optional<AppDefinition> stored) {

@@ -42,6 +42,7 @@ final class AppPlanner {
     private final int hidden;
     private final List<Instance> stop = new ArrayList<>();
     private boolean failedRecently;
+    private boolean completeWhenWorking;
     private Instant reviewAt = Instant.MAX;
     private UnaryOperator<Plan> adjustment = UnaryOperator.identity();
 
@@ -86,6 +87,12 @@ final class AppPlanner {
         return this;
     }
 
+    /** Lets a deployment that replaces nothing complete as soon as the instances work. */
+    AppPlanner completeWhenWorking() {
+        completeWhenWorking = true;
+        return this;
+    }
+
     /** Makes the plan due again at a time, because it depends on another app. */
     AppPlanner reviewedAt(Instant time) {
         reviewAt = time;
@@ -104,7 +111,9 @@ final class AppPlanner {
         boolean complete = updated
                 && stop.isEmpty()
                 && stopping == 0
-                && select(counted, this::available).size() >= wanted;
+                && select(counted, completeWhenWorking ? Instance::works : this::available)
+                                .size()
+                        >= wanted;
         int most = ceiling(wanted);
         if (updated && counted.stream().noneMatch(moving)) {
             most = replacing() ? Math.min(most, wanted + budget(wanted).step()) : wanted;

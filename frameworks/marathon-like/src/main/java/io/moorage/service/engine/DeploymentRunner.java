@@ -38,8 +38,12 @@ final class DeploymentRunner {
     private final Map<AppId, Tracked> tracked = new HashMap<>();
     private final Alarms<AppId> deadlines = new Alarms<>();
 
-    /** The progress of an app, and the decoded version that serves while its step is on hold. */
-    private record Tracked(String deploymentId, Optional<App> serving, Progress progress) {}
+    /**
+     * The progress of an app, and the decoded version that serves while its step is on hold.
+     *
+     * @param earlierExits the exits from before the deployment started or was resumed
+     */
+    private record Tracked(String deploymentId, Optional<App> serving, Progress progress, List<Exit> earlierExits) {}
 
     DeploymentRunner(ServiceState state) {
         this.state = state;
@@ -72,7 +76,11 @@ final class DeploymentRunner {
         var step = state.stepOf(id).orElseThrow();
         var known = Optional.ofNullable(tracked.get(id))
                 .filter(earlier -> earlier.deploymentId.equals(deployment.id()))
-                .orElseGet(() -> new Tracked(deployment.id(), findServing(step), Progress.NONE));
+                .orElseGet(() -> new Tracked(
+                        deployment.id(),
+                        findServing(step),
+                        Progress.NONE,
+                        state.history(id).exits()));
         var serving = known.serving.map(new FinishedInstances(state)::remaining);
         boolean held = awaited(id).isPresent();
         var plan = planner.map(app -> held
@@ -83,12 +91,29 @@ final class DeploymentRunner {
                 ? rollout(id).progressDeadlineSeconds()
                 : 0;
         var progress = known.progress.after(plan, seconds, now);
-        tracked.put(id, new Tracked(deployment.id(), known.serving, progress));
-        deadlines.set(id, progress.deadline());
+        tracked.put(
+                id,
+                new Tracked(
+                        deployment.id(),
+                        known.serving,
+                        progress,
+                        deployment.halted() ? state.history(id).exits() : known.earlierExits));
+        boolean crashes = recovered
+                && !deployment.halted()
+                && !deployment.rollback()
+                && step.action() == Action.RestartApplication
+                && state.app(id).filter(this::hasTooManyFailures).isPresent();
+        deadlines.set(id, crashes ? Optional.of(now) : progress.deadline());
         return plan;
     }
 
-    private static Plan plan(AppPlanner app, Deployment deployment, Step step, Optional<App> serving) {
+    private Plan plan(AppPlanner app, Deployment deployment, Step step, Optional<App> serving) {
+        if (step.action() != Action.RestartApplication
+                && state.app(step.appId())
+                        .filter(one -> one.definition().isNative())
+                        .isPresent()) {
+            app.completeWhenWorking();
+        }
         if (step.stage() > deployment.stage()) {
             return app.waiting(serving);
         }
@@ -96,6 +121,18 @@ final class DeploymentRunner {
             return app.halted(serving, step.canary());
         }
         return step.canary() ? app.canary(serving) : app.rolling();
+    }
+
+    private boolean hasTooManyFailures(App app) {
+        var known = tracked.get(app.id());
+        return app.rollout().failuresMax() > 0
+                && known != null
+                && state.history(app.id()).exits().stream()
+                                .filter(exit -> exit.isFailure()
+                                        && !exit.version().isBefore(app.configVersion())
+                                        && !known.earlierExits.contains(exit))
+                                .count()
+                        >= app.rollout().failuresMax();
     }
 
     /** Returns the version before the step, or the last healthy one if that still has instances. */
@@ -174,8 +211,12 @@ final class DeploymentRunner {
     void expire(Turn turn, Function<App, String> cause) {
         deadlines.due(turn.now()).flatMap(state::app).ifPresent(app -> {
             var deployment = state.deploymentOf(app.id()).orElseThrow();
-            var failure = Optional.of("'%s' made no progress for %d s. %.1000s"
-                    .formatted(app.id(), app.rollout().progressDeadlineSeconds(), cause.apply(app)));
+            var failure = Optional.of(
+                    hasTooManyFailures(app)
+                            ? "The new version of '%s' failed %d times. %.1000s"
+                                    .formatted(app.id(), app.rollout().failuresMax(), cause.apply(app))
+                            : "'%s' made no progress for %d s. %.1000s"
+                                    .formatted(app.id(), app.rollout().progressDeadlineSeconds(), cause.apply(app)));
             var failed = deployment.with(false, failure);
             var failedTask = state.history(app.id()).exits().stream()
                     .filter(exit -> !exit.version().isBefore(app.configVersion()))

@@ -1,13 +1,13 @@
 package io.moorage.service.engine;
 
 import io.moorage.service.engine.stored.App;
+import io.moorage.service.model.Exposure;
 import io.moorage.service.model.ProxyLabels;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Derives the routes of the proxy's HTTP and HTTPS ports from an app's labels. */
@@ -16,9 +16,6 @@ public final class HostRoutes {
     public static final String OPT_IN = "MOORAGE_PATH_ROUTING";
 
     private static final int ROUTES_MAX = 1_000;
-
-    private static final int PATH_LENGTH_MAX = 256;
-    private static final Pattern PATH = Pattern.compile("(/(?!\\.\\.?(/|$))[\\w.~:@+=-]+)*");
 
     private HostRoutes() {}
 
@@ -53,6 +50,20 @@ public final class HostRoutes {
         boolean byPath = routesByPath(app);
         var routes = new ArrayList<Route>();
         labels.served().forEach(port -> {
+            if (labels.exposure(port).isPresent()) {
+                labels.exposure(port)
+                        .get()
+                        .routes()
+                        .forEach(own -> routes.add(new Route(
+                                port,
+                                own.host(),
+                                own.path(),
+                                own.strip(),
+                                labels.tlsSecret(port),
+                                labels.redirects(port),
+                                labels.groups(port))));
+                return;
+            }
             for (var host : labels.hosts(port)) {
                 for (var path : byPath ? labels.paths(port) : List.of("")) {
                     var strip = byPath ? labels.strippedPath(port) : "";
@@ -94,19 +105,19 @@ public final class HostRoutes {
                 .filter(port -> !labels.hosts(port).isEmpty())
                 .boxed()
                 .flatMap(port -> Stream.concat(labels.paths(port).stream(), Stream.of(labels.strippedPath(port)))
-                        .filter(path -> path.length() > PATH_LENGTH_MAX
-                                || !PATH.matcher(path).matches())
+                        .filter(path -> !Exposure.isValidPath(path))
                         .map(path ->
                                 "Invalid path '%.60s' for port %d. Start with '/', and use up to %d letters, digits and '_.~:@+=-/' without empty, '.' or '..' segments."
-                                        .formatted(path, port, PATH_LENGTH_MAX)))
+                                        .formatted(path, port, Exposure.PATH_LENGTH_MAX)))
                 .findFirst();
     }
 
     static boolean optsIn(App app) {
-        return "true".equalsIgnoreCase(app.definition().labels().get(OPT_IN));
+        return app.definition().isNative()
+                || "true".equalsIgnoreCase(app.definition().labels().get(OPT_IN));
     }
 
-    private static boolean routesByPath(App app) {
+    public static boolean routesByPath(App app) {
         return optsIn(app)
                 || (!app.createdAt().equals(Instant.EPOCH)
                         && !app.pathsNeedOptIn()

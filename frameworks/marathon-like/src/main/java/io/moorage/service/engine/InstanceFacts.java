@@ -33,15 +33,15 @@ final class InstanceFacts implements InstanceListener<Instance> {
         }
         var reached = instance.isPod()
                 ? instance.withContainer(status)
-                : instance.reached(condition(status.state()), status.timestamp(), status.healthy())
-                        .withServing(instance.serving().checked(status.check()));
+                : instance.reached(condition(status.state()), status.timestamp(), status.healthy());
+        reached = reached.withServing(reached.serving().checked(status.check()));
         if (status.container()
                 .filter(container -> !container.staleFiles().isEmpty())
                 .isPresent()) {
             reached = reached.withDetails(reached.details().asStale());
         }
         if (reached.works() && !instance.works()) {
-            reached = reached.withServing(reached.serving().working(turn.now()));
+            reached = new WarmUp(state).passed(reached, turn.now());
         }
         // A new verdict without results, as from reconciliation, outdates the stored results.
         if (!instance.isPod()

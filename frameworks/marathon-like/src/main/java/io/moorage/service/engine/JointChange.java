@@ -1,7 +1,6 @@
 package io.moorage.service.engine;
 
 import io.moorage.api.Role;
-import io.moorage.api.TaskState;
 import io.moorage.framework.model.Refusal;
 import io.moorage.framework.model.Refusal.Kind;
 import io.moorage.framework.model.Result;
@@ -10,6 +9,7 @@ import io.moorage.service.engine.Commands.Change;
 import io.moorage.service.engine.launch.TemplateRules;
 import io.moorage.service.engine.rules.DefinitionRules;
 import io.moorage.service.engine.rules.IpProtocolRules;
+import io.moorage.service.engine.rules.NativeRules;
 import io.moorage.service.engine.rules.ResidentRules;
 import io.moorage.service.engine.rules.RestartCycles;
 import io.moorage.service.engine.rules.SingleInstanceRules;
@@ -18,8 +18,10 @@ import io.moorage.service.engine.stored.App;
 import io.moorage.service.engine.stored.Deployment;
 import io.moorage.service.engine.stored.Deployment.Action;
 import io.moorage.service.engine.stored.Deployment.Step;
+import io.moorage.service.engine.stored.Exit;
 import io.moorage.service.engine.stored.Group;
 import io.moorage.service.engine.stored.Instance;
+import io.moorage.service.format.ServiceWriter;
 import io.moorage.service.model.AppDefinition;
 import io.moorage.service.model.AppId;
 import io.moorage.service.model.AppLimits;
@@ -154,8 +156,12 @@ final class JointChange {
     }
 
     /** Makes an app, or makes it what is given. */
-    JointChange want(AppDefinition submitted) {
-        var current = view.app(submitted.id());
+    JointChange want(AppDefinition definition) {
+        var current = view.app(definition.id());
+        var submitted = current.map(App::definition)
+                .filter(old -> old.isNative() && !definition.isNative() && !rollback)
+                .flatMap(old -> NativeRules.asScaling(old, definition).orElseReport(this::refuse))
+                .orElse(definition);
         var given = admit(
                 ResidentRules.withRole(enforceRole(submitted, current), current, turn.caller()),
                 current.map(App::definition));
@@ -266,7 +272,7 @@ final class JointChange {
     private void change(App current, AppDefinition wanted) {
         UnaryOperator<Instant> scaledAt =
                 at -> wanted.instances() == current.definition().instances() ? current.lastScalingAt() : at;
-        if (wanted.differsBeyondCount(current.definition()) || undoesRestart(current)) {
+        if (!ServiceWriter.runTheSameTasks(wanted, current.definition()) || undoesRestart(current)) {
             var same = history.runningConfigs(wanted);
             add(
                     wanted,
@@ -354,8 +360,11 @@ final class JointChange {
     /** Looks at the result of the whole change, so that one request can move a route between apps. */
     private void checkRoutes(Collection<Step> steps) {
         var changed = steps.stream()
-                .filter(step -> refusal.isEmpty() && step.action() != Action.ScaleApplication)
-                .flatMap(step -> changes.app(step.appId()).stream())
+                .filter(step -> refusal.isEmpty())
+                .flatMap(step -> changes
+                        .app(step.appId())
+                        .filter(app -> step.action() != Action.ScaleApplication || mayChangeRoutes(app))
+                        .stream())
                 .toList();
         changed.forEach(app -> RouteRules.checkLabels(app).ifPresent(this::refuse));
         var rules = new RouteRules(
@@ -366,6 +375,11 @@ final class JointChange {
         changed.stream()
                 .filter(app -> refusal.isEmpty())
                 .forEach(app -> rules.checkConflicts(app, state.app(app.id())).ifPresent(this::refuse));
+    }
+
+    /** The routes of a native service change without replacing its instances. */
+    private boolean mayChangeRoutes(App app) {
+        return state.app(app.id()).stream().anyMatch(old -> app.definition().differsBeyondCount(old.definition()));
     }
 
     /** Returns why {@link #apply} would reject the change, without changing anything. */
@@ -394,9 +408,7 @@ final class JointChange {
                                                 && one.healthy().equals(Optional.of(false)))
                                 || state.history(app.id()).exits().stream()
                                         .filter(exit -> !exit.version().isBefore(open.version()))
-                                        .anyMatch(exit -> exit.failedHealthCheck()
-                                                || exit.state() == TaskState.TASK_FAILED
-                                                || exit.state() == TaskState.TASK_FINISHED));
+                                        .anyMatch(Exit::isFailure));
     }
 
     /** Returns the definition that an app would have after the change. */

@@ -70,7 +70,7 @@ final class RouteRules {
     }
 
     private static Stream<String> acmeHosts(App app) {
-        var labels = new IngressLabels(app.definition().labels());
+        var labels = new IngressLabels(app.definition().proxyLabels());
         return HostRoutes.of(app).stream()
                 .filter(route -> labels.acme(route.port()))
                 .map(Route::host);

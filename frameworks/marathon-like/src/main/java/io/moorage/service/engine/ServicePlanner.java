@@ -204,6 +204,7 @@ final class ServicePlanner implements EventDispatcher.Planner {
         }
         state.instances(id).forEach(instance -> expire(turn, app, instance));
         app.ifPresent(known -> killUnhealthy(turn, known));
+        app.ifPresent(known -> wakeAt(new WarmUp(state).review(known, now)));
         var plan = deployments.plan(
                 id,
                 app.map(known ->

@@ -2,7 +2,9 @@ package io.moorage.service.engine;
 
 import io.moorage.framework.model.Refusal;
 import io.moorage.service.model.AppDefinition;
+import io.moorage.service.model.AppLimits;
 import io.moorage.service.model.Networking;
+import io.moorage.service.model.ProxyLabels;
 import io.moorage.service.model.Refusals;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -14,8 +16,8 @@ import java.util.function.IntPredicate;
 
 /** Assigns service ports to the apps of one change. An app keeps the ports that it had. */
 public final class ServicePorts {
-    public static final int FIRST = 10_000;
-    public static final int LAST = 20_000;
+    public static final int FIRST = AppLimits.SERVICE_PORT_FIRST;
+    public static final int LAST = AppLimits.SERVICE_PORT_LAST;
 
     private final ServiceState state;
     private final Set<Integer> added = new HashSet<>();
@@ -66,7 +68,9 @@ public final class ServicePorts {
         for (int i = 0; i < networking.ports().size(); i++) {
             var port = networking.ports().get(i);
             if (port.servicePort() == 0) {
-                int number = kept(before, i, taken).orElseGet(() -> free(taken, from));
+                int number = kept(before, i, taken)
+                        .filter(old -> !wanted.isNative() || !ProxyLabels.isChosen(old))
+                        .orElseGet(() -> free(taken, from));
                 if (number == 0) {
                     return Optional.empty();
                 }

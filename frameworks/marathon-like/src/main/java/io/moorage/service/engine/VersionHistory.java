@@ -4,6 +4,7 @@ import io.moorage.service.engine.stored.App;
 import io.moorage.service.engine.stored.AppHistory;
 import io.moorage.service.engine.stored.Deployment;
 import io.moorage.service.engine.stored.Instance;
+import io.moorage.service.format.ServiceWriter;
 import io.moorage.service.model.AppDefinition;
 import io.moorage.service.model.AppId;
 import java.time.Instant;
@@ -29,7 +30,10 @@ record VersionHistory(ServiceState state) {
     void beforeChange(App app, Instant now) {
         if (state.history(app.id()).exits().stream()
                         .allMatch(exit -> exit.version().isBefore(app.configVersion()))
-                && !healthyAfter(app, app.rollout().minHealthySeconds()).isAfter(now)) {
+                && !healthyAfter(
+                                app,
+                                app.definition().isNative() ? 0 : app.rollout().minHealthySeconds())
+                        .isAfter(now)) {
             markHealthy(app);
         }
     }
@@ -93,7 +97,7 @@ record VersionHistory(ServiceState state) {
                 versions.hasNext() && !unknown.isEmpty(); ) {
             state.version(wanted.id(), versions.next())
                     .ifPresent(app -> configs(app).forEach(config -> {
-                        if (unknown.remove(config) && !wanted.differsBeyondCount(app.definition())) {
+                        if (unknown.remove(config) && ServiceWriter.runTheSameTasks(wanted, app.definition())) {
                             same.add(config);
                         }
                     }));

@@ -15,6 +15,7 @@ import io.moorage.api.scheduler.Response;
 import io.moorage.framework.model.Refusal.Kind;
 import io.moorage.service.engine.ServiceEngine;
 import io.moorage.service.engine.stored.App;
+import io.moorage.service.format.ServiceWriter;
 import io.moorage.service.model.AppDefinition;
 import io.moorage.service.model.AppReader;
 import io.moorage.service.model.AppWriter;
@@ -45,20 +46,26 @@ record DefinitionRoutes(ServiceEngine engine, ClusterDefaults defaults) {
     private Response read(Turn turn, Call call, App app) {
         var version = call.parameter("version");
         var found = version.isEmpty() ? Optional.of(app) : engine.view(turn).version(app.id(), version.get());
-        return found.map(one -> Answer.json(200, Revision.describe(AppWriter.write(one.definition()))))
+        return found.map(one -> Answer.json(
+                        200,
+                        Revision.describe(
+                                one.definition().isNative()
+                                                && call.parameter("format").isPresent()
+                                        ? ServiceWriter.write(one.definition())
+                                        : AppWriter.write(one.definition()))))
                 .orElseGet(() ->
                         Answer.message(404, "'%s' has no version '%.60s'.".formatted(app.id(), version.orElseThrow())));
     }
 
     private Response store(Turn turn, Call call) {
-        var body = inMarathonSyntax(body(call));
+        var body = inMarathonSyntax(body(call), defaults);
         var given = engine.view(turn).omittedCount().fill(require(AppReader.readAppOrPod(body)), body);
         var stored = engine.view(turn).app(given.id()).map(app -> AppWriter.write(app.definition()));
         return Revision.conflict(call, given.id().value(), stored).orElseGet(() -> apply(turn, call, given));
     }
 
     /** Only a definition that names its kind has the {@link SharedFields}, because imported ones must keep their meaning. */
-    private JsonNode inMarathonSyntax(JsonNode body) {
+    static JsonNode inMarathonSyntax(JsonNode body, ClusterDefaults defaults) {
         if (!(body instanceof ObjectNode given) || !given.path("kind").asText().matches("service|pod")) {
             return body;
         }

@@ -6,6 +6,7 @@ import io.moorage.api.Role;
 import io.moorage.service.engine.ServiceEngine;
 import io.moorage.service.engine.stored.App;
 import io.moorage.service.model.AppDefinition;
+import io.moorage.service.model.AppLimits;
 import io.moorage.service.model.AppWriter;
 import io.moorage.service.model.PodReader;
 import io.moorage.workload.json.Cursor;
@@ -51,7 +52,14 @@ public final class PodKind extends ServiceKind {
 
     @Override
     public void scale(Change change, String component, int count) {
-        var pod = AppWriter.write(app(change.id()).orElseThrow().definition());
+        var stored = app(change.id()).orElseThrow().definition();
+        if (stored.isNative() && count <= AppLimits.INSTANCES_MAX) {
+            engine.commands()
+                    .put(change.turn(), stored.withInstances(count), change.force())
+                    .orElseThrow(refusal -> new RejectedException(MarathonAnswer.refused(refusal)));
+            return;
+        }
+        var pod = AppWriter.write(stored);
         pod.withObjectProperty("scaling").put("instances", count);
         put(change, pod);
     }

@@ -7,13 +7,16 @@ import io.moorage.service.engine.ServiceEngine;
 import io.moorage.service.engine.stored.App;
 import io.moorage.service.engine.stored.AppHistory;
 import io.moorage.service.engine.stored.Instance;
+import io.moorage.service.format.ServiceWriter;
 import io.moorage.service.model.AppId;
 import io.moorage.service.model.AppWriter;
 import io.moorage.workload.Turn;
+import io.moorage.workload.format.bundled.BundledFields;
 import io.moorage.workload.json.Cursor;
 import io.moorage.workload.json.JsonText;
 import io.moorage.workload.kind.Change;
 import io.moorage.workload.kind.ForwardingKind;
+import io.moorage.workload.kind.KindFormat;
 import io.moorage.workload.kind.ListEntry;
 import io.moorage.workload.kind.Workload;
 import io.moorage.workload.notify.Notifier;
@@ -46,6 +49,11 @@ public sealed class ServiceKind extends ForwardingKind permits PodKind {
     }
 
     @Override
+    public Optional<KindFormat> format() {
+        return Optional.of(new ServiceFormat(engine, defaults));
+    }
+
+    @Override
     public Collection<String> ids() {
         return engine.state().apps().stream()
                 .filter(this::serves)
@@ -72,7 +80,10 @@ public sealed class ServiceKind extends ForwardingKind permits PodKind {
     public Optional<Workload> find(Turn turn, String id) {
         return app(id).map(app -> {
             var workload = summarize(app, turn.now())
-                    .definition(AppWriter.write(app.definition()))
+                    .definition(
+                            app.definition().isNative()
+                                    ? BundledFields.service().shorten(ServiceWriter.write(app.definition()))
+                                    : AppWriter.write(app.definition()))
                     .waiting(engine.waitingWork(app, turn.now()));
             var instances = engine.state().instances(app.id());
             for (var instance : instances) {

@@ -27,6 +27,9 @@ public record AppDefinition(
         AppRoles roles,
         List<String> dependencies,
         AppOptions options) {
+    /** With the value false, an app keeps its image's HOST, PORT and PORTS. With true, it has HOST on every network. */
+    public static final String ADDRESS_LABEL = "MOORAGE_ADDRESS_VARIABLES";
+
     public AppDefinition {
 
         healthChecks = List.copyOf(healthChecks);
@@ -189,5 +192,23 @@ public record AppDefinition(
     /** Returns whether the app has the default {@code unreachableStrategy}, and instances that can run elsewhere. */
     public boolean replacesUnreachableAtOnce() {
         return !everyAgent() && lifecycle().unreachable().equals(new UnreachableStrategy.After(0, 0));
+    }
+
+    /** Returns whether the service is defined in the format {@code moorage: 1}. */
+    public boolean isNative() {
+        return spec.options().origin().isPresent();
+    }
+
+    /** Returns the labels, with those that stand for each port's {@link Exposure}. */
+    public SortedMap<String, String> proxyLabels() {
+        if (!isNative()) {
+            return labels;
+        }
+        var all = new TreeMap<>(labels);
+        for (int i = 0; i < networking.ports().size(); i++) {
+            int index = i;
+            networking.ports().get(i).exposure().ifPresent(exposure -> exposure.addLabels(all, index));
+        }
+        return all;
     }
 }

@@ -26,5 +26,10 @@ public final class AppLimits {
     public static final int DEPENDENCIES_MAX = 128;
     public static final int PORT_MAX = 65_535;
 
+    /** The range from which service ports are assigned. */
+    public static final int SERVICE_PORT_FIRST = 10_000;
+
+    public static final int SERVICE_PORT_LAST = 20_000;
+
     private AppLimits() {}
 }

@@ -15,6 +15,7 @@ import io.moorage.workload.json.Problems;
 import io.moorage.workload.offer.RoleClaim;
 import io.moorage.workload.spec.SpecReader;
 import io.moorage.workload.spec.TaskSpec;
+import java.util.List;
 import java.util.Optional;
 
 /** Reads app definitions in every form that Marathon took. Unknown fields are ignored, as it did. */
@@ -42,6 +43,13 @@ public final class AppReader {
         var problems = new Problems(Dialect.MARATHON);
         if (!(node instanceof ObjectNode given)) {
             return new Result.Refused<>(Refusals.invalidJson("", "error.expected.jsobject"));
+        }
+        if (current.isNative()
+                && given.path("instances").isInt()
+                && given.deepCopy().remove(List.of("id", "instances")).isEmpty()) {
+            // Marathon's view of such a service is not always valid in its syntax.
+            int count = new Cursor(given, problems).integer("instances", 0, 0, AppLimits.INSTANCES_MAX);
+            return Result.unless(Refusals.ofProblems(problems), () -> current.withInstances(count));
         }
         var changes = DeprecatedForms.rewrite(given, problems);
         var merged = AppWriter.write(current);

@@ -55,7 +55,7 @@ public final class AppWriter {
             json.put("instances", app.instances());
         }
         app.autoscale().ifPresent(autoscale -> autoscale.write(json));
-        textByName(json.putObject("labels"), app.labels());
+        textByName(json.putObject("labels"), app.proxyLabels());
         SpecWriter.network(
                 json, app.networking().mode() == NetworkSpec.Mode.BRIDGE ? NetworkSpec.BRIDGE : spec.network());
         app.options().write(json);
@@ -120,13 +120,16 @@ public final class AppWriter {
         json.put("ipProtocol", check.ipProtocol());
     }
 
-    private static void writeLifecycle(ObjectNode json, AppDefinition app) {
+    static void writeLifecycle(ObjectNode json, AppDefinition app) {
         var lifecycle = app.lifecycle();
         lifecycle.killGracePeriodSeconds().ifPresent(seconds -> json.put("taskKillGracePeriodSeconds", seconds));
         var upgrade = json.putObject("upgradeStrategy");
         number(upgrade, "minimumHealthCapacity", lifecycle.upgrade().minimumHealthCapacity());
         number(upgrade, "maximumOverCapacity", lifecycle.upgrade().maximumOverCapacity());
-        lifecycle.rollout().write(upgrade);
+        if (!app.isNative()) {
+            // Every native service has the extensions, and a client that fails on them could list no app.
+            lifecycle.rollout().write(upgrade);
+        }
         lifecycle.rollout().readiness().ifPresent(check -> check.write(json));
         json.put("killSelection", lifecycle.killSelection().name());
         switch (lifecycle.unreachable()) {

@@ -8,6 +8,7 @@ import java.util.Optional;
  * @param port a fixed one, which wins over {@code portIndex}
  * @param command only of {@link Protocol#COMMAND}, else empty
  * @param ipProtocol as submitted; a stored definition can have any text
+ * @param isNative whether it is of the format {@code moorage: 1}, which counts failures exactly and starts quickly
  */
 public record HealthCheckDefinition(
         Protocol protocol,
@@ -21,7 +22,17 @@ public record HealthCheckDefinition(
         int maxConsecutiveFailures,
         int delaySeconds,
         boolean ignoreHttp1xx,
-        String ipProtocol) {
+        String ipProtocol,
+        boolean isNative) {
+    private static final int SCHEDULER_CHECK_DELAY_SECONDS_MAX = 5;
+
+    /** Returns the seconds before the first check. Marathon's scheduler ignored the configured delay. */
+    public int firstDelaySeconds() {
+        return protocol.countedByScheduler()
+                ? Math.min(intervalSeconds, SCHEDULER_CHECK_DELAY_SECONDS_MAX)
+                : delaySeconds;
+    }
+
     /** Returns whether the definition specifies IPv6. */
     public boolean ipv6() {
         return ipProtocol.equalsIgnoreCase("IPv6");
@@ -32,6 +43,9 @@ public record HealthCheckDefinition(
      * scheduler probed allow one more than is set and never kill at 0, and the others kill at the first failure then.
      */
     public int failuresMax() {
+        if (isNative) {
+            return maxConsecutiveFailures;
+        }
         if (protocol.countedByScheduler()) {
             return maxConsecutiveFailures == 0 ? 0 : maxConsecutiveFailures + 1;
         }

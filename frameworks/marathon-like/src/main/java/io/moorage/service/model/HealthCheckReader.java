@@ -40,7 +40,8 @@ final class HealthCheckReader {
                 check.integer("maxConsecutiveFailures", 3, 0, 1_000_000),
                 seconds(check, "delaySeconds", 15, 0),
                 check.bool("ignoreHttp1xx", false),
-                check.text("ipProtocol", AppLimits.NAME_LENGTH_MAX).orElse("IPv4"));
+                check.text("ipProtocol", AppLimits.NAME_LENGTH_MAX).orElse("IPv4"),
+                false);
     }
 
     private static int seconds(Cursor check, String name, int absent, int min) {

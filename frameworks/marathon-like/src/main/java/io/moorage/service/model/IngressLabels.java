@@ -68,6 +68,11 @@ public record IngressLabels(Map<String, String> labels) {
                 : new Port(false, false, "", List.of(), List.copyOf(problems));
     }
 
+    /** Returns whether the text is a valid {@code REALM:USER:HASH}. */
+    public static boolean isLogin(String text) {
+        return LOGIN.matcher(text).matches();
+    }
+
     public boolean acme(int index) {
         return value(ACME, index).equalsIgnoreCase("true");
     }

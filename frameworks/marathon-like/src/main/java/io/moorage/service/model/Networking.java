@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.IntStream;
 
 /**
  * How an app reaches the network, and the ports it needs.
@@ -34,7 +35,19 @@ public record Networking(Mode mode, List<Port> ports, boolean requirePorts) {
             int servicePort,
             String protocol,
             Optional<String> name,
-            SortedMap<String, String> labels) {
+            SortedMap<String, String> labels,
+            Optional<Exposure> exposure) {
+        /** Creates a port of Marathon's syntax. */
+        public Port(
+                int containerPort,
+                int hostPort,
+                int servicePort,
+                String protocol,
+                Optional<String> name,
+                SortedMap<String, String> labels) {
+            this(containerPort, hostPort, servicePort, protocol, name, labels, Optional.empty());
+        }
+
         public Port {
             labels = labels.isEmpty()
                     ? Collections.emptySortedMap()
@@ -50,7 +63,7 @@ public record Networking(Mode mode, List<Port> ports, boolean requirePorts) {
         }
 
         public Port withServicePort(int assigned) {
-            return new Port(containerPort, hostPort, assigned, protocol, name, labels);
+            return new Port(containerPort, hostPort, assigned, protocol, name, labels, exposure);
         }
     }
 
@@ -79,6 +92,13 @@ public record Networking(Mode mode, List<Port> ports, boolean requirePorts) {
             }
         }
         return reachable;
+    }
+
+    /** Returns a copy whose ports have the given service ports. */
+    public Networking withServicePorts(List<Integer> numbers) {
+        return withPorts(IntStream.range(0, ports.size())
+                .mapToObj(i -> ports.get(i).withServicePort(numbers.get(i)))
+                .toList());
     }
 
     public List<Integer> servicePorts() {

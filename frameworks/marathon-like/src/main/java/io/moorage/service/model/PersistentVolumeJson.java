@@ -1,7 +1,6 @@
 package io.moorage.service.model;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.moorage.api.isolation.Mount;
 import io.moorage.workload.json.Cursor;
 import io.moorage.workload.spec.Constraint;
 import io.moorage.workload.spec.ConstraintReader;
@@ -14,16 +13,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 /** Marathon's syntax for persistent local volumes. An app or pod that has any is called resident. */
 final class PersistentVolumeJson {
-    private static final Pattern RESERVED = Pattern.compile("/(proc|sys|dev)(/.*)?|/mnt(/mesos(/sandbox(/.*)?)?)?");
-
-    /** An agent cannot add a mount point where every user writes, and a cleaner would delete one. Two are links into /run. */
-    private static final Pattern TEMPORARY = Pattern.compile("(/var)?/tmp/.*|/var/(run|lock)(/.*)?");
-
     private PersistentVolumeJson() {}
 
     /** Returns the volumes sorted by path, so that reordering them is no change. */
@@ -35,14 +27,9 @@ final class PersistentVolumeJson {
                     .ifPresent(volume -> {
                         if (volumes.put(volume.containerPath(), volume) != null) {
                             entry.invalidAt("containerPath", "Two persistent volumes have this path. Rename one.");
-                        } else if (!hasImage
-                                && (Mount.isSystemPath(volume.containerPath())
-                                        || TEMPORARY
-                                                .matcher(volume.containerPath())
-                                                .matches())) {
-                            entry.invalidAt(
-                                    "containerPath",
-                                    "Without an image, a volume cannot be in a system or temporary directory. Use a path such as '/var/lib/NAME'.");
+                        } else if (!hasImage) {
+                            VolumePaths.problemWithoutImage(volume.containerPath())
+                                    .ifPresent(problem -> entry.invalidAt("containerPath", "%s", problem));
                         }
                     });
         }
@@ -96,15 +83,7 @@ final class PersistentVolumeJson {
 
     private static String readPath(Cursor entry) {
         var path = entry.requiredText("containerPath", AppLimits.NAME_LENGTH_MAX);
-        if (path.startsWith("/")
-                ? !isPlain(path)
-                : path.contains("/") || Set.of(".", "..", "stdout", "stderr").contains(path)) {
-            entry.invalidAt(
-                    "containerPath",
-                    "Must be a directory name such as 'data', or an absolute path without empty, '.' or '..' segments.");
-        } else if (RESERVED.matcher(path).matches()) {
-            entry.invalidAt("containerPath", "This path belongs to the kernel or the sandbox. Choose another.");
-        }
+        VolumePaths.problem(path).ifPresent(problem -> entry.invalidAt("containerPath", "%s", problem));
         if (!entry.text("mode", "RW", AppLimits.NAME_LENGTH_MAX).equalsIgnoreCase("RW")) {
             entry.invalidAt("mode", "Must be RW for a persistent volume.");
         }
@@ -112,11 +91,6 @@ final class PersistentVolumeJson {
             entry.invalid("A volume cannot be both persistent and external.");
         }
         return path;
-    }
-
-    private static boolean isPlain(String absolute) {
-        return absolute.chars().noneMatch(Character::isISOControl)
-                && Stream.of(absolute.substring(1).split("/", -1)).noneMatch(Set.of("", ".", "..")::contains);
     }
 
     /** Fills in the strategies of a resident app, whose instances cannot be replaced on another agent. */

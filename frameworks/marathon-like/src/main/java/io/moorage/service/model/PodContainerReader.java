@@ -64,7 +64,13 @@ final class PodContainerReader {
         var kind = kind();
         return app.readApp(AppId.parse("container"))
                 .map(task -> new PodDefinition.Container(
-                        container.get("name").asText(), kind, task, endpoints.indicesOf(container), directories));
+                        container.get("name").asText(),
+                        kind,
+                        task,
+                        endpoints.indicesOf(container),
+                        directories,
+                        Optional.empty(),
+                        false));
     }
 
     private GroupMemberKind kind() {

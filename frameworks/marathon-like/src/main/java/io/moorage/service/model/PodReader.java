@@ -3,7 +3,6 @@ package io.moorage.service.model;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.moorage.api.GroupMemberKind;
-import io.moorage.api.Value;
 import io.moorage.framework.model.Result;
 import io.moorage.workload.json.Cursor;
 import io.moorage.workload.json.Dialect;
@@ -13,22 +12,13 @@ import io.moorage.workload.spec.MachineChoice;
 import io.moorage.workload.spec.NetworkSpec;
 import io.moorage.workload.spec.NotifySpec;
 import io.moorage.workload.spec.SpecLimits;
-import io.moorage.workload.spec.TaskSpec;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.SequencedMap;
-import java.util.function.ToDoubleFunction;
-import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 /** The reader of pods. It translates the pod and each container into apps, so that the rules for apps apply to both. */
 public final class PodReader {
-    private static final Pattern NAME = Pattern.compile("[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?");
-
-    /** A task ID has up to 255 characters, of which the instance ID and separators take 48. */
-    private static final int ID_AND_NAME_LENGTH_MAX = 207;
-
     private final Cursor pod;
     private final SequencedMap<String, Cursor> containers;
     private final SequencedMap<String, Cursor> volumes;
@@ -87,14 +77,13 @@ public final class PodReader {
     private Translation translate(List<PodDefinition.Container> members, Sizes executor) {
         var app = new Translation(pod);
         var specs = members.stream().map(member -> member.task().spec()).toList();
-        var sizes = Stream.concat(Stream.of(executor), specs.stream().map(TaskSpec::sizes))
-                .toList();
+        var total = PodDefinition.total(members, executor);
         app.json()
                 .put("cmd", "pod")
-                .put("cpus", total(sizes, Sizes::cpus))
-                .put("mem", total(sizes, Sizes::mem))
-                .put("disk", total(sizes, Sizes::disk))
-                .put("gpus", gpus(sizes));
+                .put("cpus", total.cpus())
+                .put("mem", total.mem())
+                .put("disk", total.disk())
+                .put("gpus", total.gpuAmount().units());
         specs.stream()
                 .flatMap(spec -> spec.image().stream())
                 .findFirst()
@@ -122,12 +111,6 @@ public final class PodReader {
         return app;
     }
 
-    /** Shares that add up to more than one GPU may not fit together, so each is placed as a whole GPU. */
-    private static double gpus(List<Sizes> sizes) {
-        double shares = total(sizes, one -> one.gpuAmount().units());
-        return shares <= 1 ? shares : total(sizes, Sizes::gpus);
-    }
-
     private static void translateScheduling(Cursor scheduling, Translation app) {
         var backoff = scheduling.object("backoff").orElseThrow();
         app.rename(backoff, "backoff", "", "backoffSeconds");
@@ -147,15 +130,6 @@ public final class PodReader {
                 constraint.text("value", AppLimits.NAME_LENGTH_MAX).ifPresent(parts::add);
             }
         });
-    }
-
-    /** Rounds each part as a launch does, so that an offer that fits the total fits the parts. */
-    private static double total(List<Sizes> sizes, ToDoubleFunction<Sizes> amount) {
-        return sizes.stream()
-                        .mapToLong(part ->
-                                Value.Scalar.of(amount.applyAsDouble(part)).thousandths())
-                        .sum()
-                / 1000.0;
     }
 
     private void checkWhole() {
@@ -179,14 +153,8 @@ public final class PodReader {
     }
 
     private void checkContainers(AppDefinition whole, List<PodDefinition.Container> members) {
-        containers.forEach((name, container) -> {
-            if (!NAME.matcher(name).matches()) {
-                container.invalidAt("name", "Must consist of up to 63 lowercase letters, digits and inner dashes.");
-            } else if (whole.id().value().length() + name.length() > ID_AND_NAME_LENGTH_MAX) {
-                container.invalidAt(
-                        "name", "The pod's ID and this name may have %d characters together.", ID_AND_NAME_LENGTH_MAX);
-            }
-        });
+        containers.forEach((name, container) -> PodDefinition.nameProblem(whole.id(), name)
+                .ifPresent(problem -> container.invalidAt("name", "%s", problem)));
         if (pod.problems().all().isEmpty() && members.stream().noneMatch(one -> one.kind() == GroupMemberKind.MAIN)) {
             pod.invalidAt("containers", "A pod needs at least one main container. Remove 'kind' from one.");
         }

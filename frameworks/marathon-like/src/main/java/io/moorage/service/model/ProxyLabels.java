@@ -9,11 +9,26 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** The labels that the proxy understands, most of them marathon-lb's. The index is that of a port of the app. */
-public record ProxyLabels(AppDefinition app) {
+public record ProxyLabels(AppDefinition app, Map<String, String> labels) {
     private static final String PATH = "PATH";
     private static final String STRIPPED_PATH = "HTTP_BACKEND_PROXYPASS_PATH";
 
+    public ProxyLabels(AppDefinition app) {
+        this(app, app.proxyLabels());
+    }
+
+    /** Returns the port's settings if they do not come from labels. */
+    public Optional<Exposure> exposure(int index) {
+        return app.networking().ports().get(index).exposure();
+    }
+
     public List<String> hosts(int index) {
+        if (exposure(index).isPresent()) {
+            return exposure(index).get().routes().stream()
+                    .map(Exposure.Route::host)
+                    .distinct()
+                    .toList();
+        }
         return split(label(index, "VHOST").orElse("").toLowerCase(Locale.ROOT));
     }
 
@@ -41,14 +56,12 @@ public record ProxyLabels(AppDefinition app) {
 
     /** Returns the name of the secret with the certificate for the port's host names, or the empty string. */
     public String tlsSecret(int index) {
-        var name = app.labels()
-                .getOrDefault("MOORAGE_" + index + "_TLS_SECRET", "")
-                .strip();
+        var name = labels.getOrDefault("MOORAGE_" + index + "_TLS_SECRET", "").strip();
         return name.length() > 1 && name.startsWith("/") ? name.substring(1) : name;
     }
 
     public boolean namesCertificate() {
-        return app.labels().keySet().stream().anyMatch(name -> name.endsWith("_TLS_SECRET"));
+        return labels.keySet().stream().anyMatch(name -> name.endsWith("_TLS_SECRET"));
     }
 
     public boolean redirects(int index) {
@@ -56,7 +69,7 @@ public record ProxyLabels(AppDefinition app) {
     }
 
     public List<String> groups(int index) {
-        return split(label(index, "GROUP").orElse(app.labels().getOrDefault("HAPROXY_GROUP", "")));
+        return split(label(index, "GROUP").orElse(labels.getOrDefault("HAPROXY_GROUP", "")));
     }
 
     /** Returns whether the service port balances HTTP requests instead of connections. */
@@ -74,7 +87,22 @@ public record ProxyLabels(AppDefinition app) {
     /** Returns the port on which the proxy listens, or 0 if the instances need that port on their hosts. */
     public int servicePort(int index) {
         var port = app.networking().ports().get(index);
+        if (exposure(index).filter(own -> own.published().isEmpty()).isPresent()) {
+            return 0;
+        }
         return port.servicePort() == app.networking().demanded(port) ? 0 : port.servicePort();
+    }
+
+    /** Returns whether the user has asked for the service port to be public, which Traefik requires. */
+    public boolean publishesServicePort(int index) {
+        return label(index, "ENABLED").orElse("").equalsIgnoreCase("true")
+                || (!app.isNative() && isChosen(servicePort(index)));
+    }
+
+    /** A service port in the automatic range may have been assigned, and clients send it back with every update. */
+    public static boolean isChosen(int servicePort) {
+        return servicePort != 0
+                && (servicePort < AppLimits.SERVICE_PORT_FIRST || servicePort > AppLimits.SERVICE_PORT_LAST);
     }
 
     /** Returns the indexes of the ports that the proxy serves. */
@@ -83,7 +111,7 @@ public record ProxyLabels(AppDefinition app) {
     }
 
     private Optional<String> label(int index, String name) {
-        return Optional.ofNullable(app.labels().get("HAPROXY_" + index + "_" + name));
+        return Optional.ofNullable(labels.get("HAPROXY_" + index + "_" + name));
     }
 
     private static String withoutFinalSlash(String path) {

@@ -13,6 +13,7 @@ import java.util.Optional;
  * An HTTP request that a new instance must pass before it serves. The agent runs it as the task's check.
  *
  * @param continuous whether an instance serves only while it passes; an extension of Marathon's check
+ * @param failuresMax the failures in a row that make an instance unready; present only in the format {@code moorage: 1}
  */
 public record ReadinessCheck(
         String name,
@@ -23,7 +24,8 @@ public record ReadinessCheck(
         int timeoutSeconds,
         List<Integer> readyStatuses,
         boolean preserveLastResponse,
-        boolean continuous) {
+        boolean continuous,
+        Optional<Integer> failuresMax) {
     private static final String FIELD = "readinessChecks";
     private static final String STATUSES = "httpStatusCodesForReady";
     private static final int STATUSES_MAX = 500;
@@ -41,12 +43,15 @@ public record ReadinessCheck(
 
     /** Returns the check of a task whose ports, in the order of their definitions, are given. */
     public CheckInfo toCheck(Networking networking, List<Integer> ports) {
-        return new CheckInfo(
+        var check = new CheckInfo(
                 new HealthCheck.Http(protocol.name().toLowerCase(Locale.ROOT), ports.get(portIndex(networking)), path),
-                FIRST_ATTEMPT,
+                failuresMax.isPresent() ? Duration.ZERO : FIRST_ATTEMPT,
                 Duration.ofSeconds(intervalSeconds),
                 Duration.ofSeconds(timeoutSeconds),
                 preserveLastResponse ? readyStatuses : List.of());
+        return failuresMax
+                .map(failures -> check.withQuickStart().withFailureThreshold(failures, readyStatuses))
+                .orElse(check);
     }
 
     private int portIndex(Networking networking) {
@@ -71,7 +76,8 @@ public record ReadinessCheck(
                 given.integer("timeoutSeconds", 10, 1, AppLimits.SECONDS_MAX),
                 readStatuses(given),
                 given.bool("preserveLastResponse", false),
-                given.bool("continuous", false));
+                given.bool("continuous", false),
+                Optional.empty());
         if (check.portIndex(networking) < 0) {
             given.invalidAt("portName", "The app has no port named '%s'.", check.portName);
         }

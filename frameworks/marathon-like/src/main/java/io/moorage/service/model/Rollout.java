@@ -11,6 +11,8 @@ import java.util.Optional;
  * @param canaries the number of new instances that run beside the old ones until the deployment is promoted
  * @param minHealthySeconds how long a new instance must work before it counts as available
  * @param shutdownDelaySeconds the time between an instance leaving discovery and its SIGTERM
+ * @param warmupSeconds how long a new instance that passes its checks gets no traffic while older ones work
+ * @param failuresMax the failures of new instances at which an update fails, or 0 for no limit
  */
 public record Rollout(
         Optional<ReadinessCheck> readiness,
@@ -19,8 +21,10 @@ public record Rollout(
         int canaries,
         boolean autoPromote,
         int minHealthySeconds,
-        int shutdownDelaySeconds) {
-    public static final Rollout NONE = new Rollout(Optional.empty(), 0, false, 0, false, 0, 0);
+        int shutdownDelaySeconds,
+        int warmupSeconds,
+        int failuresMax) {
+    public static final Rollout NONE = new Rollout(Optional.empty(), 0, false, 0, false, 0, 0, 0, 0);
 
     private static final int DEADLINE_SECONDS = 600;
     private static final int MIN_HEALTHY_SECONDS = 5;
@@ -28,7 +32,7 @@ public record Rollout(
 
     static Rollout read(Optional<Cursor> strategy, Optional<ReadinessCheck> readiness) {
         return strategy.map(given -> read(given, readiness))
-                .orElseGet(() -> new Rollout(readiness, 0, false, 0, false, 0, 0));
+                .orElseGet(() -> new Rollout(readiness, 0, false, 0, false, 0, 0, 0, 0));
     }
 
     private static Rollout read(Cursor strategy, Optional<ReadinessCheck> readiness) {
@@ -52,7 +56,9 @@ public record Rollout(
                 canaries,
                 autoPromote,
                 minHealthy,
-                strategy.integer("shutdownDelaySeconds", 0, 0, SHUTDOWN_DELAY_SECONDS_MAX));
+                strategy.integer("shutdownDelaySeconds", 0, 0, SHUTDOWN_DELAY_SECONDS_MAX),
+                0,
+                0);
     }
 
     /** Without a minimum, an instance that crashes right after starting would satisfy a deadline or count as a canary. */

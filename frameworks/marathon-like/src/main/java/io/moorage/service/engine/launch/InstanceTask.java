@@ -29,7 +29,6 @@ import java.util.stream.IntStream;
 
 /** The parts of a task that only services have: its ID, name, ports, health check and discovery information. */
 public final class InstanceTask {
-    private static final int SCHEDULER_CHECK_DELAY_SECONDS_MAX = 5;
 
     private static final Duration HEALTH_KILL_DELAY_MAX = Duration.ofMinutes(5);
 
@@ -127,9 +126,8 @@ public final class InstanceTask {
             TaskBuilder task,
             int failuresMax) {
         boolean scheduler = check.protocol().countedByScheduler();
-        int delay =
-                scheduler ? Math.min(check.intervalSeconds(), SCHEDULER_CHECK_DELAY_SECONDS_MAX) : check.delaySeconds();
-        return new HealthCheck(
+        int delay = check.firstDelaySeconds();
+        var built = new HealthCheck(
                 probe(check, hostPorts, task),
                 Duration.ofSeconds(delay),
                 Duration.ofSeconds(check.intervalSeconds()),
@@ -138,6 +136,7 @@ public final class InstanceTask {
                 failuresMax,
                 check.ipv6() && IpProtocolRules.problem(check, app).isEmpty(),
                 check.ignoreHttp1xx() && scheduler);
+        return check.isNative() && delay == 0 ? built.withQuickStart() : built;
     }
 
     /** The scheduler kills unhealthy instances within the service's budget, so the agent only enforces the deadline. */

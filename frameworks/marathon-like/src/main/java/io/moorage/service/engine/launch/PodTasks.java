@@ -51,6 +51,12 @@ public record PodTasks(App app, Instance instance, List<Integer> hostPorts) {
                 taskId.value(),
                 instance.place().host(),
                 hostPorts);
+        if (definition.isNative() && !container.ports().isEmpty()) {
+            env.put(
+                    "PORT",
+                    TaskEnvironment.listeningPort(
+                            networking, hostPorts, container.ports().getFirst()));
+        }
         var task = new TaskBuilder(definition.launchSpec(), env)
                 .ports(
                         PortAssignment.ranges(List.of()),
@@ -61,6 +67,8 @@ public record PodTasks(App app, Instance instance, List<Integer> hostPorts) {
                 .discovery(InstanceTask.discovery(app, ports, container.ports()::contains))
                 .configFiles(withInitSecrets(container, built))
                 .sharedDirectories(container.directories())
+                .maxCompletionTime(container.timeLimit())
+                .restartsAlone(container.restartsAlone())
                 .labels(labels(container, definition))
                 .build();
     }

@@ -4,6 +4,7 @@ import io.moorage.framework.model.Timestamps;
 import io.moorage.service.engine.stored.App;
 import io.moorage.service.model.AppDefinition;
 import io.moorage.service.model.Networking;
+import io.moorage.workload.spec.NetworkSpec;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -22,9 +23,6 @@ public final class TaskEnvironment {
 
     private static final String BY_SERVICE_PORT = "MOORAGE_SERVICE_PORT_";
 
-    /** With the value false, an app keeps its image's HOST, PORT and PORTS. */
-    private static final String ADDRESS_LABEL = "MOORAGE_ADDRESS_VARIABLES";
-
     private TaskEnvironment() {}
 
     static SortedMap<String, String> of(App app, String taskId, String host, List<Integer> hostPorts) {
@@ -32,7 +30,10 @@ public final class TaskEnvironment {
         var env = common(app, definition, taskId, host);
         definition.spec().image().ifPresent(image -> env.put("MARATHON_APP_DOCKER_IMAGE", image));
         putPorts(env, definition, hostPorts);
-        if ("false".equals(definition.labels().get(ADDRESS_LABEL))) {
+        if (definition.isNative() && !hostPorts.isEmpty()) {
+            putShared(env, "PORT", listeningPort(definition.networking(), hostPorts, 0));
+        }
+        if ("false".equals(definition.labels().get(AppDefinition.ADDRESS_LABEL))) {
             env.remove("HOST");
             env.remove("PORT");
             env.remove("PORTS");
@@ -48,16 +49,23 @@ public final class TaskEnvironment {
         return env;
     }
 
+    static String listeningPort(Networking networking, List<Integer> hostPorts, int index) {
+        return String.valueOf(networking.ports().get(index).inside(hostPorts.get(index)));
+    }
+
     /** Returns the names of the variables of one of an app's tasks, from a launch with made-up values. */
     static Set<String> names(AppDefinition definition, AppDefinition task) {
         var app = App.created(definition, Instant.EPOCH, false);
         var ports = definition.networking().ports().stream()
                 .map(definition.networking()::demanded)
                 .toList();
-        return (definition.isPod()
-                        ? ofContainer(app, "", task, "", "", ports)
-                        : of(app, "", "", definition.networking().reachable(ports)))
-                .keySet();
+        var env = definition.isPod()
+                ? ofContainer(app, "", task, "", "", ports)
+                : of(app, "", "", definition.networking().reachable(ports));
+        if (definition.isNative() && !ports.isEmpty()) {
+            env.put("PORT", "");
+        }
+        return env.keySet();
     }
 
     /** Returns the variables that can have a host port. An update may move a port, so the position comes last. */
@@ -75,7 +83,12 @@ public final class TaskEnvironment {
     /** Returns the variables that both an app's task and a pod's container get. */
     private static SortedMap<String, String> common(App app, AppDefinition task, String taskId, String host) {
         var env = new TreeMap<String, String>();
-        env.put("HOST", host);
+        // Many images listen on HOST, which a container with its own network cannot do.
+        if (!task.isNative()
+                || task.networking().mode() == NetworkSpec.Mode.HOST
+                || "true".equals(task.labels().get(AppDefinition.ADDRESS_LABEL))) {
+            env.put("HOST", host);
+        }
         env.put("MESOS_TASK_ID", taskId);
         env.put("MARATHON_APP_ID", app.id().value());
         putShared(env, "MARATHON_APP_VERSION", Timestamps.print(app.version()));

@@ -4,6 +4,7 @@ import io.moorage.api.Role;
 import io.moorage.api.tenancy.Requester;
 import io.moorage.framework.model.Refusal;
 import io.moorage.service.engine.stored.App;
+import io.moorage.service.format.ServiceWriter;
 import io.moorage.service.model.AppDefinition;
 import io.moorage.service.model.Autoscale;
 import io.moorage.service.model.Refusals;
@@ -62,6 +63,9 @@ public final class ResidentRules {
                 && (sharesGpu(before) || sharesGpu(app))) {
             return Optional.of(Refusals.invalidObject(
                     "/gpus", "Cannot be changed from or to a share of a GPU with persistent volumes."));
+        }
+        if (ServiceWriter.runTheSameTasks(before, app)) {
+            return Optional.empty();
         }
         return FIXED.entrySet().stream()
                 .filter(field ->

@@ -51,6 +51,11 @@ public record Exit(
                 at);
     }
 
+    /** Returns whether the program is the likely cause. */
+    public boolean isFailure() {
+        return failedHealthCheck() || state == TaskState.TASK_FAILED || state == TaskState.TASK_FINISHED;
+    }
+
     public boolean failedHealthCheck() {
         return state == TaskState.TASK_KILLED && message.startsWith(HEALTH_CHECK);
     }

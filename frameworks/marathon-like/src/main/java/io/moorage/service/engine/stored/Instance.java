@@ -130,7 +130,11 @@ public record Instance(
 
     /** Whether it serves its users, as far as anyone knows. */
     public boolean works() {
-        return running() && !stopping() && serving.ready() && (!checked || healthy.orElse(false));
+        return running()
+                && !stopping()
+                && serving.ready()
+                && serving.warmingSince().isEmpty()
+                && (!checked || healthy.orElse(false));
     }
 
     public boolean workedUntilUnreachable() {
@@ -138,6 +142,7 @@ public record Instance(
                 && startedAt.isPresent()
                 && !stopping()
                 && serving.ready()
+                && serving.warmingSince().isEmpty()
                 && (!checked || healthy.orElse(false));
     }
 

@@ -21,6 +21,7 @@ import java.util.Optional;
  * @param workingSince when the instance last began to work
  * @param stopping whether the instance has left discovery in order to be killed; never undone
  * @param killAt the earliest time of the kill, until the kill is sent
+ * @param warmingSince present while the instance passes its checks but gets no traffic yet
  */
 public record Serving(
         List<Integer> awaitedStatuses,
@@ -30,7 +31,8 @@ public record Serving(
         Optional<Instant> workingSince,
         int shutdownDelaySeconds,
         boolean stopping,
-        Optional<Instant> killAt) {
+        Optional<Instant> killAt,
+        Optional<Instant> warmingSince) {
     public Serving {
         awaitedStatuses = List.copyOf(awaitedStatuses);
         continuousStatuses = List.copyOf(continuousStatuses);
@@ -50,6 +52,7 @@ public record Serving(
                 Optional.empty(),
                 rollout.shutdownDelaySeconds(),
                 false,
+                Optional.empty(),
                 Optional.empty());
     }
 
@@ -79,7 +82,8 @@ public record Serving(
                 workingSince,
                 shutdownDelaySeconds,
                 stopping,
-                killAt);
+                killAt,
+                warmingSince);
     }
 
     public Serving working(Instant since) {
@@ -91,7 +95,21 @@ public record Serving(
                 Optional.of(since),
                 shutdownDelaySeconds,
                 stopping,
-                killAt);
+                killAt,
+                warmingSince);
+    }
+
+    public Serving warming(Optional<Instant> since) {
+        return new Serving(
+                awaitedStatuses,
+                continuousStatuses,
+                lastStatus,
+                lastBody,
+                workingSince,
+                shutdownDelaySeconds,
+                stopping,
+                killAt,
+                since);
     }
 
     public Serving stopped(Optional<Instant> pendingKill) {
@@ -103,7 +121,8 @@ public record Serving(
                 workingSince,
                 shutdownDelaySeconds,
                 true,
-                pendingKill);
+                pendingKill,
+                Optional.empty());
     }
 
     void write(ObjectNode json) {
@@ -116,6 +135,7 @@ public record Serving(
         lastBody.ifPresent(
                 body -> json.put("lastContentType", body.contentType()).put("lastBody", body.text()));
         workingSince.ifPresent(at -> StoredJson.time(json, "workingSince", at));
+        warmingSince.ifPresent(at -> StoredJson.time(json, "warmingSince", at));
         killAt.ifPresent(at -> StoredJson.time(json, "killAt", at));
         if (shutdownDelaySeconds != 0) {
             json.put("shutdownDelaySeconds", shutdownDelaySeconds);
@@ -139,6 +159,7 @@ public record Serving(
                 StoredJson.optionalTime(json, "workingSince"),
                 json.path("shutdownDelaySeconds").intValue(),
                 json.get("stopping").booleanValue(),
-                StoredJson.optionalTime(json, "killAt"));
+                StoredJson.optionalTime(json, "killAt"),
+                StoredJson.optionalTime(json, "warmingSince"));
     }
 }

@@ -16,12 +16,16 @@ import io.moorage.framework.model.ExitStatusJson;
 import io.moorage.service.engine.stored.Deployment.Action;
 import io.moorage.service.engine.stored.Instance.Condition;
 import io.moorage.service.engine.stored.Instance.Place;
+import io.moorage.service.format.ServiceReader;
+import io.moorage.service.format.ServiceWriter;
 import io.moorage.service.model.AppDefinition;
 import io.moorage.service.model.AppId;
 import io.moorage.service.model.AppReader;
 import io.moorage.service.model.AppWriter;
 import io.moorage.service.model.GroupPath;
+import io.moorage.workload.format.FieldTable;
 import io.moorage.workload.launch.Backoff;
+import io.moorage.workload.state.StoredJson;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -30,7 +34,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 
 /** Writes and reads the stored records: JSON, each with its version in {@code v}. What cannot be read is thrown as it is. */
 public final class StateCodec {
@@ -40,12 +43,7 @@ public final class StateCodec {
 
     public static ObjectNode write(App app) {
         var json = begin(VERSION);
-        var definition = AppWriter.write(app.definition());
-        if (app.definition().isPod()) {
-            // Marathon's syntax for pods has no service ports.
-            app.definition().networking().servicePorts().forEach(definition.putArray("servicePorts")::add);
-        }
-        json.set("definition", definition);
+        json.set("definition", writeDefinition(app.definition()));
         time(json, "version", app.version());
         time(json, "configVersion", app.configVersion());
         time(json, "lastScalingAt", app.lastScalingAt());
@@ -80,18 +78,28 @@ public final class StateCodec {
                                 Map.Entry::getKey, route -> route.getValue().intValue())));
     }
 
-    private static AppDefinition readDefinition(JsonNode json) {
-        var definition = AppReader.readAppOrPod(json).orElseThrow();
-        return definition.isPod() ? withServicePorts(definition, json.path("servicePorts")) : definition;
+    /** Adds what the engine assigns and the definition's syntax lacks. */
+    private static ObjectNode writeDefinition(AppDefinition app) {
+        var json = app.isNative() ? ServiceWriter.write(app).put("instances", app.instances()) : AppWriter.write(app);
+        if (app.isNative() || app.isPod()) {
+            app.networking().servicePorts().forEach(json.putArray("servicePorts")::add);
+        }
+        return json;
     }
 
-    private static AppDefinition withServicePorts(AppDefinition pod, JsonNode numbers) {
-        var ports = pod.networking().ports();
-        return pod.withNetworking(pod.networking()
-                .withPorts(IntStream.range(0, ports.size())
-                        .mapToObj(
-                                i -> ports.get(i).withServicePort(numbers.get(i).intValue()))
-                        .toList()));
+    private static AppDefinition readDefinition(JsonNode json) {
+        var definition = FieldTable.selects(json)
+                ? ServiceReader.readStored(((ObjectNode) json).deepCopy().remove(List.of("instances", "servicePorts")))
+                        .withInstances(StoredJson.number(json, "instances"))
+                : AppReader.readAppOrPod(json).orElseThrow();
+        return definition.isNative() || definition.isPod()
+                ? definition.withNetworking(definition
+                        .networking()
+                        .withServicePorts(json.path("servicePorts")
+                                .valueStream()
+                                .map(JsonNode::intValue)
+                                .toList()))
+                : definition;
     }
 
     public static ObjectNode write(Instance instance) {

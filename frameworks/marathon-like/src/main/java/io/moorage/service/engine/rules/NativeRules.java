@@ -1,0 +1,26 @@
+package io.moorage.service.engine.rules;
+
+import io.moorage.framework.model.Refusal;
+import io.moorage.framework.model.Result;
+import io.moorage.service.model.AppDefinition;
+import io.moorage.service.model.AppReader;
+import io.moorage.service.model.AppWriter;
+import io.moorage.workload.spec.Origin;
+
+/** Keeps requests in Marathon's syntax from dropping the settings of a service in the format {@code moorage: 1}. */
+public final class NativeRules {
+    private NativeRules() {}
+
+    /** Returns the stored service with the submitted count, if the submission is otherwise what Marathon's routes show of it. */
+    public static Result<AppDefinition> asScaling(AppDefinition stored, AppDefinition submitted) {
+        var scaled = stored.withInstances(submitted.instances());
+        return AppReader.readAppOrPod(AppWriter.write(scaled))
+                        .toOptional()
+                        .filter(shown -> AppWriter.write(shown).equals(AppWriter.write(submitted)))
+                        .isPresent()
+                ? new Result.Ok<>(scaled)
+                : new Result.Refused<>(Refusal.of(
+                        Refusal.Kind.CONFLICT,
+                        Origin.olderSyntaxError(stored.id().value())));
+    }
+}

@@ -1,0 +1,174 @@
+package io.moorage.service.format;
+
+import com.fasterxml.jackson.databind.node.BooleanNode;
+import io.moorage.api.SecretRules;
+import io.moorage.service.model.AppLimits;
+import io.moorage.service.model.Exposure;
+import io.moorage.service.model.IngressLabels;
+import io.moorage.service.model.Networking;
+import io.moorage.workload.format.Values;
+import io.moorage.workload.json.Cursor;
+import io.moorage.workload.spec.LoadBalancerLabels;
+import io.moorage.workload.spec.NetworkSpec;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/** Reads the ports of a service or of its containers, which form one list. */
+final class PortReader {
+    private static final Pattern HOST = Pattern.compile("(?=.{1,253}$)[a-z0-9_-]{1,63}(\\.[a-z0-9_-]{1,63})*");
+    private static final Pattern NAME = Pattern.compile("[A-Za-z0-9][\\w.-]{0,62}");
+
+    private final NetworkSpec.Mode mode;
+    private final List<Networking.Port> ports = new ArrayList<>();
+    private final Set<String> taken = new HashSet<>();
+
+    PortReader(NetworkSpec.Mode mode) {
+        this.mode = mode;
+    }
+
+    Networking networking() {
+        return new Networking(mode, ports, false);
+    }
+
+    /** Adds the ports of a task, of which the one in {@code port} gets the given name. Returns their indices. */
+    List<Integer> read(Values task, String name) {
+        int first = ports.size();
+        if (task.has("port")) {
+            add(task, name, new TreeMap<>());
+        } else {
+            Stream.of("routes", "proxy", "hostPort", "publish")
+                    .filter(field -> task.has(field) && !task.json().get(field).equals(BooleanNode.FALSE))
+                    .forEach(field -> task.invalid(field, "Needs 'port', the port to which clients connect."));
+        }
+        task.objectByName("ports").forEach((own, port) -> add(port, own, port.textByName("labels")));
+        if (ports.size() > AppLimits.PORTS_MAX) {
+            task.invalid("ports", "Too many ports: %d (limit %d).", ports.size(), AppLimits.PORTS_MAX);
+        }
+        return IntStream.range(first, ports.size()).boxed().toList();
+    }
+
+    private void add(Values port, String name, SortedMap<String, String> labels) {
+        if (!NAME.matcher(name).matches()
+                || !taken.add("name " + name.toLowerCase(Locale.ROOT).replaceAll("\\W", "_"))) {
+            port.invalid(
+                    "",
+                    "The name '%s' must be unique, and have up to 63 letters, digits, '_', '.' and '-'.",
+                    Cursor.shorten(name));
+        }
+        int number = port.optionalInteger("port").orElse(0);
+        int hostPort = port.optionalInteger("hostPort")
+                .orElse(mode == NetworkSpec.Mode.NAMED && !port.has("hostPort") ? Networking.UNPUBLISHED : 0);
+        var published = port.flag("publish")
+                ? Optional.of(number)
+                : port.is("publish", "auto") ? Optional.of(0) : port.optionalInteger("publish");
+        for (var protocol : port.text("protocol").split(",", -1)) {
+            claim(port, "port", protocol, number);
+            claim(port, "hostPort", protocol, hostPort);
+        }
+        claim(port, "publish", "", published.orElse(0));
+        if (hostPort > 0 && published.equals(Optional.of(hostPort))) {
+            port.invalid("publish", "Must differ from 'hostPort', which a proxy on the same host could not open.");
+        }
+        boolean onHost = mode == NetworkSpec.Mode.HOST;
+        var exposure = exposure(port, onHost ? number : 0, published);
+        ports.add(new Networking.Port(
+                onHost ? 0 : number,
+                hostPort,
+                published.orElse(0),
+                port.text("protocol"),
+                Optional.of(name),
+                labels,
+                Optional.of(exposure)));
+    }
+
+    private void claim(Values port, String field, String protocol, int number) {
+        if (number > 0 && !taken.add(field + protocol + number)) {
+            port.invalid(field, "Another port has the number %d.", number);
+        }
+    }
+
+    private static Exposure exposure(Values port, int number, Optional<Integer> published) {
+        var routes = port.objects("routes").stream()
+                .map(PortReader::route)
+                .distinct()
+                .toList();
+        if ((!routes.isEmpty() || published.isPresent())
+                && !port.text("protocol").contains("tcp")) {
+            port.invalid("protocol", "The proxies serve only TCP. To reach a UDP port from outside, set 'hostPort'.");
+        }
+        if (routes.isEmpty() && published.isEmpty() && port.has("proxy")) {
+            port.invalid("proxy", "Has no effect without 'routes' or 'publish'.");
+        }
+        var proxy = port.object("proxy")
+                .map(given -> proxy(given, !routes.isEmpty(), published.isPresent()))
+                .orElse(new Exposure.Proxy(
+                        "", false, false, List.of(), "", false, false, !routes.isEmpty(), List.of(), true));
+        return new Exposure(number, routes, published, proxy);
+    }
+
+    private static Exposure.Route route(Values route) {
+        var parts = route.text("match").split("/", 2);
+        var host = parts[0].toLowerCase(Locale.ROOT);
+        var path = parts.length == 1 ? "" : ("/" + parts[1]).replaceFirst("/$", "");
+        var strip = route.optionalText("strip").orElse("").replaceFirst("/$", "");
+        if (!HOST.matcher(host).matches()) {
+            route.invalid(
+                    "",
+                    "Must be a host name with an optional path, such as example.org/api, without a scheme, port or wildcard.");
+        } else if (!Exposure.isValidPath(path) || !Exposure.isValidPath(strip)) {
+            route.invalid(
+                    "",
+                    "A path must start with '/', and have up to %d letters, digits and '_.~:@+=-/' without empty, '.' or '..' segments.",
+                    Exposure.PATH_LENGTH_MAX);
+        }
+        return new Exposure.Route(host, path, strip);
+    }
+
+    private static Exposure.Proxy proxy(Values given, boolean routed, boolean published) {
+        var proxy = new Exposure.Proxy(
+                given.optionalText("certificate").orElse(""),
+                given.flag("acme"),
+                given.flag("redirect"),
+                given.texts("allow"),
+                given.optionalText("login").orElse(""),
+                given.flag("sticky"),
+                given.flag("http2"),
+                given.has("mode") ? given.is("mode", "http") : routed,
+                given.texts("groups"),
+                given.flag("traefik"));
+        given.optionalText("certificate")
+                .flatMap(SecretRules::nameProblem)
+                .ifPresent(problem -> given.invalid("certificate", "%s", problem));
+        if (!routed && (proxy.acme() || given.has("certificate"))) {
+            given.invalid("", "A certificate needs 'routes'.");
+        }
+        if (proxy.allow().stream().anyMatch(network -> !isNetwork(network))) {
+            given.invalid("allow", "Must list addresses or networks, such as 10.1.0.0/16.");
+        }
+        if (given.has("login") && (!IngressLabels.isLogin(proxy.login()) || (published && !proxy.http()))) {
+            given.invalid(
+                    "login",
+                    "Must be REALM:USER:HASH, with a hash from 'htpasswd -nB' (cost up to 10), on a port in mode http.");
+        }
+        if (proxy.groups().stream().anyMatch(group -> !group.matches("[^,\\s]+"))) {
+            given.invalid("groups", "Must list names without commas or spaces.");
+        }
+        return proxy;
+    }
+
+    private static boolean isNetwork(String text) {
+        var labels = new LoadBalancerLabels(Map.of("HAPROXY_0_BACKEND_NETWORK_ALLOWED_ACL", text));
+        return labels.addressList(0).equals(List.of(text))
+                && labels.addressListProblem(0).isEmpty();
+    }
+}

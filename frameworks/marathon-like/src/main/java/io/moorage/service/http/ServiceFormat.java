@@ -1,0 +1,121 @@
+package io.moorage.service.http;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.moorage.api.scheduler.ClusterDefaults;
+import io.moorage.framework.model.Refusal;
+import io.moorage.service.engine.HostRoutes;
+import io.moorage.service.engine.ServiceEngine;
+import io.moorage.service.engine.stored.App;
+import io.moorage.service.format.ServiceReader;
+import io.moorage.service.format.ServiceWriter;
+import io.moorage.service.model.AppDefinition;
+import io.moorage.service.model.AppId;
+import io.moorage.service.model.AppReader;
+import io.moorage.workload.Turn;
+import io.moorage.workload.format.FieldTable;
+import io.moorage.workload.format.Values;
+import io.moorage.workload.format.bundled.BundledFields;
+import io.moorage.workload.kind.Change;
+import io.moorage.workload.kind.KindFormat;
+import io.moorage.workload.kind.RejectedException;
+import io.moorage.workload.spec.Origin;
+import io.moorage.workload.spec.SharedFields;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+
+/** Serves services, with or without containers, in the format {@code moorage: 1}. */
+record ServiceFormat(ServiceEngine engine, ClusterDefaults defaults) implements KindFormat {
+    private static final Pattern CONTAINER = Pattern.compile("^/containers\\((\\d+)\\)");
+
+    @Override
+    public List<FieldTable> tables() {
+        return List.of(BundledFields.service());
+    }
+
+    @Override
+    public Prepared prepare(Change change, Values definition) {
+        var read = ServiceReader.read(definition);
+        if (read.isEmpty()) {
+            return new Prepared(definition.json(), () -> {});
+        }
+        var turn = change.turn();
+        var given = engine.view(turn).omittedCount().fill(read.get(), definition.json());
+        if (app(change.id())
+                .filter(old -> old.definition().isPod() != given.isPod())
+                .isPresent()) {
+            throw new RejectedException(
+                    409,
+                    "Cannot add or remove 'containers' in '%s'. Remove the service first, or use another ID."
+                            .formatted(change.id()));
+        }
+        var after = engine.commands()
+                .preview(turn, given, change.force())
+                .orElseThrow(refusal -> rejection(refusal, given));
+        Runnable store = () ->
+                engine.commands().put(turn, given, change.force()).orElseThrow(refusal -> rejection(refusal, given));
+        return new Prepared(ServiceWriter.write(after), store, warnings(after));
+    }
+
+    @Override
+    public Optional<Described> describe(Turn turn, String id) {
+        return app(id).map(app -> ServiceWriter.describe(app.definition(), HostRoutes.routesByPath(app)));
+    }
+
+    @Override
+    public Optional<Origin> origin(Turn turn, String id) {
+        return app(id).flatMap(app -> app.definition().spec().options().origin());
+    }
+
+    @Override
+    public Described convert(Turn turn, ObjectNode older) {
+        SharedFields.problem(older).filter(any -> older.has("kind")).ifPresent(problem -> {
+            throw new RejectedException(422, problem);
+        });
+        var given = AppReader.readAppOrPod(DefinitionRoutes.inMarathonSyntax(older, defaults))
+                .orElseThrow(refusal -> new RejectedException(MarathonAnswer.refused(refusal)));
+        var app = engine.view(turn)
+                .app(given.id())
+                .map(stored -> App.created(given, stored.createdAt(), stored.pathsNeedOptIn()))
+                .orElseGet(() ->
+                        App.created(given, turn.now(), engine.state().defaults().pathsNeedOptIn()));
+        return ServiceWriter.describe(given, HostRoutes.routesByPath(app));
+    }
+
+    private Optional<App> app(String id) {
+        return AppId.parse(id).flatMap(engine.state()::app);
+    }
+
+    private static List<String> warnings(AppDefinition app) {
+        boolean fixedPort = app.networking().ports().stream().anyMatch(port -> port.hostPort() > 0);
+        return fixedPort
+                        && !app.resident()
+                        && !app.everyAgent()
+                        && app.lifecycle().upgrade().minimumHealthCapacity() >= 1
+                ? List.of(
+                        "With 'hostPort', an update of '%s' needs a spare agent. To stop old instances first, set 'update: {keep: 0%%}'."
+                                .formatted(app.id()))
+                : List.of();
+    }
+
+    /** The engine's rules name fields as Marathon spells them. */
+    private static RejectedException rejection(Refusal refusal, AppDefinition app) {
+        var details = refusal.details().stream().map(problem -> {
+            var path = CONTAINER
+                    .matcher(problem.path())
+                    .replaceFirst(index -> "/containers/"
+                            + app.pod()
+                                    .orElseThrow()
+                                    .containers()
+                                    .get(Integer.parseInt(index.group(1)))
+                                    .name())
+                    .replaceFirst("/container/docker/parameters\\((\\d+)\\)", "/image/options/$1")
+                    .replaceFirst("^/autoscale/maxInstances", "/scale/max")
+                    .replaceFirst("^/upgradeStrategy.*", "/update")
+                    .replaceFirst("^/portDefinitions", "/port");
+            return new Refusal.Problem(path, problem.error());
+        });
+        return new RejectedException(MarathonAnswer.refused(
+                new Refusal(refusal.kind(), refusal.message(), details.toList(), refusal.blockers())));
+    }
+}
