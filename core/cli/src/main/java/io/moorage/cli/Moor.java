@@ -45,6 +45,7 @@ import io.moorage.cli.workload.RunVerb;
 import io.moorage.cli.workload.ScaleVerb;
 import io.moorage.cli.workload.batch.BatchRunVerb;
 import io.moorage.cli.workload.batch.BatchVerb;
+import io.moorage.cli.workload.convert.ConvertVerb;
 import io.moorage.cli.workload.cron.JobsVerb;
 import io.moorage.cli.workload.definition.FieldsVerb;
 import io.moorage.cli.workload.definition.InitVerb;
@@ -238,6 +239,7 @@ public final class Moor {
         var verbs = new LinkedHashMap<String, Function<Surroundings, Object>>();
         verbs.put("init", InitVerb::new);
         verbs.put("fields", FieldsVerb::new);
+        verbs.put("convert", ConvertVerb::new);
         verbs.put("run", RunVerb::new);
         verbs.put("ps", PsVerb::new);
         verbs.put("top", TopVerb::new);

@@ -17,7 +17,7 @@ import java.util.stream.Stream;
  */
 final class AfterField {
     /** The kinds whose frameworks handle references to their own workloads. */
-    private static final Set<String> ORDERED_KINDS = Set.of("service", "batch", "cron");
+    private static final Set<String> ORDERED_KINDS = Set.of("service", "job");
 
     /** What must be ready or have succeeded before a definition is submitted: definitions of this command, and existing workloads. */
     record Waits(List<Definition> siblings, List<WorkloadReport> existing) {
@@ -43,8 +43,9 @@ final class AfterField {
             var siblings = prerequisites.find(definition, reference);
             var existing = siblings.isEmpty() ? existing(definition, reference) : List.<WorkloadReport>of();
             var kinds = Stream.concat(
-                            siblings.stream().map(Definition::kindName),
+                            siblings.stream().map(sibling -> route(sibling.kindName())),
                             existing.stream().map(report -> route(report.kind())))
+                    .distinct()
                     .toList();
             if (kinds.size() > 1) {
                 throw FailedException.refused(
@@ -53,7 +54,8 @@ final class AfterField {
                                 .formatted(reference, String.join(" and ", kinds)),
                         "Write it as '%s:%s'.".formatted(kinds.getFirst(), reference));
             }
-            boolean own = kinds.equals(List.of(definition.kindName())) && ORDERED_KINDS.contains(definition.kindName());
+            boolean own = kinds.equals(List.of(definition.kindName()))
+                    && ORDERED_KINDS.contains(definition.json().path("kind").asText());
             if (own || kinds.isEmpty()) {
                 kept.add(own ? reference.substring(reference.indexOf(':') + 1) : reference);
             }
@@ -74,12 +76,17 @@ final class AfterField {
     private List<WorkloadReport> existing(Definition definition, String reference) {
         int colon = reference.indexOf(':');
         var prefix = reference.substring(0, Math.max(0, colon));
+        var id = reference.substring(colon + 1);
         var found = KindClient.all(master, loading -> {
                     throw loading;
                 })
                 .stream()
                 .filter(kind -> prefix.isEmpty() || route(kind.name()).equals(route(prefix)))
-                .flatMap(kind -> kind.find(reference.substring(colon + 1)).stream())
+                .flatMap(kind -> (route(kind.name()).equals("service")
+                                        && definition.kindName().equals("service")
+                                ? Prerequisites.servicePaths(definition, id)
+                                : List.of(id))
+                        .stream().flatMap(path -> kind.find(path).stream()))
                 .filter(report -> !route(report.kind()).equals(definition.kindName())
                         || !report.id().equals(definition.id()))
                 .toList();

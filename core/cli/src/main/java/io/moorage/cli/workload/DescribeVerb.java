@@ -1,14 +1,17 @@
 package io.moorage.cli.workload;
 
+import io.moorage.api.scheduler.SchedulerDescription;
 import io.moorage.cli.agents.AgentDescription;
 import io.moorage.cli.agents.Agents;
 import io.moorage.cli.client.ExitCode;
 import io.moorage.cli.client.FailedException;
+import io.moorage.cli.client.MasterClient;
 import io.moorage.cli.client.Surroundings;
 import io.moorage.cli.command.AskingVerb;
 import io.moorage.cli.tasks.client.PastTasks;
 import io.moorage.cli.usage.OversizedHint;
 import io.moorage.cli.workload.batch.StoredDefinitions;
+import io.moorage.cli.workload.definition.YamlWriter;
 import io.moorage.cli.workload.kind.SingleTask;
 import io.moorage.cli.workload.kind.Workload;
 import io.moorage.cli.workload.service.Deployable;
@@ -54,6 +57,7 @@ public final class DescribeVerb extends AskingVerb {
             NodePool.orOther(workload.get()).describe(this);
             printFailure(workload.get());
             if (!json()) {
+                printDefinition(workload.get());
                 OversizedHint.ofWorkload(master, workload.get().id()).ifPresent(this::say);
             }
         } else if (agents.matching(id).isEmpty()) {
@@ -65,6 +69,23 @@ public final class DescribeVerb extends AskingVerb {
             new AgentDescription(this, master, agents.one(agents.find(id))).print();
         }
         return ExitCode.OK;
+    }
+
+    /** Prints the definition of a workload that is in the format {@code moorage: 1}. An older master ignores the view. */
+    private void printDefinition(Workload workload) {
+        if (workload instanceof SingleTask || workload instanceof PastWorkload) {
+            return;
+        }
+        var found = master().get(MasterClient.path(
+                                SchedulerDescription.WORKLOADS_PATH,
+                                workload.kind().replaceFirst("^pod$", "service"),
+                                workload.id())
+                        + "?view=definition")
+                .json();
+        if (!found.path("converted").asBoolean(true)) {
+            say("\nDefinition:\n"
+                    + YamlWriter.of(found.path("definition")).indent(2).stripTrailing());
+        }
     }
 
     /** Apps and tasks print their own. A batch job shows its last failure, and others only one that is their last exit. */

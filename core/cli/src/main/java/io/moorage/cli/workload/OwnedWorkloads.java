@@ -7,9 +7,11 @@ import io.moorage.cli.client.MasterClient;
 import io.moorage.cli.command.AskingVerb;
 import io.moorage.cli.volumes.VolumeCommands;
 import io.moorage.cli.workdir.Git;
-import io.moorage.cli.workload.batch.StoredDefinitions;
+import io.moorage.cli.workload.definition.Definition;
 import io.moorage.cli.workload.definition.DefinitionDirectory;
 import io.moorage.cli.workload.kind.KindClient;
+import io.moorage.cli.workload.kind.NativeRun;
+import io.moorage.cli.workload.kind.Submission;
 import io.moorage.workload.json.Cursor;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -17,6 +19,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
@@ -68,10 +71,12 @@ record OwnedWorkloads(AskingVerb verb, String source) {
     }
 
     /** Returns the workloads that the directory no longer defines. Fails if only the line {@code moorage: 1} of one is missing. */
-    List<Owned> obsolete(DefinitionDirectory directory) {
-        var kept = directory.definitions().stream()
-                .map(definition -> key(definition.kindName(), definition.id()))
-                .collect(Collectors.toSet());
+    List<Owned> obsolete(List<Submission> submissions, List<Definition> older) {
+        // The master may know an ID in another spelling.
+        submissions.forEach(Submission::validate);
+        var kept = submissions.stream()
+                .map(run -> ((NativeRun) run).reference())
+                .collect(Collectors.toCollection(HashSet::new));
         var obsolete = new ArrayList<Owned>();
         for (var kind : KindClient.all(verb.master(), loading -> {
             throw loading;
@@ -83,12 +88,13 @@ record OwnedWorkloads(AskingVerb verb, String source) {
                         "Cannot list the workloads of kind '%s'.".formatted(kind.name()),
                         "Fix the error above and retry.");
                 Json.texts(answer.json().path("ids")).stream()
-                        .filter(id -> kept.add(key(kind.name(), id)))
+                        .filter(id -> kept.add(kind.name().equals("pod") ? "service:" + id : kind.reference(id)))
                         .forEach(id -> obsolete.add(new Owned(kind, id)));
             }
         }
-        for (var skipped : directory.skipped()) {
-            if (obsolete.stream().anyMatch(owned -> key("", owned.id()).equals(key("", skipped.id())))) {
+        for (var skipped : older) {
+            if (obsolete.stream()
+                    .anyMatch(owned -> MasterClient.path(owned.id()).equals(MasterClient.path(skipped.id())))) {
                 throw FailedException.refused(
                         "Cannot prune '%s'.".formatted(skipped.id()),
                         "'%s' still defines it, but lacks 'moorage: 1'.".formatted(skipped.file()),
@@ -96,10 +102,6 @@ record OwnedWorkloads(AskingVerb verb, String source) {
             }
         }
         return obsolete;
-    }
-
-    private static String key(String kind, String id) {
-        return (kind.equals("pod") ? "service" : kind) + MasterClient.path(id);
     }
 
     JsonNode preview(Owned owned) {
@@ -133,8 +135,6 @@ record OwnedWorkloads(AskingVerb verb, String source) {
         var answer = owned.kind().delete(owned.id());
         if (answer.notFound() && owned.kind().name().equals("service")) {
             answer = KindClient.named(master, "pod").delete(owned.id());
-        } else if (answer.notFound() && owned.kind().name().equals("batch")) {
-            answer = new StoredDefinitions(master).delete(owned.id());
         }
         if (!answer.notFound()) {
             answer.orFail("Cannot prune '%s'.".formatted(owned.label()), "Fix the error above and retry.");

@@ -156,8 +156,9 @@ public final class RunVerb extends AskingVerb {
         var owned = OwnedWorkloads.of(this, file, source, directory);
         directory.definitions().forEach(definition -> definition.json().put("source", owned.source()));
         var sequence = sequence(directory.definitions());
-        var obsolete =
-                prune || dryRun ? outage().bridge(() -> owned.obsolete(directory)) : List.<OwnedWorkloads.Owned>of();
+        var obsolete = prune || dryRun
+                ? outage().bridge(() -> owned.obsolete(sequence.submissions(), directory.skipped()))
+                : List.<OwnedWorkloads.Owned>of();
         var results = new ArrayList<>(
                 dryRun
                         ? sequence.submissions().stream()

@@ -16,15 +16,11 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
 
 /** Replaces the local directories in the {@code workdir} fields of a file with the IDs of their bundles. */
 final class Workdirs {
     /** Stands for a bundle in the dry run that finds the role to upload to. */
     private static final String PLACEHOLDER = BundleManifest.idOf("0".repeat(64));
-
-    /** The fields whose elements can have a {@code workdir} of their own. */
-    private static final List<String> PARTS = List.of("steps", "containers", "components");
 
     private final Map<Path, LocalBundle> bundles = new HashMap<>();
     private final Verb verb;
@@ -42,7 +38,8 @@ final class Workdirs {
 
     /** Changes the definition in place. A directory is relative to the definition's file. */
     void resolve(Definition definition) {
-        var holders = definition.readsSharedFields() ? holders(definition.json()) : List.<ObjectNode>of();
+        var holders =
+                definition.readsSharedFields() ? Definition.localWorkdirs(definition.json()) : List.<ObjectNode>of();
         // A plugin that accepts the path has a field of this name for another purpose.
         if (holders.isEmpty()
                 || (definition.kind() == Definition.Kind.OTHER
@@ -58,16 +55,6 @@ final class Workdirs {
                             SharedFields.WORKDIR,
                             upload ? local.get(i).upload(role) : local.get(i).id(role));
         }
-    }
-
-    private static List<ObjectNode> holders(ObjectNode json) {
-        return Stream.concat(
-                        Stream.of(json),
-                        PARTS.stream().flatMap(field -> json.path(field).valueStream()))
-                .filter(node -> node.path(SharedFields.WORKDIR).isTextual()
-                        && !BundleManifest.isId(node.get(SharedFields.WORKDIR).asText()))
-                .map(ObjectNode.class::cast)
-                .toList();
     }
 
     private LocalBundle read(Definition definition, ObjectNode holder) {
@@ -99,7 +86,7 @@ final class Workdirs {
         if (definition.isNative()) {
             probe.remove(List.of("after", "source"));
         }
-        holders(probe).forEach(holder -> holder.put(SharedFields.WORKDIR, PLACEHOLDER));
+        Definition.localWorkdirs(probe).forEach(holder -> holder.put(SharedFields.WORKDIR, PLACEHOLDER));
         var known = definition.isStored()
                 ? master.get(MasterClient.path("/moorage/v1/batch/_stored", definition.id()))
                         .json()

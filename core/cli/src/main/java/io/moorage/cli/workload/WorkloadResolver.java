@@ -84,7 +84,7 @@ public final class WorkloadResolver {
     }
 
     /** Returns empty if nothing matches. Still fails if the ID is ambiguous or a plugin is unavailable. */
-    Optional<Workload> findIfPresent(String text, Predicate<WorkloadReport> useReport) {
+    public Optional<Workload> findIfPresent(String text, Predicate<WorkloadReport> useReport) {
         return findIfPresent(text, useReport, () -> false);
     }
 

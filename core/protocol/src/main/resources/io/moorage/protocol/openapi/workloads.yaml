@@ -7,10 +7,54 @@ paths:
       summary: List the workloads of a kind
       parameters:
         - {name: role, in: query, schema: {type: string}}
+        - name: view
+          in: query
+          description: '`fields` describes the kind in the format `moorage: 1`. `sources` lists the workloads that `source` owns.'
+          schema: {type: string, enum: [fields, sources]}
+        - {name: source, in: query, description: The directory for `view=sources`., schema: {type: string}}
       responses:
         '200':
-          description: The workloads.
-          content: {application/json: {schema: {$ref: '#/components/schemas/WorkloadList'}}}
+          description: The workloads, or the requested view.
+          content:
+            application/json:
+              schema:
+                anyOf:
+                  - {$ref: '#/components/schemas/WorkloadList'}
+                  - {$ref: '#/components/schemas/WorkloadFields'}
+                  - {$ref: '#/components/schemas/WorkloadIds'}
+    put:
+      operationId: putWorkload
+      summary: 'Create or replace a workload in the format `moorage: 1`, or convert a definition to it'
+      description: >-
+        An omitted field has its default, and an unchanged definition changes nothing. A job or workflow goes to the kind
+        `batch`, or with a `schedule` to `cron`. A master before release 0.5 responds with 405.
+      parameters:
+        - {name: dryRun, in: query, description: 'Only validates the definition, and returns `before` and `after`.', schema: {type: boolean}}
+        - {name: force, in: query, description: Overrides a running deployment., schema: {type: boolean}}
+        - {name: takeOver, in: query, description: Replaces a workload that has another `source`., schema: {type: boolean}}
+        - {name: revision, in: query, description: 'The revision that the workload must have, or `none` if it must not exist.', schema: {type: string}}
+        - {name: convert, in: query, description: 'Changes nothing, and converts a definition in the older syntax.', schema: {type: boolean}}
+      requestBody:
+        required: true
+        content: {application/json: {schema: {$ref: '#/components/schemas/WorkloadDefinition'}}}
+      responses:
+        '200':
+          description: The workload was updated, unchanged, validated or converted.
+          content:
+            application/json:
+              schema: {anyOf: [{$ref: '#/components/schemas/AppliedWorkload'}, {$ref: '#/components/schemas/ConvertedWorkload'}]}
+        '201':
+          description: The workload was created.
+          content: {application/json: {schema: {$ref: '#/components/schemas/AppliedWorkload'}}}
+        '409':
+          description: The workload has another `source`, or cannot be changed now.
+          content: {application/json: {schema: {$ref: '#/components/schemas/Message'}}}
+        '412':
+          description: The workload does not have the given `revision`.
+          content: {application/json: {schema: {$ref: '#/components/schemas/Message'}}}
+        '422':
+          description: The definition is invalid, or the kind lacks the format. `details` lists the invalid fields, if any.
+          content: {application/json: {schema: {$ref: '#/components/schemas/Message'}}}
     post:
       operationId: submitWorkload
       summary: Create or update a workload
@@ -41,10 +85,14 @@ paths:
     get:
       operationId: getWorkload
       summary: Get a workload
+      parameters:
+        - {name: view, in: query, description: 'Returns only its definition, in the format `moorage: 1`.', schema: {type: string, enum: [definition]}}
       responses:
         '200':
-          description: The workload.
-          content: {application/json: {schema: {$ref: '#/components/schemas/WorkloadDetail'}}}
+          description: The workload, or its definition.
+          content:
+            application/json:
+              schema: {anyOf: [{$ref: '#/components/schemas/WorkloadDetail'}, {$ref: '#/components/schemas/ConvertedWorkload'}]}
     patch:
       operationId: scaleWorkload
       summary: Scale a workload
@@ -240,6 +288,50 @@ components:
             created: {type: boolean}
             dryRun: {type: boolean}
             role: {type: string, description: 'In a dry run, the role that the workload would have. Upload its bundles there.'}
+    AppliedWorkload:
+      allOf:
+        - {$ref: '#/components/schemas/SubmittedWorkload'}
+        - type: object
+          required: [changed, warnings]
+          properties:
+            changed: {type: boolean}
+            warnings: {type: array, items: {type: string}}
+            before: {$ref: '#/components/schemas/WorkloadDefinition'}
+            after: {$ref: '#/components/schemas/WorkloadDefinition'}
+            converted: {type: boolean, description: Whether `before` was converted from the older syntax.}
+    ConvertedWorkload:
+      description: '`definition` is the shortest form, and `complete` has every default.'
+      type: object
+      required: [definition, complete, converted, lost]
+      properties:
+        definition: {$ref: '#/components/schemas/WorkloadDefinition'}
+        complete: {$ref: '#/components/schemas/WorkloadDefinition'}
+        converted: {type: boolean, description: Whether the original is in the older syntax.}
+        lost: {type: array, items: {type: string}, description: A message for each setting that the format cannot express.}
+        revision: {type: string, description: Present for an existing workload.}
+    WorkloadFields:
+      type: object
+      required: [fields, schema]
+      properties:
+        fields:
+          description: The fields for each value of `kind`.
+          type: object
+          additionalProperties:
+            type: array
+            items:
+              type: object
+              required: [path, type, default, description]
+              properties:
+                path: {type: string}
+                type: {type: string}
+                default: {type: string}
+                description: {type: string}
+        schema: {type: object, description: A JSON Schema of draft 7., additionalProperties: true}
+    WorkloadIds:
+      type: object
+      required: [ids]
+      properties:
+        ids: {type: array, items: {type: string}}
     ScaleRequest:
       type: object
       required: [count]

@@ -29,7 +29,10 @@ public final class JsonSchema {
             kinds.add(table.kind());
             var rule = schema.withArrayProperty("allOf").addObject();
             rule.withObject("/if/properties/kind").put("const", table.kind());
-            rule.set("then", object(table.fields()));
+            // The CLI drops these keys, which hold YAML anchors and settings of editors.
+            rule.<ObjectNode>set("then", object(table.fields()))
+                    .withObject("/then/patternProperties")
+                    .putObject("^(x-|\\$schema$)");
         }
         return schema;
     }

@@ -20,6 +20,7 @@ class GeneratedReferenceTest {
     @Test
     void shouldListTheCurrentFields() throws IOException {
         assertCurrent(PAGES.resolve("fields.md"), FieldsPage.generate());
+        assertCurrent(PAGES.resolve("format.md"), FieldsPage.generateFormat());
     }
 
     @Test

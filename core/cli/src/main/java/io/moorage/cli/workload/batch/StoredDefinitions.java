@@ -21,9 +21,13 @@ public record StoredDefinitions(MasterClient master) {
         return Json.elements(answer.json().path("stored"));
     }
 
+    public boolean exists(String id) {
+        return id.matches("[\\w-]+") && master.get(path(id)).ok();
+    }
+
     /** Fails with the commands that apply if the ID names a stored definition, which is not a workload. */
     public void rejectIfStored(String id) {
-        if (id.matches("[\\w-]+") && master.get(path(id)).ok()) {
+        if (exists(id)) {
             throw FailedException.refused(
                     "Cannot describe '%s'.".formatted(id),
                     "It is a stored batch definition, which has no tasks of its own.",
@@ -45,12 +49,8 @@ public record StoredDefinitions(MasterClient master) {
         return master.put(path(id) + (dryRun ? "?dryRun=true" : ""), definition);
     }
 
-    public Answer delete(String id) {
-        return master.delete(path(id));
-    }
-
     JsonNode remove(String id) {
-        return delete(id)
+        return master.delete(path(id))
                 .orFail("Cannot remove stored definition '%s'.".formatted(id), REMEDY)
                 .json();
     }

@@ -2,6 +2,7 @@ package io.moorage.cli.workload.definition;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.moorage.api.bundle.BundleManifest;
 import io.moorage.cli.client.Json;
 import io.moorage.codec.text.SourceMap;
 import io.moorage.workload.format.FieldTable;
@@ -71,6 +72,18 @@ public record Definition(Kind kind, ObjectNode json, String file, SourceMap sour
         return namesKind() || kind == Kind.BATCH;
     }
 
+    /** Returns the definition and those of its parts whose {@code workdir} is a local directory. */
+    public static List<ObjectNode> localWorkdirs(ObjectNode json) {
+        return Stream.concat(
+                        Stream.of(json),
+                        Stream.of("steps", "containers", "components")
+                                .flatMap(field -> json.path(field).valueStream()))
+                .filter(node -> node.path(SharedFields.WORKDIR).isTextual()
+                        && !BundleManifest.isId(node.get(SharedFields.WORKDIR).asText()))
+                .map(ObjectNode.class::cast)
+                .toList();
+    }
+
     /** Returns the definition without {@code kind}, in the spelling of the {@code stored} one. */
     public ObjectNode inStoredSpelling(JsonNode stored) {
         ObjectNode given = json.deepCopy().without("kind");
@@ -112,14 +125,22 @@ public record Definition(Kind kind, ObjectNode json, String file, SourceMap sour
     /** Returns the IDs of the workloads that must exist before this one. */
     public List<String> prerequisites() {
         if (isNative()) {
-            var after = json.path("after");
-            return after.isTextual() ? List.of(after.asText()) : Json.texts(after);
+            return references(json.path("after"));
         }
         return hasPathId() || kind == Kind.OTHER
                 ? List.of()
                 : Json.elements(json.path(kind == Kind.CRON ? "parents" : "after")).stream()
                         .map(JsonNode::asText)
                         .toList();
+    }
+
+    /** Returns the IDs in {@code schedule.after}, which only the format {@code moorage: 1} has. */
+    public List<String> scheduledAfter() {
+        return isNative() ? references(json.at("/schedule/after")) : List.of();
+    }
+
+    private static List<String> references(JsonNode after) {
+        return after.isTextual() ? List.of(after.asText()) : Json.texts(after);
     }
 
     boolean hasPathId() {

@@ -8,9 +8,12 @@ import io.moorage.codec.text.InvalidTextException;
 import io.moorage.codec.text.SourceMap;
 import io.moorage.workload.format.FieldTable;
 import io.moorage.workload.format.Spelling;
+import java.util.Collection;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -39,6 +42,9 @@ final class DefinitionVariables {
     private static final Set<String> TEXT_KEYS =
             Set.of("env", "labels", "args", "cmd", "command", "image", "version", "files");
 
+    /** A reference to a variable, as it is written. */
+    record Reference(String name, String text, Optional<String> byDefault) {}
+
     private final Map<String, String> values;
     private final Set<String> used = new HashSet<>();
     private final SortedMap<String, String> usedInIds = new TreeMap<>();
@@ -46,6 +52,32 @@ final class DefinitionVariables {
 
     DefinitionVariables(Map<String, String> values) {
         this.values = new TreeMap<>(values);
+    }
+
+    /** Returns the first reference to each variable in the documents' values. */
+    static Collection<Reference> references(List<JsonNode> documents) {
+        var references = new LinkedHashMap<String, Reference>();
+        documents.stream()
+                .flatMap(DefinitionVariables::texts)
+                .flatMap(text -> REFERENCE
+                        .matcher(text.substring(0, text.lastIndexOf('}') + 1))
+                        .results())
+                .filter(found -> found.group("escape") == null)
+                .forEach(found -> references.putIfAbsent(
+                        found.group("name"),
+                        new Reference(
+                                found.group("name"), found.group(), Optional.ofNullable(found.group("default")))));
+        return references.values();
+    }
+
+    private static Stream<String> texts(JsonNode node) {
+        return node.isTextual() ? Stream.of(node.asText()) : node.valueStream().flatMap(DefinitionVariables::texts);
+    }
+
+    /** Returns text from which substitution gives the original. */
+    static String escape(String text) {
+        int end = text.lastIndexOf('}') + 1;
+        return REFERENCE.matcher(text.substring(0, end)).replaceAll("\\$$0") + text.substring(end);
     }
 
     /** Returns the sorted names that nothing has referred to. */

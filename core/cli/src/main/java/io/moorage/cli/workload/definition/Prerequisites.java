@@ -3,18 +3,23 @@ package io.moorage.cli.workload.definition;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Finds the definitions that others of the same command depend on. In the format {@code moorage: 1}, they can be of any kind. */
 public final class Prerequisites {
     private final Map<String, List<Definition>> byId;
+    private final List<Definition> services;
 
     public Prerequisites(List<Definition> definitions) {
+        services = definitions.stream().filter(Definition::hasPathId).toList();
         byId = definitions.stream().collect(Collectors.groupingBy(definition -> relative(definition.id())));
     }
 
-    /** Returns the definitions that must precede this one. The master rejects a job that depends on itself. */
+    /** Returns the definitions that must precede this one.  */
     public List<Definition> of(Definition dependent) {
-        return dependent.prerequisites().stream()
+        return Stream.concat(
+                        dependent.prerequisites().stream(),
+                        dependent.scheduledAfter().stream().map("cron:"::concat))
                 .flatMap(reference -> find(dependent, reference).stream())
                 .toList();
     }
@@ -23,11 +28,24 @@ public final class Prerequisites {
     public List<Definition> find(Definition dependent, String reference) {
         int colon = dependent.isNative() ? reference.indexOf(':') : -1;
         var id = reference.substring(colon + 1);
+        var kind = reference.substring(0, Math.max(0, colon));
         var named = byId.getOrDefault(relative(id), List.of()).stream()
                 .filter(other -> !other.isSameWorkload(dependent))
                 .toList();
+        if (dependent.hasPathId()) {
+            var found = servicePaths(dependent, id).stream()
+                    .map(path -> services.stream()
+                            .filter(other -> !other.isSameWorkload(dependent) && ServicePaths.covers(path, other.id()))
+                            .toList())
+                    .filter(members -> !members.isEmpty())
+                    .findFirst()
+                    .orElse(List.of());
+            if (kind.equals("service") || (kind.isEmpty() && !found.isEmpty())) {
+                return found;
+            }
+            named = named.stream().filter(other -> !other.hasPathId()).toList();
+        }
         if (colon >= 0) {
-            var kind = reference.substring(0, colon);
             return named.stream()
                     .filter(other -> other.kindName().equals(kind)
                             || other.json().path("kind").asText().equals(kind))
@@ -37,6 +55,11 @@ public final class Prerequisites {
                 .filter(other -> other.kindName().equals(dependent.kindName()))
                 .toList();
         return own.isEmpty() && dependent.isNative() ? named : own;
+    }
+
+    /** Returns the paths that a service's reference to another can mean. Only a plain name, or one that starts with a dot, is relative. */
+    public static List<String> servicePaths(Definition dependent, String id) {
+        return ServicePaths.candidates(dependent.id(), id.contains("/") && !id.startsWith(".") ? "/" + id : id);
     }
 
     private static String relative(String id) {

@@ -36,10 +36,7 @@ final class ScalarTypes {
     }
 
     private static JsonNode schema(String kind) {
-        var table = BundledFields.all().stream()
-                .filter(one -> one.kind().equals(kind))
-                .findFirst()
-                .orElseGet(() -> new FieldTable(kind, TaskFields.ALL));
+        var table = BundledFields.find(kind).orElseGet(() -> new FieldTable(kind, TaskFields.ALL));
         return JsonSchema.of(List.of(table)).at("/allOf/0/then");
     }
 

@@ -43,6 +43,9 @@ record ChangedFiles(String directory, List<BundleApi.ChangedFile> files, int tot
 
     /** A bundle without a destination is the {@code workdir} of the app, or of the container that the field is in. */
     private static String directory(String field, JsonNode definition) {
+        if (field.endsWith("workdir")) {
+            return field;
+        }
         var pointer = "/" + field.replace("]", "").replaceAll("[.\\[]", "/");
         var uri = definition.at(pointer.replaceFirst("/uri$", ""));
         var name = uri.path("destPath").asText(uri.path("outputFile").asText("workdir"));

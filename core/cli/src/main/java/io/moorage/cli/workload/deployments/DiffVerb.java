@@ -37,7 +37,7 @@ public final class DiffVerb extends AskingVerb {
         var history = History.read(new WorkloadResolver(master()).findDeployable(id, "diff"));
         var before = history.find(from);
         var after = history.find(to);
-        var diff = History.diff(before, after);
+        var diff = history.diff(before, after);
         var json = Json.object()
                 .put("from", before.path("version").asText())
                 .put("to", after.path("version").asText());

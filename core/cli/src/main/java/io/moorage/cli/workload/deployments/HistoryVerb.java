@@ -36,7 +36,7 @@ public final class HistoryVerb extends AskingVerb {
                     version.path("outcome").asText(),
                     version.at("/definition/instances")
                             .asText(version.at("/definition/scaling/instances").asText()),
-                    i + 1 < versions.size() ? changes(versions.get(i + 1), version) : "");
+                    i + 1 < versions.size() ? changes(history, versions.get(i + 1), version) : "");
         }
         say(table);
         versions.stream()
@@ -47,8 +47,8 @@ public final class HistoryVerb extends AskingVerb {
         return ExitCode.OK;
     }
 
-    private String changes(JsonNode before, JsonNode after) {
-        var diff = History.diff(before, after);
+    private String changes(History history, JsonNode before, JsonNode after) {
+        var diff = history.diff(before, after);
         return diff.isEmpty()
                 ? "(restart)"
                 : diff.stream()

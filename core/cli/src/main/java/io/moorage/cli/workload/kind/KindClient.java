@@ -135,7 +135,7 @@ public record KindClient(MasterClient master, String name, String plugin, String
         return FailedException.refused(
                 "The master at %s does not support the format 'moorage: 1'.".formatted(master.address()),
                 "The format needs release 0.5 or later of the masters and of the kind's plugin.",
-                "Upgrade them, or use the older syntax ('moor fields --older').");
+                "Upgrade them, or use the older syntax ('moor fields KIND --older').");
     }
 
     public Answer submit(JsonNode definition, boolean dryRun, boolean force, boolean replace) {

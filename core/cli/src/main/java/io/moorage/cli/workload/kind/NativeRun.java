@@ -12,6 +12,7 @@ import io.moorage.cli.workload.definition.Rejections;
 import io.moorage.workload.format.bundled.BundledFields;
 import io.moorage.workload.json.Dialect;
 import io.moorage.workload.json.Problems;
+import java.util.List;
 import java.util.Optional;
 
 /** Submits a definition in the format {@code moorage: 1}, of any kind. */
@@ -72,28 +73,36 @@ public final class NativeRun implements Submission {
 
     @Override
     public void validate() {
-        // These workloads do not exist yet, but will when this one is submitted.
-        var pending = definition.prerequisites().stream()
-                .filter(id ->
-                        request.siblings().containsKey(id) || request.siblings().containsKey("/" + id))
-                .filter(id -> !id.equals(definition.id())
-                        && kind.view(id, "definition").notFound())
-                .toList();
         var json = definition.json().deepCopy();
-        if (!pending.isEmpty()) {
-            var after = json.putArray("after");
-            definition.prerequisites().stream()
-                    .filter(id -> !pending.contains(id))
-                    .forEach(after::add);
+        var restored = Json.object();
+        if (kind.name().equals("batch") && omitPending(json, definition.prerequisites())) {
+            definition.prerequisites().forEach(restored.putArray("after")::add);
+        }
+        if (json.path("schedule") instanceof ObjectNode schedule
+                && omitPending(schedule, definition.scheduledAfter())) {
+            restored.set("schedule", complete().path("schedule"));
+            if (!schedule.has("after")) {
+                schedule.put("at", "@daily");
+            }
         }
         response = send(json, true);
-        if (!pending.isEmpty() && response instanceof ObjectNode plan) {
-            definition
-                    .prerequisites()
-                    .forEach(plan.put("changed", true)
-                            .withObjectProperty("after")
-                            .putArray("after")::add);
+        if (!restored.isEmpty() && response instanceof ObjectNode plan) {
+            plan.put("changed", true).withObjectProperty("after").setAll(restored);
         }
+    }
+
+    /** Leaves out the workloads that do not exist yet, but will when this one is submitted. Returns whether there are any. */
+    private boolean omitPending(ObjectNode holder, List<String> references) {
+        var known = references.stream()
+                .filter(id -> id.equals(definition.id())
+                        || !request.siblings().containsKey(id)
+                        || !kind.view(id, "definition").notFound())
+                .toList();
+        if (known.size() < references.size()) {
+            holder.remove("after");
+            known.forEach(id -> holder.withArrayProperty("after").add(id));
+        }
+        return known.size() < references.size();
     }
 
     @Override
@@ -110,7 +119,7 @@ public final class NativeRun implements Submission {
                 .put("validated", true);
         FieldDiff.print(
                 verb,
-                (exists ? (differs ? "~ " : "= ") : "+ ") + kind.reference(id()),
+                (exists ? (differs ? "~ " : "= ") : "+ ") + reference(),
                 FieldDiff.ofDryRun(response, definition.json()),
                 json);
         if (response.path("converted").asBoolean()) {
@@ -137,8 +146,7 @@ public final class NativeRun implements Submission {
         changed |= response.path("changed").asBoolean();
         outcome.accepted(id());
         boolean created = response.path("created").asBoolean();
-        verb.say((created ? "Created %s." : changed ? "Updated %s." : "%s is unchanged.")
-                .formatted(kind.reference(id())));
+        verb.say((created ? "Created %s." : changed ? "Updated %s." : "%s is unchanged.").formatted(reference()));
         printWarnings();
         if (created
                 && definition.json().findValues("volumes").stream()
@@ -149,19 +157,26 @@ public final class NativeRun implements Submission {
 
     @Override
     public JsonNode await() throws InterruptedException {
-        var complete = BundledFields.all().stream()
-                .filter(table ->
-                        table.kind().equals(definition.json().path("kind").asText()))
-                .findFirst()
+        return outcome.await(new Submitted(
+                kind,
+                id(),
+                changed,
+                complete().put("role", response.path("role").asText("*"))));
+    }
+
+    private ObjectNode complete() {
+        return BundledFields.find(definition.json().path("kind").asText())
                 .map(table -> table.read(definition.json(), new Problems(Dialect.NATIVE))
                         .json())
                 .orElseGet(Json::object);
-        return outcome.await(new Submitted(
-                kind, id(), changed, complete.put("role", response.path("role").asText("*"))));
     }
 
-    /** Returns the ID as the master spells it, once the definition has been validated or submitted. */
-    public String id() {
+    /** Returns {@code KIND:ID} as the master spells it, once the definition has been validated or submitted. */
+    public String reference() {
+        return kind.reference(id());
+    }
+
+    private String id() {
         return response.path("id").asText(definition.id());
     }
 
@@ -180,7 +195,7 @@ public final class NativeRun implements Submission {
         return Rejections.check(
                         answer,
                         definition,
-                        "Cannot run '%s' from '%s'.".formatted(kind.reference(id()), definition.file()),
+                        "Cannot run '%s' from '%s'.".formatted(reference(), definition.file()),
                         remedy)
                 .json();
     }

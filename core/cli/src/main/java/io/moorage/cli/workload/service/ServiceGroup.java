@@ -5,6 +5,7 @@ import io.moorage.cli.client.MasterClient;
 import io.moorage.cli.command.Verb;
 import io.moorage.cli.volumes.VolumeCommands;
 import java.net.HttpURLConnection;
+import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -46,6 +47,11 @@ public record ServiceGroup(MasterClient master, JsonNode json) {
             }
         }
         verb.say("Removed group %s.".formatted(id()));
+    }
+
+    /** Returns the IDs of the apps and pods, also of subgroups. */
+    public List<String> memberIds() {
+        return members(json).map(member -> member.path("id").asText()).toList();
     }
 
     private String id() {

@@ -67,10 +67,10 @@ class FieldDescriptionsTest {
 
     @Test
     void shouldRejectAnUnknownField() {
-        var result = new Terminal(home, Map.of()).run("fields", "service", "health");
+        var result = new Terminal(home, Map.of()).run("fields", "service", "helth");
 
         assertThat(result.exitCode()).isEqualTo(2);
-        assertThat(result.errors()).contains("'health'", "moor fields service");
+        assertThat(result.errors()).contains("'helth'", "moor fields service");
     }
 
     private static Stream<String> paths(JsonNode fields, String prefix) {

@@ -5,6 +5,7 @@ import io.moorage.api.Experimental;
 import io.moorage.workload.format.FieldTable;
 import io.moorage.workload.format.Layers;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * The field tables of the bundled kinds.
@@ -38,6 +39,11 @@ public final class BundledFields {
 
     public static List<FieldTable> all() {
         return List.of(service(), job(), workflow(), engine());
+    }
+
+    /** Returns the table for a value of {@code kind}, or empty for a plugin's kind. */
+    public static Optional<FieldTable> find(String kind) {
+        return all().stream().filter(table -> table.kind().equals(kind)).findFirst();
     }
 
     /** Returns the KIND of the route {@code /moorage/v1/workloads/KIND} that accepts a definition in the format. */

@@ -1,0 +1,136 @@
+package io.moorage.cli.workload;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.moorage.cli.workload.definition.DefinitionFile;
+import io.moorage.workload.format.bundled.BundledFields;
+import java.io.IOException;
+import java.nio.file.Path;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** The commands that print the format {@code moorage: 1}. */
+class FormatVerbsTest {
+    @TempDir
+    Path home;
+
+    private FormatMaster master;
+
+    @BeforeEach
+    void start() throws IOException {
+        master = new FormatMaster(home);
+    }
+
+    @AfterEach
+    void stop() {
+        master.close();
+    }
+
+    @Test
+    void shouldNameWhatAConversionLoses() throws IOException {
+        master.answer(
+                "PUT service",
+                200,
+                "{'definition': {'moorage': 1, 'id': 'web'}, 'lost': ['`executor`: There are no custom executors.']}");
+
+        var result = master.moor(
+                "convert", master.write("a.yaml", "id: web\ncmd: x\nexecutor: /e\ninstanses: 2\nimage: x\n"));
+
+        assertThat(result.exitCode()).isEqualTo(1);
+        assertThat(result.output()).isEqualTo("moorage: 1\nid: web\n");
+        assertThat(result.errors())
+                .contains("'/web': 'executor'", "line 4: Unknown key 'instanses'", "line 5: 'image' is ignored");
+        assertThat(master.fake().requests())
+                .filteredOn(request -> !request.startsWith("GET"))
+                .allMatch(request -> request.endsWith("?convert=true"));
+    }
+
+    @Test
+    void shouldGiveEachServiceTheSettingsOfItsGroups() throws IOException {
+        master.answer("PUT service", 200, "{'definition': {'moorage': 1}}");
+
+        var result = master.moor("convert", "-o", "json", master.write("a.yaml", """
+        id: /shop
+        enforceRole: true
+        groups:
+          - {id: data, apps: [{id: db, cmd: x}]}
+          - {id: front, dependencies: [../data], apps: [{id: web, cmd: x}]}
+        """));
+
+        assertThat(result.json()).hasToString("""
+        [{"moorage":1,"role":"shop"},{"moorage":1,"role":"shop","after":["/shop/data"]}]""");
+    }
+
+    @Test
+    void shouldKeepAVariableWithoutAValue() throws IOException {
+        master.answer(
+                "PUT service", 200, "{'definition': {'moorage': 1, 'mem': '109MiB', 'command': 'echo ${var.TEXT}'}}");
+
+        var result =
+                master.moor("convert", master.write("a.yaml", "id: web\ncmd: echo $${var.TEXT}\nmem: ${var.MEM}\n"));
+
+        assertThat(master.lastBody().path("mem").intValue()).isEqualTo(109);
+        assertThat(result.output()).isEqualTo("moorage: 1\nmem: ${var.MEM}MiB\ncommand: echo $${var.TEXT}\n");
+    }
+
+    @Test
+    void shouldPrintARunningWorkload() {
+        master.answer(
+                "GET crew/a",
+                200,
+                "{'id': 'a', 'converted': false, 'definition': {'moorage': 1, 'source': 'x', 'size': 2}}");
+
+        assertThat(master.moor("convert", "crew:a").output()).isEqualTo("moorage: 1\nsize: 2\n");
+        assertThat(master.moor("describe", "crew:a").output()).contains("Definition:\n  moorage: 1\n  source: x\n");
+
+        master.answer("GET crew/a", 200, "{'id': 'a', 'definition': {'size': 2}}");
+        assertThat(master.moor("convert", "crew:a").errors()).contains("does not support the format");
+    }
+
+    @Test
+    void shouldCompareVersionsInTheFormat() {
+        master.answer("GET pod/web", 200, "{'id': '/web'}")
+                .answer("GET /v2/history/web", 200, "{'id': '/web', 'versions': [{'version': '2'}, {'version': '1'}]}")
+                .answer("GET /v2/definition/web", 200, "{'definition': {'moorage': 1, 'mem': '2GiB'}}")
+                .fake()
+                .answer("GET /v2/definition/web", 200, "{\"definition\": {\"moorage\": 1, \"mem\": \"1GiB\"}}");
+
+        assertThat(master.moor("diff", "pod:/web").output()).contains("~ mem: \"1GiB\" -> \"2GiB\"");
+    }
+
+    @Test
+    void shouldDescribeTheFieldsOfBothSyntaxesAndOfPlugins() throws IOException {
+        master.answer(
+                "GET crew",
+                200,
+                "{'fields': {'crew': [{'path': 'size', 'type': 'integer', 'default': '1', 'description': 'How many.'}]}, 'schema': {'a': 1}}");
+
+        assertThat(master.moor("fields", "job", "mem").output()).startsWith("mem (size; default: 256MiB)\n");
+        assertThat(master.moor("fields", "service", "healthChecks").output()).startsWith("healthChecks\n");
+        assertThat(master.moor("fields", "service", "--older").output()).contains("\ncmd\n");
+        assertThat(master.moor("fields", "--schema").json().at("/properties/kind/enum"))
+                .hasSize(4);
+        assertThat(master.fake().requests()).isEmpty();
+        assertThat(master.moor("fields", "crew").output()).isEqualTo("size (integer; default: 1)\n    How many.\n");
+        assertThat(master.moor("fields", "crew", "--schema").json()).hasToString("{\"a\":1}");
+        assertThat(master.moor("fields", "servce").exitCode()).isEqualTo(2);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"service", "job", "batch", "cron", "workflow"})
+    void shouldPrintSamplesThatAreValidWithTheirOptionalFields(String kind) {
+        var text = master.moor("init", kind).output().replaceAll("(?m)^#(?=[a-z]|  )", "");
+        var json =
+                DefinitionFile.parse("a.yaml", text, warning -> {}).getFirst().json();
+
+        assertThat(BundledFields.find(json.path("kind").asText())
+                        .orElseThrow()
+                        .read(json)
+                        .text("id"))
+                .startsWith("my-");
+    }
+}
