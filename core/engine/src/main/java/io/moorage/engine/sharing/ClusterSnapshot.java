@@ -9,7 +9,6 @@ import io.moorage.api.TaskKey;
 import io.moorage.engine.allocation.QuotaBounds;
 import io.moorage.engine.change.Claimant;
 import io.moorage.engine.command.View;
-import io.moorage.engine.rule.OfferRules;
 import io.moorage.engine.state.LiveAgent;
 import io.moorage.engine.state.LiveTask;
 import java.time.Instant;
@@ -31,8 +30,8 @@ final class ClusterSnapshot {
     final View view;
     final Instant now;
     final Axes axes;
-    final OfferRules rules;
-    final boolean protectsServices;
+    final AgentSuitability suitability;
+
     /** Owned agents come first, then rented ones in use, then idle ones. Among each, the fullest come first. */
     final List<AgentSpace> spaces = new ArrayList<>();
 
@@ -87,8 +86,7 @@ final class ClusterSnapshot {
                 .filter(kill -> kill.preemption().isPresent())
                 .flatMap(kill -> view.task(kill.task()).flatMap(Running::groupOf).stream())
                 .collect(Collectors.toSet());
-        rules = OfferRules.of(view.config().allocation());
-        protectsServices = view.launchPolicy().serviceProtection().isPresent();
+        suitability = AgentSuitability.of(view);
         var agents = view.state().offerableAgents();
         axes = new Axes(agents);
         var free = axes.zero();

@@ -2,12 +2,13 @@ package io.moorage.engine.sharing;
 
 import io.moorage.api.AgentInfo;
 import io.moorage.api.FrameworkId;
+import io.moorage.api.FrameworkInfo;
 import io.moorage.api.Resources;
 import io.moorage.api.machine.MachineTemplate;
 import io.moorage.api.scheduler.SchedulerCall;
 import io.moorage.engine.allocation.QuotaBounds;
 import io.moorage.engine.command.View;
-import io.moorage.engine.rule.OfferRules;
+import io.moorage.engine.state.LiveAgent;
 import io.moorage.engine.state.LiveFramework;
 import io.moorage.engine.state.RoleLineage;
 import java.time.Instant;
@@ -17,7 +18,9 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiPredicate;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -48,16 +51,21 @@ final class EveryAgentWork {
     }
 
     /** Returns a function from an empty agent to the workloads that it keeps room for. It is valid until the state changes. */
-    Function<AgentInfo, List<Waiting>> on(View view, DemandTable demands) {
-        return new Choice(view, demands)::on;
+    Function<LiveAgent, List<Waiting>> on(View view, DemandTable demands) {
+        var choice = new Choice(view, demands);
+        var suitability = AgentSuitability.of(view);
+        return agent -> choice.on(agent.info(), (framework, needs) -> suitability.suits(framework, needs, agent));
     }
 
     /** Returns what the workloads would take of each template, by its ID. */
     Map<String, Resources> overhead(View view, DemandTable demands, List<MachineTemplate> templates) {
-        var choice = on(view, demands);
+        var choice = new Choice(view, demands);
+        var suitability = AgentSuitability.of(view);
         var overhead = new HashMap<String, Resources>();
         for (var template : templates) {
-            choice.apply(template.agent())
+            choice.on(
+                            template.agent(),
+                            (framework, needs) -> suitability.suitsTemplate(framework, needs, template.agent()))
                     .forEach(workload ->
                             overhead.merge(template.id(), size(workload).scalars(), Resources::plus));
         }
@@ -76,16 +84,18 @@ final class EveryAgentWork {
         }
 
         /** Roles without a limit go first. */
-        List<Waiting> on(AgentInfo agent) {
+        List<Waiting> on(AgentInfo agent, BiPredicate<FrameworkInfo, AgentNeeds> suits) {
             var suitable = workloads.values().stream()
                     .flatMap(List::stream)
-                    .filter(workload -> suits(workload, agent))
+                    .filter(workload -> framework(workload)
+                            .filter(info -> suits.test(info, workload.agentNeeds(0)))
+                            .isPresent())
                     .sorted(Comparator.comparing(this::isLimited))
                     .toList();
             var kept = new ArrayList<Waiting>();
             var rest = agent;
             for (var workload : suitable) {
-                if (Work.fitsEmpty(rest, workload.demand.role(), size(workload))
+                if (AgentSuitability.fitsEmpty(rest, workload.demand.role(), size(workload))
                         && (!isLimited(workload) || (withinLimit(workload, kept) && !excludesWork(workload, rest)))) {
                     kept.add(workload);
                     rest = rest.with(rest.resources().minusUpTo(size(workload)));
@@ -94,15 +104,12 @@ final class EveryAgentWork {
             return kept;
         }
 
-        private boolean suits(Waiting workload, AgentInfo agent) {
-            var role = workload.demand.role();
-            var rules = OfferRules.of(view.config().allocation());
-            return workload.acceptsNew(0, agent)
-                    && view.live()
-                            .framework(workload.key.frameworkId())
-                            .map(LiveFramework::info)
-                            .filter(info -> info.roles().contains(role) && rules.mayBeOffered(info, role, agent))
-                            .isPresent();
+        /** Returns the workload's framework, unless that has left the role. */
+        private Optional<FrameworkInfo> framework(Waiting workload) {
+            return view.live()
+                    .framework(workload.key.frameworkId())
+                    .map(LiveFramework::info)
+                    .filter(info -> info.roles().contains(workload.demand.role()));
         }
 
         private boolean isLimited(Waiting workload) {

@@ -108,7 +108,7 @@ record ImplicitDemand(Role role, Resources owed, Resources unoffered, List<Wanti
         var work = new Work(cluster, new Waiting(wanting.getFirst().id(), demand, 0, cluster.now), 0);
         work.guaranteeOn = Optional.of(agent -> permitted.test(agent.id())
                 && wanting.stream()
-                        .anyMatch(one -> cluster.rules.mayBeOffered(one.framework(), one.role(), agent.info())));
+                        .anyMatch(one -> cluster.suitability.mayBeOffered(one.framework(), one.role(), agent.info())));
         return work;
     }
 }

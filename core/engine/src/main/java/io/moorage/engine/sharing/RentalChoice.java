@@ -52,6 +52,6 @@ final class RentalChoice {
     private boolean wouldBeRentedFor(Running victim) {
         var need = cluster.axes.resources(victim.frees);
         return state.demands.reports(victim.owner.frameworkId())
-                && machines.stream().anyMatch(machine -> Work.fitsEmpty(machine, victim.role(), need));
+                && machines.stream().anyMatch(machine -> AgentSuitability.fitsEmpty(machine, victim.role(), need));
     }
 }

@@ -10,7 +10,6 @@ import io.moorage.api.demand.SharingLabels;
 import io.moorage.engine.change.Claimant;
 import io.moorage.engine.change.LiveChange;
 import io.moorage.engine.command.View;
-import io.moorage.engine.rule.OfferRules;
 import io.moorage.engine.sharing.status.DemandKey;
 import io.moorage.engine.sharing.status.Hold;
 import io.moorage.engine.state.ClusterState;
@@ -291,7 +290,10 @@ final class ReplacementHolds {
         var need = waiting.demand.shapes().getFirst().resources();
         // On an agent that is kept for a starved role, a replacement gets back only what its predecessor had.
         boolean takesFromStarved = nominated && !place.resources.contains(need.scalars());
-        if (takesFromStarved || waiting.demand.together() || waiting.demand.revocable() || !waiting.accepts(0, agent)) {
+        if (takesFromStarved
+                || waiting.demand.together()
+                || waiting.demand.revocable()
+                || !suits(view, waiting, agent)) {
             end(place);
             return;
         }
@@ -301,7 +303,7 @@ final class ReplacementHolds {
 
     /** The place ends early if the demand for the agent came and went, because an ordinary offer has served it. */
     private void settleOnNewAgent(View view, DirectOffers offers, Place place, LiveAgent agent, Instant now) {
-        var waiting = place.workload.flatMap(demands::find).filter(one -> one.accepts(0, agent));
+        var waiting = place.workload.flatMap(demands::find).filter(one -> suits(view, one, agent));
         if (waiting.isPresent()) {
             place.demanded = true;
             place.offerAt = Times.later(place.offerAt, waiting.get().seenAt.plus(Times.SETTLE));
@@ -309,6 +311,12 @@ final class ReplacementHolds {
         } else if (place.demanded) {
             end(place);
         }
+    }
+
+    private static boolean suits(View view, Waiting waiting, LiveAgent agent) {
+        var framework =
+                view.live().framework(waiting.key.frameworkId()).orElseThrow().info();
+        return AgentSuitability.of(view).suits(framework, waiting.agentNeeds(0), agent);
     }
 
     private void offer(
@@ -332,7 +340,7 @@ final class ReplacementHolds {
                         .isEmpty()
                 && agent.devices().fits(need)
                 && DirectOffers.wantsOffers(view, place.owner)
-                && OfferRules.of(view.config().allocation()).mayBeOffered(framework, place.owner.role(), agent.info());
+                && AgentSuitability.of(view).mayBeOffered(framework, place.owner.role(), agent.info());
         var rows = List.of(new DirectOffers.Row(agent, need, 1));
         var outcome = possible
                 ? offers.offer(place.owner, waiting.map(entry -> entry.key.id()), rows)

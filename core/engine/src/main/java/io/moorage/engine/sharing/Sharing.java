@@ -230,7 +230,7 @@ public final class Sharing implements Handler<Command.Share> {
         joined.stream()
                 .flatMap(id -> view.agent(id).stream())
                 .filter(agent -> agent.tasks().isEmpty())
-                .forEach(agent -> choice.apply(agent.info())
+                .forEach(agent -> choice.apply(agent)
                         .forEach(workload -> state.replacements.agentJoined(view.state(), agent.id(), workload, now)));
         joined.clear();
     }

@@ -1,29 +1,22 @@
 package io.moorage.engine.sharing;
 
 import io.moorage.api.AgentId;
-import io.moorage.api.AgentInfo;
 import io.moorage.api.FrameworkId;
 import io.moorage.api.Resources;
 import io.moorage.api.TaskKey;
-import io.moorage.api.demand.AgentChoice;
 import io.moorage.api.demand.Demand;
 import io.moorage.api.demand.Shape;
 import io.moorage.engine.change.Claimant;
-import io.moorage.engine.rule.OfferRules;
 import io.moorage.engine.sharing.status.DemandKey;
-import io.moorage.engine.state.LiveAgent;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
-import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** One reported demand, with what the planner remembers about it between passes. */
@@ -41,7 +34,7 @@ final class Waiting {
     /** One for each shape. Every pass reads them for every demand, so they are computed once. */
     List<Need> needs;
 
-    private List<Choice> choices;
+    private List<AgentNeeds> agentNeeds;
     private final Map<AgentId, Instant> avoided = new HashMap<>();
     private int declines;
 
@@ -97,7 +90,7 @@ final class Waiting {
         key = new DemandKey(frameworkId, demand.id());
         this.demand = demand;
         needs = each(demand, Need::of);
-        choices = compile(demand);
+        agentNeeds = compile(demand);
         seenAt = Times.later(now, demand.since());
     }
 
@@ -125,8 +118,8 @@ final class Waiting {
             history.retryAt = Instant.MIN;
             history.stopsNothingUntil = Instant.MIN;
         }
-        if (!each(next, Shape::agents).equals(each(demand, Shape::agents))) {
-            choices = compile(next);
+        if (!next.role().equals(demand.role()) || !each(next, Shape::agents).equals(each(demand, Shape::agents))) {
+            agentNeeds = compile(next);
         }
         demand = next;
     }
@@ -162,33 +155,12 @@ final class Waiting {
         return !avoided.isEmpty() && avoided.getOrDefault(agentId, Instant.MIN).isAfter(now);
     }
 
-    boolean accepts(int shape, LiveAgent agent) {
-        var choice = choices.get(shape);
-        return (choice.only().isEmpty() || choice.only().contains(agent.id()))
-                && !choice.except().contains(agent.id())
-                && choice.suits().test(agent.info());
+    AgentNeeds agentNeeds(int shape) {
+        return agentNeeds.get(shape);
     }
 
-    /** Returns whether the tasks could run on an agent that does not exist yet. */
-    boolean acceptsNew(int shape, AgentInfo agent) {
-        var choice = choices.get(shape);
-        return choice.only().isEmpty() && choice.suits().test(agent);
-    }
-
-    private record Choice(Set<AgentId> only, Set<AgentId> except, Predicate<AgentInfo> suits) {}
-
-    private static List<Choice> compile(Demand demand) {
-        return each(demand, shape -> compile(shape.agents()));
-    }
-
-    private static Choice compile(AgentChoice choice) {
-        var constraints = OfferRules.matcher(choice.constraints());
-        return new Choice(
-                Set.copyOf(choice.only()),
-                Set.copyOf(choice.except()),
-                agent -> (choice.runtimes().isEmpty()
-                                || Collections.disjoint(choice.runtimes(), agent.missingRuntimes()))
-                        && constraints.test(agent));
+    private static List<AgentNeeds> compile(Demand demand) {
+        return each(demand, shape -> new AgentNeeds(demand.role(), shape.agents()));
     }
 
     private static <T> List<T> each(Demand demand, Function<Shape, T> part) {

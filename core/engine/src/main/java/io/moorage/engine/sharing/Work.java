@@ -1,12 +1,10 @@
 package io.moorage.engine.sharing;
 
 import io.moorage.api.AgentInfo;
-import io.moorage.api.Devices;
 import io.moorage.api.FrameworkInfo;
 import io.moorage.api.Resources;
 import io.moorage.api.Role;
 import io.moorage.api.demand.SharingLabels;
-import io.moorage.api.tenancy.ServiceProtection;
 import io.moorage.engine.change.Claimant;
 import io.moorage.engine.state.LiveAgent;
 import java.time.Instant;
@@ -19,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /** One demand during a pass of the planner. It is served in units: one task, or the whole gang. */
 final class Work {
@@ -50,6 +49,7 @@ final class Work {
     boolean retriesDeclined;
 
     private final ClusterSnapshot cluster;
+    private @Nullable FrameworkInfo framework;
     private final Map<AgentSpace, Integer> assigned = new HashMap<>();
 
     /**
@@ -138,11 +138,14 @@ final class Work {
     }
 
     FrameworkInfo framework() {
-        return cluster.view
-                .live()
-                .framework(claimant.frameworkId())
-                .orElseThrow()
-                .info();
+        if (framework == null) {
+            framework = cluster.view
+                    .live()
+                    .framework(claimant.frameworkId())
+                    .orElseThrow()
+                    .info();
+        }
+        return framework;
     }
 
     /** Returns when the work ends at the latest if it starts now. */
@@ -153,44 +156,20 @@ final class Work {
                 .orElse(Instant.MAX);
     }
 
-    /** Returns whether the agent suits the tasks, whatever is running there. */
+    /** Returns whether the planner may make room on the agent: it suits the tasks, and no maintenance is near. It ignores what runs there. */
     boolean suits(Piece piece, AgentSpace space) {
         var agent = space.agent;
         return guaranteeOn.isPresent()
                 ? guaranteeOn.get().test(agent)
                 : !space.maintenanceSoon
-                        && waiting.accepts(piece.shape(), agent)
-                        && mayBeOffered(agent.info())
-                        && isProtectedOn(piece, agent.info());
-    }
-
-    /** A framework that names runtimes also declines an agent that cannot enforce {@code protect_services}. */
-    private boolean isProtectedOn(Piece piece, AgentInfo agent) {
-        return !cluster.protectsServices
-                || agent.filtersPorts()
-                || !ServiceProtection.covers(role())
-                || waiting.demand
-                        .shapes()
-                        .get(piece.shape())
-                        .agents()
-                        .runtimes()
-                        .isEmpty();
+                        && cluster.suitability.suits(framework(), waiting.agentNeeds(piece.shape()), agent);
     }
 
     /** Returns whether one of the tasks could run on an agent that does not exist yet. */
     boolean fitsNew(Piece piece, AgentInfo agent) {
         var need = waiting.demand.shapes().get(piece.shape()).resources().flattened();
-        return fitsEmpty(agent, role(), need) && waiting.acceptsNew(piece.shape(), agent) && mayBeOffered(agent);
-    }
-
-    static boolean fitsEmpty(AgentInfo agent, Role role, Resources need) {
-        return agent.resources().allocatableTo(role).nonRevocable().flattened().contains(need)
-                && Devices.of(agent).fits(Waiting.Need.unitsOf(need));
-    }
-
-    /** Applies the allocator's own rules. */
-    private boolean mayBeOffered(AgentInfo agent) {
-        return cluster.rules.mayBeOffered(framework(), role(), agent);
+        return AgentSuitability.fitsEmpty(agent, role(), need)
+                && cluster.suitability.suitsTemplate(framework(), waiting.agentNeeds(piece.shape()), agent);
     }
 
     boolean mayUse(Piece piece, AgentSpace space) {

@@ -14,6 +14,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /** Explains the agents that are out of service and that a workload depends on. */
 final class AgentCauses {
@@ -75,15 +76,24 @@ final class AgentCauses {
                         .findFirst());
     }
 
-    /** Explains the agents that could take a waiting task if they were in service. */
-    Optional<Cause> ofCapacity(WaitingTasks waiting) {
+    /**
+     * Explains the agents that could take a waiting task if they were in service.
+     *
+     * @param suits the planner's test for the workload's demands
+     */
+    Optional<Cause> ofCapacity(WaitingTasks waiting, Predicate<AgentInfo> suits) {
         if (outOfService.size() == state.decided().agents().size()
                 && outOfService.values().stream().allMatch(AdmittedAgent::gone)) {
             return Optional.of(
                     new Cause(Cause.Type.AGENT, "The cluster has no agents.", "Start one with 'moor agent'."));
         }
         var suitable = outOfService.values().stream()
-                .filter(agent -> !agent.gone() && suits(agent, waiting))
+                .filter(agent -> !agent.gone() && matchesReport(agent, waiting))
+                .filter(agent -> state.live()
+                        .agent(agent)
+                        .map(LiveAgent::info)
+                        .map(suits::test)
+                        .orElse(true))
                 .toList();
         int others = suitable.size() - 1;
         return suitable.stream()
@@ -99,8 +109,11 @@ final class AgentCauses {
                         false));
     }
 
-    /** The master does not store the attributes of an absent agent, so only its hostname can meet a constraint. */
-    private boolean suits(AdmittedAgent agent, WaitingTasks waiting) {
+    /**
+     * Tests the size and constraints in the scheduler's report, which also covers schedulers without demand and absent agents. The
+     * master does not store the attributes of an absent agent, so only its hostname can meet a constraint.
+     */
+    private boolean matchesReport(AdmittedAgent agent, WaitingTasks waiting) {
         var live = state.live().agent(agent);
         Resources free = live.map(known -> waiting.claim().withRevocable(false).usable(known.unused()))
                 .orElseGet(agent::resources)

@@ -1,6 +1,7 @@
 package io.moorage.master.explain;
 
 import io.moorage.api.AgentId;
+import io.moorage.api.AgentInfo;
 import io.moorage.api.FrameworkId;
 import io.moorage.api.Resources;
 import io.moorage.api.Role;
@@ -11,6 +12,8 @@ import io.moorage.engine.explain.Amounts;
 import io.moorage.engine.explain.Plural;
 import io.moorage.engine.machines.RentedAgents;
 import io.moorage.engine.preemption.RolePriorities;
+import io.moorage.engine.sharing.AgentNeeds;
+import io.moorage.engine.sharing.AgentSuitability;
 import io.moorage.engine.sharing.FairShares;
 import io.moorage.engine.sharing.status.DemandKey;
 import io.moorage.engine.sharing.status.Hold;
@@ -30,6 +33,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -101,6 +105,17 @@ public final class Remedies {
                 .flatMap(demands -> demands.values().stream())
                 .filter(demand -> obstacles.visible(frameworkId, demand.role()))
                 .map(demand -> new Reported(frameworkId, demand));
+    }
+
+    /** Returns a test of whether an agent would suit one of the work's tasks if it were in service. */
+    Predicate<AgentInfo> suitableAgents(Reported work) {
+        var suitability = AgentSuitability.of(state, config);
+        var needs = work.demand().shapes().stream()
+                .map(shape -> new AgentNeeds(work.demand().role(), shape.agents()))
+                .toList();
+        var framework = state.live().framework(work.frameworkId());
+        return agent -> framework.stream()
+                .anyMatch(known -> needs.stream().anyMatch(one -> suitability.suitsIfListed(known.info(), one, agent)));
     }
 
     boolean reports(FrameworkId frameworkId) {

@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 
 /**
@@ -137,7 +138,12 @@ public final class WorkloadCauses {
         return quotas
                 .find(waiting, report.row().path("alternativeFix").asText())
                 .or(() -> waiting.overdue() && waiting.volumeAgents().isEmpty()
-                        ? agents.ofCapacity(waiting)
+                        ? agents.ofCapacity(
+                                waiting,
+                                report.demands().stream()
+                                        .map(remedies::suitableAgents)
+                                        .reduce(Predicate::or)
+                                        .orElse(agent -> true))
                         : Optional.empty())
                 .or(() -> agents.ofRuntimes(waiting.missAgent()))
                 .stream()

@@ -3,14 +3,19 @@ package io.moorage.master.explain;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.moorage.api.OfferConstraints;
 import io.moorage.api.Resources;
 import io.moorage.api.Role;
+import io.moorage.api.RuntimeStatus;
+import io.moorage.api.demand.AgentChoice;
 import io.moorage.api.demand.Demand;
 import io.moorage.api.demand.Shape;
 import io.moorage.api.machine.MachineLabels;
 import io.moorage.api.machine.SupplyNote;
 import io.moorage.api.scheduler.SchedulerCall;
 import io.moorage.engine.EngineConfig;
+import io.moorage.engine.command.Command;
+import io.moorage.engine.effect.Ticket;
 import io.moorage.engine.explain.Question;
 import io.moorage.engine.scene.FakeFramework;
 import io.moorage.engine.scene.Pool;
@@ -23,6 +28,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The messages for the planner's real decisions, on one agent with 4 CPUs. */
 class RemediesTest {
@@ -211,6 +218,29 @@ class RemediesTest {
     private void supply(boolean starting, String message) {
         var note = new SupplyNote(work("new").frameworkId(), "new", starting, message);
         pool.team("pools").framework().call(new SchedulerCall.ReportSupply(List.of(note)));
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void shouldAdviseReactivatingAnAgentOnlyIfItSuitsTheDemand(boolean protect) {
+        pool.scene().protectServices(protect);
+        pool.scene()
+                .submit(new Command.DeactivateAgent(
+                        new Ticket(1), pool.agents().getFirst().id()));
+        pool.team("web")
+                .submit("new", 1, 1)
+                .on(new AgentChoice(OfferConstraints.NONE, List.of(), List.of(), 1, List.of(RuntimeStatus.PROCESS)));
+        pool.run(1);
+        var row = new ObjectMapper().createObjectNode();
+        row.putObject("waiting").put("overdue", true).putObject("wants").put("cpus", 1);
+
+        var causes = new WorkloadCauses(pool.scene().state(), Sight.ALL, remedies(Sight.ALL))
+                .of(new WorkloadCauses.Report(
+                        new Role("web"), "unschedulable", "", row, Map.of(), List.of(work("new"))));
+
+        assertThat(causes)
+                .filteredOn(cause -> cause.text().contains("moor reactivate"))
+                .hasSize(protect ? 0 : 1);
     }
 
     private List<String> causes(String id) {
