@@ -1,5 +1,6 @@
 package io.moorage.cli.text;
 
+import io.moorage.workload.format.Units;
 import java.time.DateTimeException;
 import java.time.Duration;
 import java.time.Instant;
@@ -33,19 +34,9 @@ public final class Words {
         return duration.toHours() < DAYS_AS_HOURS_MAX ? duration.toHours() + " h" : duration.toDays() + " d";
     }
 
-    /** Reads "90s", "5m", "1.5h" or "2d"; empty if it is none of these. */
+    /** Reads a duration as definitions spell it, such as "90s", "1.5h" or "1h30m"; empty if it is invalid. */
     public static Optional<Duration> parsedDuration(String text) {
-        if (!text.matches("\\d{1,9}(\\.\\d{1,3})?[smhd]")) {
-            return Optional.empty();
-        }
-        long secondsOfUnit = switch (text.charAt(text.length() - 1)) {
-            case 's' -> 1;
-            case 'm' -> Duration.ofMinutes(1).toSeconds();
-            case 'h' -> Duration.ofHours(1).toSeconds();
-            default -> Duration.ofDays(1).toSeconds();
-        };
-        double units = Double.parseDouble(text.substring(0, text.length() - 1));
-        return Optional.of(Duration.ofMillis(Math.round(units * secondsOfUnit * 1000)));
+        return Units.duration(text);
     }
 
     /** "3.2 s ago", or "in 3.2 s". */
