@@ -6,6 +6,8 @@ export interface Run {
   taskId?: string;
   agentId?: string;
   host?: string;
+  /** The batch job of a scheduled array, gang or workflow. Such a run has no agent. */
+  batchJob?: string;
   due?: string;
   attempt?: number;
   stagedAt?: string;

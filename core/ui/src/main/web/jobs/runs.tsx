@@ -15,6 +15,7 @@ const dueOf = (run: Run): string => run.due ?? run.first ?? '';
 const startOf = (run: Run): string => run.startedAt ?? run.stagedAt ?? run.endedAt ?? dueOf(run);
 const secondsOf = ({ startedAt, endedAt }: Run): number =>
   startedAt && endedAt ? Math.max(0, Date.parse(endedAt) - Date.parse(startedAt)) / 1000 : 0;
+const batchHref = ({ batchJob }: Run): string | undefined => batchJob && href(['batches', batchJob]);
 
 function resultOf({ exit, count = 1, message }: Run): string | undefined {
   if (exit?.code !== undefined) return `Exit code ${exit.code}`;
@@ -26,7 +27,7 @@ function resultOf({ exit, count = 1, message }: Run): string | undefined {
 /** Shown while the latest run to end is a failure. */
 export function RunFailure({ job: { frameworkId, history } }: { job: CronJob }) {
   const run = history.find(({ outcome }) => outcome);
-  if (!run || NOT_FAILED.includes(statusOf(run))) return null;
+  if (!run || run.batchJob || NOT_FAILED.includes(statusOf(run))) return null;
   return <LastFailure frameworkId={frameworkId} {...run} cause={`Run of ${formatTime(dueOf(run))}: ${run.message || resultOf(run) || statusOf(run)}`} />;
 }
 
@@ -37,18 +38,21 @@ export function Runs({ job: { name, frameworkId, running, history, active } }: {
     status: statusOf(run),
     start: startOf(run),
     end: run.endedAt ?? run.last,
-    href: taskHref({ frameworkId, ...run }),
+    href: batchHref(run) ?? taskHref({ frameworkId, ...run }),
   });
   const columns: Column<Run>[] = [
     {
       id: 'due',
       title: 'Scheduled for',
       value: (run) => `${dueOf(run)} ${formatTime(dueOf(run))}`,
-      cell: (run) => (
-        <TaskLink frameworkId={frameworkId} {...run}>
-          {formatTime(dueOf(run))}
-        </TaskLink>
-      ),
+      cell: (run) =>
+        run.batchJob ? (
+          <a href={batchHref(run)}>{formatTime(dueOf(run))}</a>
+        ) : (
+          <TaskLink frameworkId={frameworkId} {...run}>
+            {formatTime(dueOf(run))}
+          </TaskLink>
+        ),
     },
     { id: 'status', title: 'Status', value: statusOf, cell: (run) => <StatusBadge status={statusOf(run)} /> },
     { id: 'result', title: 'Result', value: resultOf },
@@ -57,9 +61,9 @@ export function Runs({ job: { name, frameworkId, running, history, active } }: {
     { id: 'attempt', title: 'Attempt', numeric: true, value: ({ attempt }) => (attempt === undefined ? undefined : attempt + 1) },
     {
       id: 'host',
-      title: 'Agent',
-      value: (run) => run.host,
-      cell: (run) => run.agentId && <a href={href(['agents', run.agentId])}>{run.host}</a>,
+      title: runs.some((run) => run.batchJob) ? 'Batch job' : 'Agent',
+      value: (run) => run.batchJob ?? run.host,
+      cell: (run) => (run.agentId ? <a href={href(['agents', run.agentId])}>{run.host}</a> : run.batchJob && <a href={batchHref(run)}>{run.batchJob}</a>),
     },
     {
       id: 'actions',

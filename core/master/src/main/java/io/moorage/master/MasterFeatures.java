@@ -53,6 +53,7 @@ import io.moorage.master.metrics.MetricsRoutes;
 import io.moorage.master.outbound.WebhookSender;
 import io.moorage.master.peers.MasterAddress;
 import io.moorage.master.plugins.allocator.AllocatorHost;
+import io.moorage.master.plugins.http.KindRequests;
 import io.moorage.master.plugins.http.PendingResponses;
 import io.moorage.master.plugins.http.PluginFeature;
 import io.moorage.master.plugins.replication.PluginReplication;
@@ -381,6 +382,7 @@ final class MasterFeatures {
         host.readUsageFrom(agents.links().usage());
         host.awaitWithdrawalsWith(agents.links().withdrawals()::await);
         host.callProviders(providers, providerZips);
+        host.callKindsWith(new KindRequests(host, context.authority(), plugins.responses())::send);
         host.outbound()
                 .sendWebhooksWith(new WebhookSender(
                         () -> context.authority().rules().current().launchPolicy(),

@@ -15,6 +15,7 @@ import io.moorage.cron.engine.CronEngine;
 import io.moorage.cron.engine.EarlySlots;
 import io.moorage.cron.engine.StateLoader;
 import io.moorage.cron.http.Api;
+import io.moorage.cron.http.BatchChecks;
 import io.moorage.cron.http.CronKind;
 import io.moorage.cron.model.JobName;
 import io.moorage.framework.BundledScheduler;
@@ -41,6 +42,7 @@ final class CronScheduler extends BundledScheduler {
     private final CronEngine engine;
     private final Api routes;
     private final CronKind api;
+    private final BatchChecks checks = new BatchChecks();
 
     CronScheduler(Start start, FrameworkInfo framework, Duration retryAfter, boolean rerunPreempted) {
         super("cron");
@@ -52,7 +54,7 @@ final class CronScheduler extends BundledScheduler {
                 rerunPreempted,
                 JobDrains.of(start));
         routes = new Api(engine, start.config());
-        api = new CronKind(engine, routes);
+        api = new CronKind(engine, routes, checks, retryAfter);
         engine.state().use(Packing.of(start));
         addParticipant(engine.state()
                 .notifier()
@@ -75,6 +77,16 @@ final class CronScheduler extends BundledScheduler {
     @Override
     protected void onIoEvent(Turn turn, IoEvent event) {
         engine.onIo(turn, event);
+        checks.on(turn, event, api::handle);
+    }
+
+    @Override
+    protected boolean takeRequest(Turn turn, SchedulerEvent.Requested requested) {
+        boolean toKind = KindRoutes.kindOf(requested.request()).isPresent();
+        if (toKind) {
+            checks.handle(turn, requested, api::handle);
+        }
+        return toKind;
     }
 
     @Override

@@ -41,6 +41,8 @@ public sealed interface IoCall {
             case ReadUsage read -> 128L * read.tasks().size();
             case AwaitWithdrawal await -> await.toString().length();
             case CallProvider call -> call.toString().length();
+            case CallKind call ->
+                (long) call.request().body().length() + call.request().path().length();
             case SendHttp send ->
                 (long) send.body().length()
                         + send.url().length()
@@ -181,6 +183,34 @@ public sealed interface IoCall {
     record CallProvider(String id, ProviderAccount account, ProviderCall call) implements IoCall {
         /** The unfinished calls of one plugin. Further ones fail as throttled. */
         public static final int IN_FLIGHT_MAX = 64;
+    }
+
+    /**
+     * Sends a request to a route below {@link SchedulerDescription#WORKLOADS_PATH}, for the request's caller. The master replaces
+     * that caller's launch policy with the current one. The result is one {@link IoEvent.HttpResponded} or {@link IoEvent.HttpFailed},
+     * unless the incarnation ends first. The request may take effect despite a failure. Only bundled and trusted plugins that run inside
+     * the master may send it.
+     *
+     * @param id any text; the result repeats it
+     * @since 0.5
+     */
+    @TypeName("CallKind")
+    @Compatible("Only sent by plugins that are built for this call.")
+    record CallKind(String id, Request request) implements IoCall {
+        public CallKind {
+            Objects.requireNonNull(id);
+            requireSize(request.body());
+            if (!request.path().startsWith(SchedulerDescription.WORKLOADS_PATH + "/")) {
+                throw new IllegalArgumentException(
+                        "The path must be that of a kind; got '%s'.".formatted(request.path()));
+            }
+        }
+
+        /** Omits the body, which may hold credentials. */
+        @Override
+        public String toString() {
+            return "CallKind[%s %s]".formatted(request.method(), id);
+        }
     }
 
     /** Replaces all of this plugin's metrics at the master's {@code /metrics}. */

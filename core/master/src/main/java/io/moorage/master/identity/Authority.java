@@ -250,6 +250,13 @@ public final class Authority {
                                                         Optional.of(plugin.value())))));
     }
 
+    /** Whether a plugin may change another plugin's workloads for a user. Stored work, which has no principal, is not authorized again. */
+    public boolean mayActFor(Requester user, PluginId plugin) {
+        boolean owner = user.principal().equals(Caller.OWNER.principal()) && !user.confined();
+        return user.principal().isEmpty()
+                || mayUse(new Caller(user.principal(), user.roles(), false, owner, Optional.empty()), plugin, false);
+    }
+
     /** Whether the caller meets the additional conditions of a plugin with {@link Tenancy#PRIVILEGED_LABEL}. */
     public boolean hasPrivilege(Caller caller, FrameworkInfo plugin, boolean reads) {
         return !Tenancy.privileged(plugin) || (reads ? !caller.confined() : manages(caller, Optional.empty()));

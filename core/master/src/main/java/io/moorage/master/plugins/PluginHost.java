@@ -11,6 +11,7 @@ import io.moorage.api.scheduler.IoCall;
 import io.moorage.api.scheduler.IoEvent;
 import io.moorage.api.scheduler.Request;
 import io.moorage.api.scheduler.RequestId;
+import io.moorage.api.scheduler.Response;
 import io.moorage.api.scheduler.SchedulerEvent;
 import io.moorage.api.scheduler.SchedulerFactory;
 import io.moorage.endpoints.SteadyClock;
@@ -58,6 +59,7 @@ import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.IntSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -90,6 +92,8 @@ public final class PluginHost implements AutoCloseable {
     private volatile boolean closed;
     private volatile UsageTable usage = new UsageTable(InstantSource.system());
     private volatile Optional<BiConsumer<IoCall.AwaitWithdrawal, Consumer<IoEvent>>> withdrawals = Optional.empty();
+    private volatile Function<Request, CompletableFuture<Response>> kinds =
+            request -> CompletableFuture.failedFuture(new IllegalStateException("No kinds are served."));
     private volatile ClusterDefaults defaults = new ClusterDefaults(3, false);
     private volatile @Nullable HostLinks hosts;
     private volatile @Nullable NodeProviders providers;
@@ -457,8 +461,27 @@ public final class PluginHost implements AutoCloseable {
         return java.util.Objects.requireNonNull(providers, "must be set before load");
     }
 
-    /** A provider can start programs and read any role's secrets, so calling one needs the same trust as starting a process. */
-    boolean mayCallProviders(PluginSource source) {
+    /** Lets plugins send requests to workload kinds. Call it before {@link #load}. */
+    public void callKindsWith(Function<Request, CompletableFuture<Response>> requests) {
+        kinds = requests;
+    }
+
+    /** Uses another thread both ways, so that no thread holds the monitors of two plugins. */
+    CompletableFuture<IoEvent> callKind(IoCall.CallKind call) {
+        return CompletableFuture.completedFuture(call.request())
+                .thenComposeAsync(kinds, timers)
+                .handleAsync(
+                        (response, error) -> error == null
+                                ? new IoEvent.HttpResponded(call.id(), response)
+                                : new IoEvent.HttpFailed(
+                                        call.id(),
+                                        IoEvent.FailureCause.CONNECTION,
+                                        "Its plugin is not running, or did not respond."),
+                        timers);
+    }
+
+    /** Calling a provider, which can start programs and read any role's secrets, or acting for a user needs the same trust as starting a process. */
+    boolean isTrusted(PluginSource source) {
         return source.place().equals(PluginSource.MASTER)
                 && (source.bundled() || config.trusted().contains(source.id()));
     }

@@ -26,6 +26,7 @@ final class PluginIo {
     private final Map<RequestId, ResponseStream> streams = new HashMap<>();
     private final List<CompletableFuture<IoEvent>> requests = new ArrayList<>();
     private final List<CompletableFuture<IoEvent>> providerCalls = new ArrayList<>();
+    private final List<CompletableFuture<IoEvent>> kindCalls = new ArrayList<>();
     private volatile List<Metric> metrics = List.of();
 
     PluginIo(HostedPlugin plugin, PluginHost host) {
@@ -52,6 +53,7 @@ final class PluginIo {
                     Optional.ofNullable(streams.remove(close.requestId())).ifPresent(ResponseStream::end);
                 case IoCall.SendHttp send -> send(incarnation, send);
                 case IoCall.CallProvider provider -> callProvider(incarnation, provider);
+                case IoCall.CallKind kind -> callKind(incarnation, kind);
                 case IoCall.ReadUsage read -> deliver(incarnation, new IoEvent.UsageRead(usage(read)));
                 case IoCall.AwaitWithdrawal await ->
                     host.awaitWithdrawal(await, event -> {
@@ -77,6 +79,8 @@ final class PluginIo {
             requests.clear();
             providerCalls.forEach(call -> call.cancel(false));
             providerCalls.clear();
+            kindCalls.forEach(call -> call.cancel(false));
+            kindCalls.clear();
             metrics = List.of();
         }
     }
@@ -113,7 +117,7 @@ final class PluginIo {
     }
 
     private void callProvider(Incarnation incarnation, IoCall.CallProvider call) {
-        if (!host.mayCallProviders(plugin.source())) {
+        if (!host.isTrusted(plugin.source())) {
             var message =
                     "Plugin '%s' may not call node providers. Run it in the master's process, and start the masters with --trust %s."
                             .formatted(plugin.id().value(), plugin.id().value());
@@ -123,6 +127,20 @@ final class PluginIo {
             deliver(incarnation, new IoEvent.ProviderFailed(call.id(), ProviderException.Kind.THROTTLED, message));
         } else {
             await(incarnation, host.providers().call(incarnation.epoch().clusterId(), call), providerCalls);
+        }
+    }
+
+    private void callKind(Incarnation incarnation, IoCall.CallKind call) {
+        if (!host.isTrusted(plugin.source())) {
+            var message =
+                    "Plugin '%s' may not submit workloads. Run it in the master's process, and start the masters with --trust %s."
+                            .formatted(plugin.id().value(), plugin.id().value());
+            deliver(incarnation, new IoEvent.HttpFailed(call.id(), IoEvent.FailureCause.NOT_ALLOWED, message));
+        } else if (kindCalls.size() >= IoCall.SendHttp.IN_FLIGHT_MAX) {
+            var message = "The plugin already has %d requests in flight.".formatted(kindCalls.size());
+            deliver(incarnation, new IoEvent.HttpFailed(call.id(), IoEvent.FailureCause.TOO_MANY, message));
+        } else {
+            await(incarnation, host.callKind(call), kindCalls);
         }
     }
 

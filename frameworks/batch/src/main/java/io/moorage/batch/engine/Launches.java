@@ -14,6 +14,7 @@ import io.moorage.batch.model.JobVariable;
 import io.moorage.batch.model.Step;
 import io.moorage.batch.slot.Slot;
 import io.moorage.batch.slot.SlotScript;
+import io.moorage.framework.model.SandboxCommand;
 import io.moorage.workload.Turn;
 import io.moorage.workload.spec.TaskBuilder;
 import io.moorage.workload.spec.TaskCommand;
@@ -146,16 +147,11 @@ final class Launches {
         return exchanged;
     }
 
-    /** A step or a job with outputs starts in its sandbox in Docker too, so that the relative paths of its files mean the same. */
     private static String command(JobDefinition job, int ordinal, ClusterDefaults defaults) {
         var line = job.reuse()
                 ? SlotScript.program(job, defaults.atLeast(5))
                 : job.work().command(ordinal);
-        boolean enterSandbox = usesFiles(job)
-                && job.spec().image().isPresent()
-                && job.spec().container().orElseThrow().parameters().stream()
-                        .noneMatch(option -> option.key().equals("workdir"));
-        return enterSandbox ? "cd \"$MESOS_SANDBOX\" || exit; " + line : line;
+        return usesFiles(job) ? SandboxCommand.inSandbox(job.spec(), line) : line;
     }
 
     private static Map<String, String> variables(Job job, int ordinal, TaskId taskId, ClusterDefaults defaults) {

@@ -5,6 +5,7 @@ import io.moorage.api.TaskStatus;
 import io.moorage.cron.engine.HistoryEntry.Ended;
 import io.moorage.cron.engine.HistoryEntry.Outcome;
 import io.moorage.cron.engine.Instance.Stop;
+import io.moorage.cron.model.FormatSettings;
 import io.moorage.workload.Turn;
 import io.moorage.workload.launch.Evictions;
 import io.moorage.workload.task.TaskEnd;
@@ -14,6 +15,9 @@ import java.util.Optional;
 
 /** Handles the end of an attempt: records it, and retries or finishes its run. */
 final class Attempts {
+    private static final int START_RETRIES_MIN = 2;
+    private static final Duration START_PAUSE = Duration.ofSeconds(2);
+
     private final CronState state;
     private final Runs runs;
     private final Notifications notifications;
@@ -36,21 +40,15 @@ final class Attempts {
             return;
         }
         if (status.uuid().isEmpty() && !instance.stagedAt().isAfter(state.restoredAt())) {
-            // The lost masters may have received the result, and run the retries and dependent jobs.
-            record(
-                    job.get(),
-                    instance,
-                    Outcome.LOST,
-                    Optional.empty(),
-                    "The result is unknown: the cluster was restored from a backup.",
-                    turn.now());
-            state.putProgress(job.get());
+            restored(turn, instance);
             return;
         }
         var end = TaskEnd.of(status, instance.location());
         if (instance.stopping().isEmpty()
                 && end.cause() == TaskEnd.Cause.PREEMPTION
-                && (rerunPreempted || instance.revocable())) {
+                && (rerunPreempted
+                        || instance.revocable()
+                        || job.get().definition().format().isPresent())) {
             if (instance.revocable()) {
                 evictions.count(turn);
             }
@@ -74,15 +72,73 @@ final class Attempts {
             state.put(instance.run().anew(turn.entropy().hex()));
             return;
         }
+        var format = job.get().definition().format();
+        if (format.isPresent()) {
+            endedInFormat(turn, job.get(), instance, status, format.get());
+            return;
+        }
         boolean disrupted = instance.stopping().isEmpty() && end.disrupted();
         var outcome = disrupted ? Outcome.LOST : outcome(instance, end);
         var message = replaced(instance, outcome) ? Ended.REPLACED : status.message();
         var entry = record(job.get(), instance, outcome, status.exit(), message, status.timestamp());
-        if ((outcome == Outcome.FAILED || outcome == Outcome.LOST) && canRetry(job.get(), instance)) {
+        if ((outcome == Outcome.FAILED || outcome == Outcome.LOST) && canRetry(job.get(), instance, 0)) {
             state.put(instance.run().again(disrupted ? turn.now() : turn.now().plus(retryAfter)));
         } else {
             finish(turn, job.get(), instance, entry);
         }
+    }
+
+    /** Applies the retry rule that a job in the format {@code moorage: 1} also has without a schedule. */
+    private void endedInFormat(Turn turn, Job job, Instance instance, TaskStatus status, FormatSettings format) {
+        var end = TaskEnd.of(status, instance.location());
+        boolean neverRan = end.result() == TaskEnd.Result.DROPPED
+                || (end.result() == TaskEnd.Result.MISSING && !instance.running());
+        if (instance.stopping().isEmpty() && (neverRan || end.disrupted())) {
+            var next = instance.run().anew(turn.entropy().hex());
+            state.put(end.disrupted() ? next : next.at(turn.now().plus(START_PAUSE)));
+            return;
+        }
+        var outcome = outcome(instance, end);
+        var entry = record(
+                job,
+                instance,
+                outcome,
+                status.exit(),
+                replaced(instance, outcome) ? Ended.REPLACED : status.message(),
+                status.timestamp());
+        boolean notStarted = end.result() == TaskEnd.Result.INVALID || end.cause() == TaskEnd.Cause.START_FAILURE;
+        if (outcome != Outcome.SUCCEEDED
+                && (outcome != Outcome.TIMED_OUT || format.retryTimedOut())
+                && canRetry(job, instance, notStarted ? START_RETRIES_MIN : 0)) {
+            state.put(instance.run()
+                    .again(turn.now().plus(notStarted && format.backoff().isZero() ? START_PAUSE : format.backoff())));
+        } else {
+            finish(turn, job, instance, entry);
+        }
+    }
+
+    /** Finishes a run whose batch job has ended. The batch framework has done its retries. */
+    void endedInBatch(Turn turn, Instance instance, Outcome outcome, String message) {
+        state.remove(instance);
+        var text = replaced(instance, outcome) && outcome == Outcome.KILLED ? Ended.REPLACED : message;
+        state.job(instance.run().job())
+                .ifPresent(job -> finish(
+                        turn, job, instance, record(job, instance, outcome, Optional.empty(), text, turn.now())));
+    }
+
+    /** Ends an attempt from a backup. The lost masters may have received its result, and run the retries and dependent jobs. */
+    void restored(Turn turn, Instance instance) {
+        state.remove(instance);
+        state.job(instance.run().job()).ifPresent(job -> {
+            record(
+                    job,
+                    instance,
+                    Outcome.LOST,
+                    Optional.empty(),
+                    "The result is unknown: the cluster was restored from a backup.",
+                    turn.now());
+            state.putProgress(job);
+        });
     }
 
     /** Gives up an attempt on an unreachable agent. It may still be running, so a retry is opt-in. */
@@ -91,7 +147,7 @@ final class Attempts {
         state.job(instance.run().job()).ifPresent(job -> {
             var entry = record(job, instance, Outcome.LOST, Optional.empty(), why, turn.now());
             if (job.policy().unreachable().retry()
-                    && canRetry(job, instance)
+                    && canRetry(job, instance, job.definition().format().isPresent() ? 1 : 0)
                     && instance.stagedAt().isAfter(state.restoredAt())) {
                 state.put(instance.run().again(turn.now()));
             } else {
@@ -100,8 +156,8 @@ final class Attempts {
         });
     }
 
-    private static boolean canRetry(Job job, Instance instance) {
-        return instance.run().attempt() < job.policy().retries()
+    private static boolean canRetry(Job job, Instance instance, int retriesMin) {
+        return instance.run().attempt() < Math.max(retriesMin, job.policy().retries())
                 && instance.stopping().filter(Stop::cancelsRun).isEmpty();
     }
 

@@ -65,6 +65,7 @@ public final class CronEngine {
 
     public void onIo(Turn turn, IoEvent event) {
         state.outbox().take(turn, event);
+        steering.batchRuns().on(turn, event);
     }
 
     public void settle(Turn turn) {
@@ -106,6 +107,6 @@ public final class CronEngine {
 
     /** Why a job is as it is, in sentences. */
     public List<String> explain(Job job, Instant now) {
-        return Explanation.of(job, state, reconciliation, now);
+        return Explanation.of(job, state, reconciliation, steering.batchRuns(), now);
     }
 }

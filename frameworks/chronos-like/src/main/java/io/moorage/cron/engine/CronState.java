@@ -33,6 +33,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SequencedSet;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -50,6 +51,14 @@ public final class CronState {
     private final Map<JobName, Map<String, Run>> runs = new HashMap<>();
     private final InstanceTracker<JobName, Instance> instances =
             new InstanceTracker<>(instance -> instance.run().job());
+
+    /** The runs that are batch jobs. The master knows no such tasks, so they are not reconciled. */
+    private final InstanceTracker<JobName, Instance> batchRuns =
+            new InstanceTracker<>(instance -> instance.run().job());
+
+    /** The runs that may become batch jobs now. */
+    private final SequencedSet<Run> dueForBatch = new LinkedHashSet<>();
+
     private final LaunchQueue<Run> queue = new LaunchQueue<>(Run.ORDER, this::role);
     private final OfferLedgers<Demand> ledgers = new OfferLedgers<>();
     private final Map<Demand, Integer> waitingByDemand = new HashMap<>();
@@ -151,7 +160,22 @@ public final class CronState {
 
     /** In order of launch. */
     public List<Instance> instances(JobName name) {
-        return instances.of(name);
+        return batchRuns.count(name) == 0
+                ? instances.of(name)
+                : Stream.concat(instances.of(name).stream(), batchRuns.of(name).stream())
+                        .toList();
+    }
+
+    InstanceTracker<JobName, Instance> batchRuns() {
+        return batchRuns;
+    }
+
+    SequencedSet<Run> dueForBatch() {
+        return dueForBatch;
+    }
+
+    private InstanceTracker<JobName, Instance> trackerOf(Instance instance) {
+        return instance.agentId().equals(Instance.BATCH) ? batchRuns : instances;
     }
 
     InstanceTracker<JobName, Instance> tracker() {
@@ -288,7 +312,7 @@ public final class CronState {
                             .options()
                             .notifications()
                             .map(spec -> spec.withDefaultEvents(Notifications.DEFAULT_EVENTS)));
-            runs(job.name()).forEach(queue::remove);
+            runs(job.name()).forEach(this::dequeue);
             lateness.set(job.name(), Optional.empty());
             requeue(job.name());
         } else {
@@ -360,7 +384,7 @@ public final class CronState {
         if (runs.isEmpty()) {
             ledgers.closeOthers(Set.of());
         }
-        queue.remove(run);
+        dequeue(run);
         requeue(run.job());
         if (!waves.remove(run)) {
             writer.delete(StateKey.RUN.of(run));
@@ -374,7 +398,7 @@ public final class CronState {
     }
 
     void remove(Instance instance) {
-        instances.remove(instance);
+        trackerOf(instance).remove(instance);
         progress.remove(instance.taskId());
         backfills.remove(instance.run());
         requeue(instance.run().job());
@@ -460,7 +484,7 @@ public final class CronState {
     /** All is restored: what is decided follows from the runs, too. */
     void restored() {
         runs.values().stream().flatMap(some -> some.values().stream()).forEach(this::follow);
-        instances.all().forEach(instance -> follow(instance.run()));
+        Stream.concat(instances.all().stream(), batchRuns.all().stream()).forEach(instance -> follow(instance.run()));
         quarantine.errors().keySet().stream()
                 .flatMap(key -> StateKey.runOf(key).stream())
                 .forEach(this::follow);
@@ -494,7 +518,7 @@ public final class CronState {
             backfills.add(run);
         } else {
             countWaiting(job(run.job()), before, -1);
-            queue.remove(before);
+            dequeue(before);
         }
         countWaiting(job(run.job()), run, 1);
         requeue(run.job());
@@ -515,12 +539,19 @@ public final class CronState {
         var first = instances(name).isEmpty() ? Collections.min(waiting, Run.RETRIES_FIRST) : null;
         for (var run : waiting) {
             if (!job.policy().concurrent() && !run.equals(first)) {
-                queue.remove(run);
+                dequeue(run);
+            } else if (job.definition().batchWork().isPresent()) {
+                dueForBatch.add(run);
             } else if (queue.count(run) == 0) {
                 // It ripens at the end of the turn, whether its time has come or not.
                 queue.set(run, 1, run.notBefore(), job.policy().highPriority(), Instant.MIN);
             }
         }
+    }
+
+    private void dequeue(Run run) {
+        queue.remove(run);
+        dueForBatch.remove(run);
     }
 
     private void watchLateness(Job job) {
@@ -531,7 +562,7 @@ public final class CronState {
 
     private Optional<Instance> keep(Instance instance) {
         touchedInstances.add(instance.taskId());
-        var before = instances.put(instance);
+        var before = trackerOf(instance).put(instance);
         if (before.isEmpty()) {
             backfills.add(instance.run());
             requeue(instance.run().job());

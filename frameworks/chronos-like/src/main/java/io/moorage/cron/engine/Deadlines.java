@@ -10,12 +10,14 @@ import io.moorage.workload.task.Reconciliation;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.Comparator;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** The time limits of launched attempts: for starting, for running, and for an unreachable agent. */
 final class Deadlines {
     private static final Duration STAGING_MAX = Duration.ofMinutes(5);
-    private static final Duration UNREACHABLE_DEFAULT = Duration.ofMinutes(10);
+    private static final Duration DELETED_JOB_LOST_AFTER = Duration.ofMinutes(10);
     private static final int EXPIRED_PER_TURN_MAX = 200;
 
     private final CronState state;
@@ -56,10 +58,11 @@ final class Deadlines {
         var timeout = policy.flatMap(JobDefinition.Policy::completionMax)
                 .map(instance.startedAt().orElse(instance.stagedAt())::plus);
         if (instance.unreachableSince().isPresent()) {
-            var lostAt = instance.unreachableSince()
-                    .get()
-                    .plus(policy.flatMap(known -> known.unreachable().timeout()).orElse(UNREACHABLE_DEFAULT));
-            return Optional.of(timeout.filter(lostAt::isAfter).orElse(lostAt));
+            var lostAt = state.job(instance.run().job())
+                    .map(job -> job.definition().lostAfter())
+                    .orElse(Optional.of(DELETED_JOB_LOST_AFTER))
+                    .map(instance.unreachableSince().get()::plus);
+            return Stream.concat(timeout.stream(), lostAt.stream()).min(Comparator.naturalOrder());
         }
         if (instance.stopping().isPresent()) {
             return Optional.empty();

@@ -15,11 +15,21 @@ import java.util.stream.Stream;
 final class Explanation {
     private Explanation() {}
 
-    static List<String> of(Job job, CronState state, Reconciliation<Instance> reconciliation, Instant now) {
+    static List<String> of(
+            Job job, CronState state, Reconciliation<Instance> reconciliation, BatchRuns batchRuns, Instant now) {
         var sentences = new ArrayList<String>();
         sentences.add(trigger(job));
         EarlySlots.warning(job, now).ifPresent(sentences::add);
-        for (var instance : state.instances(job.name())) {
+        for (var run : state.batchRuns().of(job.name())) {
+            sentences.add("The run scheduled for %s is the batch job '%s'%s. %s"
+                    .formatted(
+                            run.run().due(),
+                            run.host(),
+                            run.stopping().isPresent() ? " and is being killed" : "",
+                            batchRuns.message(run))
+                    .strip());
+        }
+        for (var instance : state.tracker().of(job.name())) {
             sentences.add("The run scheduled for %s is on agent %s as task '%s'%s."
                     .formatted(
                             instance.run().due(),
@@ -93,10 +103,12 @@ final class Explanation {
             return "; the agent has not reregistered since this master became leader";
         }
         if (instance.unreachableSince().isPresent()) {
-            return "; the agent has been unreachable since %s. The attempt counts as lost at %s. If the host is down for good, run 'moor mark-gone %s'"
+            return "; the agent has been unreachable since %s. %s. If the host is down for good, run 'moor mark-gone %s'"
                     .formatted(
                             instance.unreachableSince().get(),
-                            Deadlines.of(state, instance).orElseThrow(),
+                            Deadlines.of(state, instance)
+                                    .map(at -> "The attempt counts as lost at " + at)
+                                    .orElse("The attempt waits for it, because 'lostAfter' is 'never'"),
                             AgentLabel.suffix(instance.agentId()));
         }
         if (instance.stopping().isPresent()) {

@@ -32,6 +32,11 @@ public sealed interface HistoryEntry {
             message = message.length() <= MESSAGE_LENGTH_MAX ? message : message.substring(0, MESSAGE_LENGTH_MAX);
         }
 
+        /** See {@link Instance#batchJob}. */
+        public Optional<String> batchJob() {
+            return Optional.of(host).filter(any -> agentId.equals(Instance.BATCH));
+        }
+
         /** Returns whether a newer run killed it. */
         public boolean replaced() {
             return outcome == Outcome.KILLED && message.equals(REPLACED);

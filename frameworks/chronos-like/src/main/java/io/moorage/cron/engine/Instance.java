@@ -2,10 +2,14 @@ package io.moorage.cron.engine;
 
 import io.moorage.api.AgentId;
 import io.moorage.api.TaskId;
+import io.moorage.cron.model.BatchWork;
 import io.moorage.workload.LaunchedTask;
+import java.nio.charset.StandardCharsets;
 import java.time.Instant;
+import java.util.HexFormat;
 import java.util.Map;
 import java.util.Optional;
+import java.util.zip.CRC32;
 
 /**
  * One launch of a run, from its acceptance to its last status. The record is put beside the Accept.
@@ -29,6 +33,9 @@ public record Instance(
         boolean revocable)
         implements LaunchedTask {
 
+    /** The agent of a run that is a batch job. Its host is that job's ID, and it has started once that job exists. */
+    static final AgentId BATCH = new AgentId("batch");
+
     /** Why a task is ended before its own end. */
     public enum Stop {
         KILLED,
@@ -40,6 +47,29 @@ public record Instance(
         boolean cancelsRun() {
             return this == KILLED || this == REPLACED;
         }
+    }
+
+    static Instance inBatch(Run run, Instant now) {
+        var checksum = new CRC32();
+        checksum.update(run.id().getBytes(StandardCharsets.UTF_8));
+        var id = BatchWork.id(run.job(), HexFormat.of().toHexDigits((int) checksum.getValue()));
+        return new Instance(
+                run.taskId(),
+                run,
+                BATCH,
+                id,
+                Map.of(),
+                now,
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                0,
+                false);
+    }
+
+    /** Returns the ID of the batch job, or empty for a task of this framework. */
+    public Optional<String> batchJob() {
+        return Optional.of(host).filter(any -> agentId.equals(BATCH));
     }
 
     public boolean running() {

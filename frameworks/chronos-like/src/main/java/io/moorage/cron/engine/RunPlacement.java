@@ -3,12 +3,14 @@ package io.moorage.cron.engine;
 import io.moorage.api.Offer;
 import io.moorage.api.Resources;
 import io.moorage.api.TaskInfo;
+import io.moorage.cron.model.FormatVariable;
 import io.moorage.cron.model.JobDefinition;
 import io.moorage.cron.model.JobDefinition.Demand;
 import io.moorage.cron.model.JobName;
 import io.moorage.cron.model.RunVariable;
 import io.moorage.cron.model.Trigger;
 import io.moorage.cron.model.UrlCommand;
+import io.moorage.framework.model.SandboxCommand;
 import io.moorage.workload.Turn;
 import io.moorage.workload.launch.Evictions;
 import io.moorage.workload.offer.AgentOffer;
@@ -18,6 +20,7 @@ import io.moorage.workload.offer.Placement;
 import io.moorage.workload.offer.RoleClaim;
 import io.moorage.workload.spec.TaskBuilder;
 import io.moorage.workload.spec.TaskCandidate;
+import io.moorage.workload.spec.TaskCommand;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
@@ -25,6 +28,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /** Launches runs on the offers of one event. */
 final class RunPlacement implements Placement<Run, Demand, TaskCandidate> {
@@ -136,12 +140,32 @@ final class RunPlacement implements Placement<Run, Demand, TaskCandidate> {
                                 : List.of(),
                         job.policy().completionMax())
                 .overrideEnv(run.input().parameters())
-                .command(UrlCommand.resolve(job.spec().command())
-                        .append(run.input().arguments()))
+                .command(command(job).append(run.input().arguments()))
                 .build(run.taskId(), job.name().value(), offer.agentId());
     }
 
-    /** The variables that Chronos gave each task. */
+    private static TaskCommand command(JobDefinition job) {
+        var given = job.spec().command();
+        if (job.format().isEmpty()) {
+            return UrlCommand.resolve(given);
+        }
+        return given.shell() && SandboxCommand.entersSandbox(job.spec())
+                ? TaskCommand.ofShell(SandboxCommand.inSandbox(job.spec(), given.line()))
+                : given;
+    }
+
+    private static String value(FormatVariable variable, Run run) {
+        return switch (variable) {
+            case MOORAGE_RUN_TIME -> Long.toString(run.due().toEpochMilli());
+            case MOORAGE_JOB -> run.job().value();
+            case MOORAGE_INDEX -> "0";
+            case MOORAGE_COUNT, PYTHONUNBUFFERED -> "1";
+            case MOORAGE_TRY -> Integer.toString(run.attempt() + 1);
+            case MOORAGE_TASK_ID -> run.taskId().value();
+        };
+    }
+
+    /** The variables that Chronos gave each task, and those of the format. */
     private static SortedMap<String, String> environment(JobDefinition job, Run run) {
         var environment = new TreeMap<String, String>();
         var sizes = job.spec().sizes();
@@ -159,6 +183,10 @@ final class RunPlacement implements Placement<Run, Demand, TaskCandidate> {
                 case MOORAGE_ROOT_RUN_TIME -> run.origin().rootTime().map(Instant::toEpochMilli);
             };
             value.ifPresent(set -> environment.put(variable.key(), set.toString()));
+        }
+        if (job.format().isPresent()) {
+            Stream.of(FormatVariable.values())
+                    .forEach(variable -> environment.put(variable.name(), value(variable, run)));
         }
         return environment;
     }

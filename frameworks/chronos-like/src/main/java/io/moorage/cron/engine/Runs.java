@@ -81,7 +81,9 @@ final class Runs {
 
     void stop(Instance instance, Stop why) {
         state.put(instance.stopping(why));
-        unsentKills.add(instance);
+        if (instance.batchJob().isEmpty()) {
+            unsentKills.add(instance);
+        }
     }
 
     /** Returns the instances that were stopped since the last call. */

@@ -17,7 +17,8 @@ final class SharedJobParts {
                 parts.one(share(job.trigger())),
                 parts.one(share(job.spec())),
                 parts.one(job.policy()),
-                parts.one(job.labels()));
+                parts.one(job.labels()),
+                parts.one(job.format()));
     }
 
     private TaskSpec share(TaskSpec spec) {

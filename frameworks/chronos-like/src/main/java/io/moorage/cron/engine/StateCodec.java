@@ -8,6 +8,7 @@ import static io.moorage.workload.state.StoredJson.time;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.moorage.api.AgentId;
+import io.moorage.api.Role;
 import io.moorage.api.TaskId;
 import io.moorage.cron.engine.HistoryEntry.Ended;
 import io.moorage.cron.engine.HistoryEntry.Missed;
@@ -15,11 +16,14 @@ import io.moorage.cron.engine.HistoryEntry.Outcome;
 import io.moorage.cron.engine.HistoryEntry.Reason;
 import io.moorage.cron.engine.Waves.Wave;
 import io.moorage.cron.model.JobDefinition;
+import io.moorage.cron.model.JobFormatReader;
+import io.moorage.cron.model.JobFormatWriter;
 import io.moorage.cron.model.JobName;
 import io.moorage.cron.model.JobReader;
 import io.moorage.cron.model.JobWriter;
 import io.moorage.cron.model.RunInput;
 import io.moorage.framework.model.ExitStatusJson;
+import io.moorage.workload.format.FieldTable;
 import io.moorage.workload.state.StoredJson;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -43,12 +47,25 @@ final class StateCodec {
 
     static ObjectNode write(JobDefinition job) {
         var json = begin(VERSION);
-        json.set("definition", JobWriter.write(job));
+        json.set("definition", job.format().isPresent() ? JobFormatWriter.write(job) : JobWriter.write(job));
+        job.batchWork()
+                .ifPresent(work -> work.authorRoles()
+                        .forEach(role -> json.withArrayProperty("authorRoles").add(role.value())));
         return json;
     }
 
     static JobDefinition readJob(JsonNode json) {
         var definition = (ObjectNode) json.get("definition");
+        if (FieldTable.selects(definition)) {
+            var values = JobFormatReader.table(definition).read(definition);
+            var roles = json.path("authorRoles")
+                    .valueStream()
+                    .map(role -> new Role(role.asText()))
+                    .toList();
+            var job = JobFormatReader.read(values, roles, Instant.EPOCH);
+            values.requireValid();
+            return job.orElseThrow();
+        }
         var read = definition.has("parents")
                 ? JobReader.readDependent(definition)
                 : JobReader.readScheduled(definition, Instant.EPOCH);

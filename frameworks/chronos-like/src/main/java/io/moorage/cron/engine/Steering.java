@@ -34,6 +34,7 @@ final class Steering implements EventDispatcher.Planner {
     private final OfferDemand demand;
     private final RunDemand reports;
     private final JobDrains drains;
+    private final BatchRuns batchRuns;
     private final WakeTimer timer = new WakeTimer();
 
     Steering(
@@ -54,9 +55,14 @@ final class Steering implements EventDispatcher.Planner {
         this.reconciliation = reconciliation;
         deadlines = new Deadlines(state, runs, attempts, reconciliation);
         backfills = new Backfills(state);
+        batchRuns = new BatchRuns(state, attempts);
         notifications = new Notifications(state);
         reports = new RunDemand(state, home);
         demand = new OfferDemand(framework, state.roles(), state::regularWaits);
+    }
+
+    BatchRuns batchRuns() {
+        return batchRuns;
     }
 
     void on(Turn turn, SchedulerEvent event) {
@@ -139,6 +145,7 @@ final class Steering implements EventDispatcher.Planner {
         }
         deadlines.settle(turn);
         backfills.settle(turn);
+        batchRuns.settle(turn);
         notifications.settle(turn);
         var kills = runs.takeKills();
         state.queue().ripen(turn.now());
@@ -162,6 +169,7 @@ final class Steering implements EventDispatcher.Planner {
                         slots.first(),
                         state.queue().nextReady(),
                         deadlines.first(),
+                        batchRuns.wakeAt(),
                         deferred.wakeAt(turn),
                         demand.nextRevival(),
                         reports.wakeAt(),

@@ -79,7 +79,8 @@ public final class Api extends HttpApi {
                 || !(body(call) instanceof Result.Ok<ObjectNode> body)) {
             return call.resource().equals("dry-run");
         }
-        return readJob(turn, call, body.value()) instanceof Result.Ok<JobDefinition> given
+        return new JobAccess(engine.state(), turn.caller()).read(body.value(), () -> readJob(turn, call, body.value()))
+                        instanceof Result.Ok<JobDefinition> given
                 && given.value().policy().disabled()
                 && engine.state()
                         .job(given.value().name())
@@ -100,7 +101,7 @@ public final class Api extends HttpApi {
             requireMethod(call, "POST");
         }
         var body = require(body(call));
-        var job = new JobAccess(engine.state(), turn.caller()).admit(turn, require(readJob(turn, call, body)));
+        var job = new JobAccess(engine.state(), turn.caller()).admit(turn, body, () -> readJob(turn, call, body));
         return ChronosAnswer.done(engine.commands().put(turn, job, Counters.read(body)));
     }
 

@@ -13,11 +13,13 @@ import io.moorage.workload.json.Cursor;
 import io.moorage.workload.json.JsonText;
 import io.moorage.workload.kind.Change;
 import io.moorage.workload.kind.ForwardingKind;
+import io.moorage.workload.kind.KindFormat;
 import io.moorage.workload.kind.ListEntry;
 import io.moorage.workload.kind.Workload;
 import io.moorage.workload.notify.Notifier;
 import io.moorage.workload.spec.SharedFields;
 import io.moorage.workload.spec.SharedFieldsOptIn;
+import java.time.Duration;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.Map;
@@ -30,11 +32,18 @@ public final class CronKind extends ForwardingKind {
 
     private final CronEngine engine;
     private final ClusterDefaults defaults;
+    private final CronFormat format;
 
-    public CronKind(CronEngine engine, Api api) {
+    public CronKind(CronEngine engine, Api api, BatchChecks checks, Duration retryAfter) {
         super(api::handle);
         this.engine = engine;
         defaults = api.defaults;
+        format = new CronFormat(engine, checks, defaults, retryAfter);
+    }
+
+    @Override
+    public Optional<KindFormat> format() {
+        return Optional.of(format);
     }
 
     @Override
@@ -67,7 +76,9 @@ public final class CronKind extends ForwardingKind {
                     .waiting(engine.waitingWork(job, turn.now()));
             var running = engine.state().instances(job.name());
             for (var run : running) {
-                if (run.revocable() || run.run().evictions() > 0) {
+                if (run.batchJob().isPresent()) {
+                    workload.hint("Active run", "moor describe " + run.host());
+                } else if (run.revocable() || run.run().evictions() > 0) {
                     workload.task(
                             RUNS,
                             run.taskId(),
@@ -84,7 +95,10 @@ public final class CronKind extends ForwardingKind {
                         .filter(HistoryEntry.Ended.class::isInstance)
                         .map(HistoryEntry.Ended.class::cast)
                         .max(Comparator.comparing(HistoryEntry.Ended::endedAt))
-                        .ifPresent(run -> workload.task(RUNS, run.taskId(), run.agentId(), state(run)));
+                        .ifPresent(run -> run.batchJob()
+                                .ifPresentOrElse(
+                                        batchJob -> workload.hint("Last run", "moor describe " + batchJob),
+                                        () -> workload.task(RUNS, run.taskId(), run.agentId(), state(run))));
             }
             return workload;
         });

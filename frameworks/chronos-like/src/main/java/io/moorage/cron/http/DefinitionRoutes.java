@@ -17,6 +17,7 @@ import io.moorage.cron.model.JobName;
 import io.moorage.cron.model.JobReader;
 import io.moorage.cron.model.JobWriter;
 import io.moorage.framework.model.Refusal.Kind;
+import io.moorage.framework.model.Result;
 import io.moorage.workload.Turn;
 import io.moorage.workload.http.Answer;
 import io.moorage.workload.http.Call;
@@ -39,7 +40,7 @@ record DefinitionRoutes(CronEngine engine, ClusterDefaults defaults) {
     }
 
     /** Only a definition that names its kind has the {@link SharedFields}, because imported ones must keep their meaning. */
-    private ObjectNode inChronosSyntax(ObjectNode job) {
+    ObjectNode inChronosSyntax(ObjectNode job) {
         if (!job.path("kind").asText().equals("cron")) {
             return job;
         }
@@ -97,9 +98,11 @@ record DefinitionRoutes(CronEngine engine, ClusterDefaults defaults) {
     }
 
     private JobDefinition admit(Turn turn, ObjectNode job) {
-        var read =
-                job.path("parents").isEmpty() ? JobReader.readScheduled(job, turn.now()) : JobReader.readDependent(job);
-        return new JobAccess(engine.state(), turn.caller()).admit(turn, require(read));
+        return new JobAccess(engine.state(), turn.caller()).admit(turn, job, () -> read(turn, job));
+    }
+
+    static Result<JobDefinition> read(Turn turn, ObjectNode job) {
+        return job.path("parents").isEmpty() ? JobReader.readScheduled(job, turn.now()) : JobReader.readDependent(job);
     }
 
     private static ObjectNode describe(Job job) {

@@ -3,6 +3,7 @@ package io.moorage.cron.http;
 import static io.moorage.framework.http.Routes.reject;
 import static io.moorage.framework.http.Routes.require;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.moorage.api.tenancy.Requester;
 import io.moorage.cron.engine.Commands;
 import io.moorage.cron.engine.CronState;
@@ -12,11 +13,17 @@ import io.moorage.cron.model.JobName;
 import io.moorage.cron.model.RunInput;
 import io.moorage.cron.model.Trigger;
 import io.moorage.framework.model.Refusal.Kind;
+import io.moorage.framework.model.Result;
 import io.moorage.workload.Turn;
 import io.moorage.workload.http.Call;
+import io.moorage.workload.json.JsonText;
 import io.moorage.workload.spec.Admission;
+import io.moorage.workload.spec.Origin;
 import io.moorage.workload.spec.ParameterProblem;
+import io.moorage.workload.spec.TaskFields;
+import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /** Applies the roles and launch policy of one caller before a route reads or changes a job. */
 record JobAccess(CronState state, Requester caller) {
@@ -39,9 +46,57 @@ record JobAccess(CronState state, Requester caller) {
         return job(String.join("/", call.rest()));
     }
 
+    /** Reads a job in Chronos' syntax. That syntax can only suspend and resume a job in the format {@code moorage: 1}. */
+    Result<JobDefinition> read(ObjectNode body, Supplier<Result<JobDefinition>> reader) {
+        var stored = JobName.parse(body.path("name").asText())
+                .toOptional()
+                .flatMap(name -> state.job(caller, name))
+                .filter(job -> job.definition().format().isPresent());
+        if (stored.isEmpty()) {
+            return reader.get();
+        }
+        var job = stored.get().definition();
+        if (!ShownJob.matches(stored.get(), body)) {
+            return Result.refused(
+                    Kind.CONFLICT, "%s", Origin.olderSyntaxError(job.name().value()));
+        }
+        return new Result.Ok<>(body.path("disabled").asBoolean() ? job.asDisabled() : job.asEnabled());
+    }
+
     /** Returns the definition to store. An unchanged task is exempt, so that a stored job can be disabled. */
-    JobDefinition admit(Turn turn, JobDefinition given) {
-        var job = admitTask(given);
+    JobDefinition admit(Turn turn, ObjectNode body, Supplier<Result<JobDefinition>> reader) {
+        var given = require(read(body, reader));
+        checkNames(given);
+        return checkRest(turn, admitTask(given));
+    }
+
+    /** Like {@link #admit}. The batch framework admits the tasks of its own work. */
+    JobDefinition admitInFormat(Turn turn, JobDefinition given) {
+        checkNames(given);
+        if (given.batchWork().isPresent()) {
+            return checkRest(turn, given);
+        }
+        var stored = state.job(given.name()).map(Job::definition);
+        // A converted job keeps the user with which it was admitted, even if that is none.
+        if (stored.filter(old -> old.batchWork().isEmpty() && task(old).equals(task(given)))
+                .isPresent()) {
+            return checkRest(turn, given);
+        }
+        ParameterProblem.find(given.spec()).ifPresent(problem -> {
+            throw reject(Kind.INVALID, problem.message());
+        });
+        var admission = Admission.of(caller, given.spec(), stored.map(JobDefinition::spec));
+        admission.rejection().ifPresent(JobAccess::forbid);
+        return checkRest(turn, given.withSpec(admission.spec()));
+    }
+
+    private static ObjectNode task(JobDefinition job) {
+        var json = JsonText.object();
+        TaskFields.write(json, job.spec(), message -> json.put("lost", message));
+        return json.without(List.of("source", "notify"));
+    }
+
+    private JobDefinition checkRest(Turn turn, JobDefinition job) {
         if (state.job(job.name())
                 .filter(old -> old.definition().role().equals(job.role()))
                 .isEmpty()) {
@@ -68,7 +123,7 @@ record JobAccess(CronState state, Requester caller) {
                 .isPresent();
     }
 
-    private JobDefinition admitTask(JobDefinition given) {
+    private void checkNames(JobDefinition given) {
         if (foreign(given.name())) {
             throw reject(Kind.CONFLICT, Admission.taken(given.name().value()));
         }
@@ -76,6 +131,9 @@ record JobAccess(CronState state, Requester caller) {
                 && dependent.parents().stream().anyMatch(this::foreign)) {
             forbid("A parent of job '%s' is in another role. Remove that parent.".formatted(given.name()));
         }
+    }
+
+    private JobDefinition admitTask(JobDefinition given) {
         var stored = state.job(given.name()).map(job -> job.definition().spec());
         if (stored.equals(Optional.of(given.spec()))) {
             return given;
@@ -96,6 +154,14 @@ record JobAccess(CronState state, Requester caller) {
 
     /** Arguments and parameters change what the job runs, so they need the right to submit that job. */
     void checkRun(JobName name, RunInput input) {
+        boolean moreRights = state.job(name)
+                .flatMap(job -> job.definition().batchWork())
+                .filter(work -> !work.authorRoles().equals(caller.roles()))
+                .isPresent();
+        if (caller.confined() && moreRights && !input.equals(RunInput.NONE)) {
+            forbid("Cannot pass parameters to '%s': it runs with the rights of another token. Run it without them."
+                    .formatted(name));
+        }
         state.job(name)
                 .filter(job -> !input.equals(RunInput.NONE))
                 .flatMap(job -> Admission.violation(caller, job.definition().spec()))

@@ -11,7 +11,9 @@ import io.moorage.cron.model.JobWriter;
 import io.moorage.framework.model.ExitStatusJson;
 import io.moorage.framework.model.Timestamps;
 import io.moorage.workload.Turn;
+import io.moorage.workload.format.FieldTable;
 import io.moorage.workload.json.JsonText;
+import java.util.List;
 
 /** A job with exactly Chronos' fields, or with what we know beyond them in a field of its own. */
 final class JobJson {
@@ -42,6 +44,7 @@ final class JobJson {
         engine.explain(job, now).forEach(sentences::add);
         engine.state().blockedWebhook(turn.caller(), job.definition()).ifPresent(sentences::add);
         ours.put("finished", job.finished());
+        job.definition().format().ifPresent(format -> ours.put(FieldTable.MARKER, FieldTable.VERSION));
         if (job.definition().claim().revocable()) {
             ours.put("revocable", true).put("evictions", engine.state().evictions(job.name()));
         }
@@ -57,6 +60,7 @@ final class JobJson {
                     .put("agentId", instance.agentId().value())
                     .put("stagedAt", Timestamps.print(instance.stagedAt()))
                     .put("host", instance.host());
+            instance.batchJob().ifPresent(id -> nameBatchJob(task, id));
             if (instance.revocable() || instance.run().evictions() > 0) {
                 task.put("revocable", instance.revocable())
                         .put("evictions", instance.run().evictions());
@@ -65,6 +69,11 @@ final class JobJson {
         var history = ours.putArray("history");
         engine.state().history(job.name()).entries().forEach(entry -> write(history.addObject(), entry));
         return json;
+    }
+
+    /** A run that is a batch job has no agent of its own. */
+    private static void nameBatchJob(ObjectNode run, String id) {
+        run.put("batchJob", id).remove(List.of("agentId", "host"));
     }
 
     static void writeNextSlots(ObjectNode json, Job job) {
@@ -81,6 +90,7 @@ final class JobJson {
                 json.put("attempt", ended.attempt());
                 json.put("agentId", ended.agentId().value());
                 json.put("host", ended.host());
+                ended.batchJob().ifPresent(id -> nameBatchJob(json, id));
                 ended.startedAt().ifPresent(at -> json.put("startedAt", Timestamps.print(at)));
                 json.put("endedAt", Timestamps.print(ended.endedAt()));
                 ended.exit().ifPresent(exit -> ExitStatusJson.NESTED.write(json.putObject("exit"), exit));

@@ -17,8 +17,11 @@ import java.util.Optional;
  * What a user wants to have run, with every default filled in.
  *
  * @param labels fields that are kept and shown but decide nothing: owner, ownerName, description, and runAsUser as written
+ * @param format present if the job is defined in the format {@code moorage: 1}
  */
-public record JobDefinition(JobName name, Trigger trigger, TaskSpec spec, Policy policy, Labels labels) {
+public record JobDefinition(
+        JobName name, Trigger trigger, TaskSpec spec, Policy policy, Labels labels, Optional<FormatSettings> format) {
+    private static final Duration LOST_AFTER_DEFAULT = Duration.ofMinutes(10);
 
     /**
      * When a run is begun, ended and begun again.
@@ -76,6 +79,18 @@ public record JobDefinition(JobName name, Trigger trigger, TaskSpec spec, Policy
                 spec.dependsOnPeers() ? Optional.of(name) : Optional.empty());
     }
 
+    /** Returns the work that the batch framework runs, or empty if this framework launches the task. */
+    public Optional<BatchWork> batchWork() {
+        return format.flatMap(FormatSettings::batch);
+    }
+
+    /** Returns how long an attempt's agent can be unreachable; empty for no limit. */
+    public Optional<Duration> lostAfter() {
+        return policy.unreachable()
+                .timeout()
+                .or(() -> Optional.of(LOST_AFTER_DEFAULT).filter(any -> format.isEmpty()));
+    }
+
     public RoleClaim claim() {
         return spec.claim();
     }
@@ -90,7 +105,7 @@ public record JobDefinition(JobName name, Trigger trigger, TaskSpec spec, Policy
     }
 
     public JobDefinition with(Trigger changed) {
-        return new JobDefinition(name, changed, spec, policy, labels);
+        return new JobDefinition(name, changed, spec, policy, labels, format);
     }
 
     public JobDefinition asDisabled() {
@@ -118,7 +133,8 @@ public record JobDefinition(JobName name, Trigger trigger, TaskSpec spec, Policy
                         policy.unreachable,
                         policy.webhook,
                         policy.dataProcessing),
-                labels);
+                labels,
+                format);
     }
 
     /** Returns a copy with another specification, whose user is stored as {@code runAsUser}. */
@@ -129,6 +145,6 @@ public record JobDefinition(JobName name, Trigger trigger, TaskSpec spec, Policy
                 labels.description(),
                 changed.user().orElse(labels.runAsUser()),
                 labels.persistentVolumes());
-        return new JobDefinition(name, trigger, changed, policy, named);
+        return new JobDefinition(name, trigger, changed, policy, named, format);
     }
 }

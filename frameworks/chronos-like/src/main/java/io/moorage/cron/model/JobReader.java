@@ -25,6 +25,9 @@ public final class JobReader {
 
     public static final Duration EPSILON = Duration.ofSeconds(60);
 
+    /** The schedule of a job that has none. */
+    public static final String ONCE = "R1//PT24H";
+
     private static final int DEFAULT_RETRIES = 2;
 
     private JobReader() {}
@@ -86,7 +89,8 @@ public final class JobReader {
         }
         return Result.unless(
                 firstProblem(job),
-                () -> new JobDefinition(name.orElseThrow(), trigger.orElseThrow(), spec, policy, labels));
+                () -> new JobDefinition(
+                        name.orElseThrow(), trigger.orElseThrow(), spec, policy, labels, Optional.empty()));
     }
 
     private static Policy readPolicy(Cursor job) {
@@ -115,7 +119,7 @@ public final class JobReader {
 
     private static Optional<Trigger> readSchedule(Cursor job, Instant now) {
         var given = job.text("schedule", "", ScheduleReader.LENGTH_MAX).trim();
-        var text = given.isEmpty() ? "R1//PT24H" : given;
+        var text = given.isEmpty() ? ONCE : given;
         var zone = job.text("scheduleTimeZone", "", JobLimits.NAME_LENGTH_MAX);
         var epsilon = readEpsilon(job);
         // An absent start is stored and shown as the time of submission.

@@ -26,6 +26,10 @@ public record RunInput(String arguments, Map<String, String> parameters) {
         if (arguments.length() > LENGTH_MAX || arguments.indexOf('\0') >= 0) {
             return Optional.of("The arguments must have at most %d characters and no NUL.".formatted(LENGTH_MAX));
         }
+        if (!arguments.isEmpty() && job.batchWork().isPresent()) {
+            return Optional.of("The runs of '%s' are batch jobs, which take no arguments. Use parameters instead."
+                    .formatted(job.name()));
+        }
         int length = 0;
         for (var parameter : parameters.entrySet()) {
             var name = parameter.getKey();
@@ -34,7 +38,8 @@ public record RunInput(String arguments, Map<String, String> parameters) {
                         "Invalid parameter '%.60s': use a variable name that does not start with CHRONOS_, MESOS_ or MOORAGE_."
                                 .formatted(name));
             }
-            if (job.spec().secrets().env().containsKey(name)) {
+            if (job.spec().secrets().env().containsKey(name)
+                    || job.batchWork().filter(work -> work.hasSecretIn(name)).isPresent()) {
                 return Optional.of("Parameter '%s' cannot override a secret. Use another name.".formatted(name));
             }
             length += name.length() + parameter.getValue().length();

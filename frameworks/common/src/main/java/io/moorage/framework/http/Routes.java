@@ -4,6 +4,7 @@ import io.moorage.framework.model.Refusal;
 import io.moorage.framework.model.Refusal.Kind;
 import io.moorage.framework.model.Result;
 import io.moorage.workload.http.Call;
+import java.util.function.Supplier;
 
 /** Checks and exceptions with which the routes of an {@link HttpApi} reject a request before changing any state. */
 public final class Routes {
@@ -34,6 +35,15 @@ public final class Routes {
     }
 
     public static RuntimeException reject(Refusal refusal) {
-        return new RouteException((api, call) -> refusal);
+        return new RouteException(refusal);
+    }
+
+    /** Runs a check that routes share with a workload kind, and rejects the request to that kind if it fails. */
+    public static <T> T inKind(Supplier<T> check) {
+        try {
+            return check.get();
+        } catch (RouteException rejected) {
+            return new Result.Refused<T>(rejected.fixed().orElseThrow(() -> rejected)).orReject();
+        }
     }
 }

@@ -7,6 +7,7 @@ import io.moorage.api.TaskUsage;
 import io.moorage.api.scheduler.IoCall;
 import io.moorage.api.scheduler.IoEvent;
 import io.moorage.api.scheduler.Metric;
+import io.moorage.api.scheduler.Request;
 import io.moorage.api.scheduler.RequestId;
 import io.moorage.api.scheduler.Response;
 import io.moorage.workload.json.JsonText;
@@ -21,6 +22,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Function;
 
 /** The committed streams, outbound requests and metrics of a scheduler under test. The test plays the servers. */
 public final class FakeIo {
@@ -33,6 +35,7 @@ public final class FakeIo {
     private final FakeProviders providers = new FakeProviders();
     private Optional<FakeStream> last = Optional.empty();
     private List<Metric> metrics = List.of();
+    private Function<Request, Optional<Response>> kinds = request -> Optional.empty();
 
     /** Returns the stream that was opened last. The request that opens a stream returns 200 with an empty body. */
     public FakeStream lastStream() {
@@ -106,6 +109,15 @@ public final class FakeIo {
         return List.copyOf(awaited.keySet());
     }
 
+    /**
+     * Responds to each {@link IoCall.CallKind} from now on. Without a response, the call fails.
+     *
+     * @since 0.5
+     */
+    public void serveKinds(Function<Request, Optional<Response>> server) {
+        kinds = server;
+    }
+
     public List<Metric> metrics() {
         return metrics;
     }
@@ -126,6 +138,10 @@ public final class FakeIo {
                 results.accept(failure(send.id(), IoEvent.FailureCause.TOO_MANY));
             case IoCall.SendHttp send -> exchanges.add(new Exchange(send, now.plus(send.timeout()), results));
             case IoCall.CallProvider provider -> providers.perform(provider, results);
+            case IoCall.CallKind kind ->
+                results.accept(kinds.apply(kind.request())
+                        .<IoEvent>map(response -> new IoEvent.HttpResponded(kind.id(), response))
+                        .orElseGet(() -> failure(kind.id(), IoEvent.FailureCause.CONNECTION)));
             case IoCall.ReadUsage read ->
                 results.accept(new IoEvent.UsageRead(read.tasks().stream()
                         .map(usage::get)

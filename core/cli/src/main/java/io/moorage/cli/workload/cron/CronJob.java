@@ -11,6 +11,7 @@ import io.moorage.cli.tasks.client.PlacedTask;
 import io.moorage.cli.tasks.client.Sandbox;
 import io.moorage.cli.text.TaskResources;
 import io.moorage.cli.text.Words;
+import io.moorage.cli.workload.batch.BatchJobs;
 import io.moorage.cli.workload.kind.KindClient;
 import io.moorage.cli.workload.kind.Revocability;
 import io.moorage.cli.workload.kind.Workload;
@@ -45,6 +46,10 @@ record CronJob(CronJobs jobs, JsonNode json) implements Workload {
 
     @Override
     public List<Sandbox> sandboxes() {
+        var batchJob = latestBatchJob();
+        if (batchJob.isPresent()) {
+            return batchJob.get().sandboxes();
+        }
         return List.of(runs().findFirst()
                 .map(this::sandbox)
                 .orElseThrow(() -> FailedException.refused(
@@ -56,7 +61,23 @@ record CronJob(CronJobs jobs, JsonNode json) implements Workload {
     /** Returns only the latest run. */
     @Override
     public List<Sandbox> running() {
-        return explained("running").isEmpty() ? List.of() : sandboxes();
+        return explained("running").isEmpty()
+                ? List.of()
+                : latestBatchJob().map(Workload::running).orElseGet(this::sandboxes);
+    }
+
+    /** Returns the latest run if it is a batch job. */
+    private Optional<Workload> latestBatchJob() {
+        return runs().findFirst()
+                .flatMap(run -> run.optional("batchJob"))
+                .map(JsonNode::asText)
+                .<Workload>map(batchJob -> new BatchJobs(jobs.master())
+                        .search(batchJob).stream()
+                                .findFirst()
+                                .orElseThrow(() -> FailedException.refused(
+                                        "Cannot read the latest run of job '%s'.".formatted(id()),
+                                        "Its batch job '%s' does not exist.".formatted(batchJob),
+                                        "See its runs with 'moor jobs %s'.".formatted(id()))));
     }
 
     @Override
@@ -115,7 +136,7 @@ record CronJob(CronJobs jobs, JsonNode json) implements Workload {
 
     /** Finds a run that is active or in the history. */
     Optional<PlacedTask> task(String taskId) {
-        return runs().filter(run -> run.path("taskId").asText().equals(taskId))
+        return runs().filter(run -> run.path("taskId").asText().equals(taskId) && !run.has("batchJob"))
                 .findFirst()
                 .map(run -> PlacedTask.ended(
                         sandbox(run), run.path("outcome").asText("running").toLowerCase(Locale.ROOT)));
@@ -141,6 +162,14 @@ record CronJob(CronJobs jobs, JsonNode json) implements Workload {
         if (entry.has("missed")) {
             return "%s  missed %d: %s"
                     .formatted(entry.path("first").asText(), entry.path("count").asLong(), message);
+        }
+        if (entry.has("batchJob")) {
+            return "%s  %s  batch job %s%s"
+                    .formatted(
+                            entry.path("due").asText(),
+                            entry.path("outcome").asText().toLowerCase(Locale.ROOT),
+                            entry.path("batchJob").asText(),
+                            message.isEmpty() ? "" : ": " + message);
         }
         return "%s  %s%s%s  on %s, task %s%s"
                 .formatted(

@@ -1,0 +1,35 @@
+package io.moorage.master.plugins.http;
+
+import io.moorage.api.PluginId;
+import io.moorage.api.scheduler.Request;
+import io.moorage.api.scheduler.Response;
+import io.moorage.api.tenancy.Requester;
+import io.moorage.master.identity.Authority;
+import io.moorage.master.plugins.PluginHost;
+import io.moorage.workload.http.Answer;
+import java.io.IOException;
+import java.util.concurrent.CompletableFuture;
+
+/** Passes a plugin's request to the plugin that serves a workload kind, with the current rights of the user for whom it acts. */
+public record KindRequests(PluginHost plugins, Authority authority, PendingResponses responses) {
+    public CompletableFuture<Response> send(Request request) {
+        var target = plugins.answerer(request.path());
+        if (target.isEmpty()) {
+            return CompletableFuture.failedFuture(new IOException("No plugin serves the kind."));
+        }
+        var given = request.caller();
+        var name = target.get().name();
+        if (!authority.mayActFor(given, new PluginId(name))) {
+            return CompletableFuture.completedFuture(Answer.message(
+                    403,
+                    "'%s' is not authorized to make changes through plugin '%s'."
+                            .formatted(given.principal().orElse("anonymous"), name)));
+        }
+        var caller = new Requester(
+                given.principal(), given.roles(), authority.rules().current().launchPolicy(), given.users());
+        return responses.ask(
+                target.get(),
+                new Request(
+                        request.method(), request.path(), request.query(), request.headers(), request.body(), caller));
+    }
+}

@@ -1,0 +1,397 @@
+package io.moorage.simulation;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.moorage.api.Blob;
+import io.moorage.api.Role;
+import io.moorage.api.TaskState;
+import io.moorage.api.scheduler.Request;
+import io.moorage.api.scheduler.Response;
+import io.moorage.api.tenancy.LaunchPolicy;
+import io.moorage.api.tenancy.Requester;
+import io.moorage.batch.BatchSchedulerFactory;
+import io.moorage.cron.CronSchedulerFactory;
+import io.moorage.testkit.SchedulerHost;
+import io.moorage.testkit.SimTask;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Random;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Schedules in the format {@code moorage: 1}, with the cron and batch frameworks on two test hosts. Time begins at midnight. */
+class ScheduledWorkTest {
+    private static final String KIND = "/moorage/v1/workloads/cron";
+    private static final String SCHEDULER = "/v1/scheduler/";
+    private static final String ARRAY = "'kind':'job','command':'x','array':2,";
+    private static final String EACH_MINUTE = "'schedule':{'at':'R/2026-01-01T00:01:00Z/PT1M'%s}";
+    private static final Requester TEAM = Requester.of(List.of(new Role("team")), LaunchPolicy.NONE);
+
+    private final SchedulerHost cron = new SchedulerHost(new CronSchedulerFactory(), 1);
+    private final SchedulerHost batch = new SchedulerHost(new BatchSchedulerFactory(), 2);
+    private final List<Request> submissions = new ArrayList<>();
+    private boolean losesResponses;
+    private boolean tasksHang;
+
+    @BeforeEach
+    void connect() {
+        batch.addAgent("b1", 10);
+        cron.io().serveKinds(request -> {
+            var query = request.query().entrySet().stream()
+                    .map(entry -> entry.getKey() + "=" + entry.getValue().getFirst())
+                    .collect(Collectors.joining("&"));
+            if (request.query().containsKey("revision")) {
+                submissions.add(request);
+            }
+            batch.actAs(request.caller());
+            var response = batch.requestExactly(
+                    request.method(),
+                    request.path() + "?" + query,
+                    request.body().toUtf8());
+            batch.actAs(Requester.UNRESTRICTED);
+            return Optional.of(response).filter(any -> !losesResponses);
+        });
+    }
+
+    @Test
+    void shouldRunAWorkflowInItsTimeZoneAndThenItsDependent() {
+        cron.addAgent("c1", 1);
+        apply(
+                "'kind':'workflow','steps':{'a':{'command':'x'},'b':{'command':'y','after':'a'}},'schedule':{'at':'5 1 * * *','timeZone':'Europe/Berlin'}");
+        apply("'id':'report','kind':'job','command':'z','schedule':{'after':'j'}");
+
+        assertThat(after(290)).isEmpty();
+        assertThat(after(20))
+                .singleElement()
+                .satisfies(task -> assertThat(minute(task)).isEqualTo(5));
+        finish(TaskState.TASK_FINISHED);
+        assertThat(after(5)).hasSize(1);
+        assertThat(cron.live()).isEmpty();
+        finish(TaskState.TASK_FINISHED);
+        after(5);
+
+        assertThat(history("outcome")).containsExactly("SUCCEEDED");
+        assertThat(batch.get("/moorage/v1/batch/" + history("batchJob").getFirst())
+                        .path("state")
+                        .asText())
+                .isEqualTo("succeeded");
+        assertThat(cron.live("report")).hasSize(1);
+    }
+
+    @Test
+    void shouldSkipSlotsWhileARunWaitsForResourcesAndSayWhy() {
+        apply(ARRAY + "'cpus':100," + EACH_MINUTE.formatted(""));
+
+        after(200);
+
+        assertThat(submissions).hasSize(1);
+        assertThat(history("missed")).containsOnly("CONCURRENT");
+        assertThat(status().path("sentences").toString()).contains("is the batch job 'j-", "cpus");
+    }
+
+    @Test
+    void shouldRunAgainAfterSomebodyRemovedTheActiveBatchJob() {
+        apply(ARRAY + EACH_MINUTE.formatted(""));
+        after(65);
+
+        batch.request(
+                "DELETE",
+                "/moorage/v1/batch/" + status().at("/running/0/batchJob").asText(),
+                "");
+        finish(TaskState.TASK_KILLED);
+
+        assertThat(after(5)).isEmpty();
+        assertThat(history("message")).containsExactly("Its batch job was removed.");
+        assertThat(after(55))
+                .hasSize(2)
+                .allSatisfy(task -> assertThat(minute(task)).isEqualTo(2));
+    }
+
+    @Test
+    void shouldStartAReplacementOnlyWhenTheOldTasksHaveExited() {
+        apply(ARRAY + EACH_MINUTE.formatted(",'overlap':'replace'"));
+        after(65);
+
+        tasksHang = true;
+        assertThat(after(65)).hasSize(2).allMatch(SimTask::killWanted);
+        finish(TaskState.TASK_KILLED);
+
+        assertThat(after(5))
+                .hasSize(2)
+                .allSatisfy(task -> assertThat(minute(task)).isEqualTo(2));
+        assertThat(history("message")).containsExactly("Replaced by a newer run.");
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 2, 3, 4, 5, 6, 7, 8})
+    void shouldRunEachSlotOnceDespiteFailoversAndLostResponses(int seed) {
+        var random = new Random(seed);
+        apply(ARRAY
+                + "'schedule':{'at':'R8/2026-01-01T00:01:00Z/PT1M','overlap':'%s'}"
+                        .formatted(seed % 2 == 0 ? "queue" : "allow"));
+
+        for (int round = 0; round < 300; round++) {
+            losesResponses = round < 250 && random.nextInt(3) == 0;
+            after(3);
+            switch (random.nextInt(6)) {
+                case 0 -> cron.restart();
+                case 1 -> batch.restart();
+                default -> finish(TaskState.TASK_FINISHED);
+            }
+        }
+
+        assertThat(batch.tasks().stream()
+                        .collect(Collectors.groupingBy(ScheduledWorkTest::minute, Collectors.counting())))
+                .hasSize(8)
+                .allSatisfy((minute, tasks) -> assertThat(tasks).isEqualTo(2));
+        assertThat(history("outcome")).hasSize(8).containsOnly("SUCCEEDED");
+        assertThat(batch.get("/moorage/v1/batch").path("jobs")).hasSize(5);
+    }
+
+    @Test
+    void shouldBackfillASuspendedWorkflowOneSlotAtATime() {
+        apply("'kind':'workflow','steps':{'a':{'command':'x'}}," + EACH_MINUTE.formatted(""));
+        var shown = (ObjectNode) cron.get(SCHEDULER + "job/j");
+        assertThat(cron.requestExactly(
+                                "POST",
+                                SCHEDULER + "iso8601",
+                                shown.put("disabled", true).toString())
+                        .status())
+                .isEqualTo(204);
+        assertThat(after(200)).isEmpty();
+
+        cron.request("POST", SCHEDULER + "backfill/j", "{'from':'2026-01-01T00:01Z','to':'2026-01-01T00:02Z'}");
+
+        assertThat(after(5)).extracting(ScheduledWorkTest::minute).containsExactly(1L);
+        finish(TaskState.TASK_FAILED);
+        assertThat(after(5)).extracting(ScheduledWorkTest::minute).containsExactly(2L);
+        assertThat(history("outcome")).containsExactly("FAILED");
+        assertThat(cron.requestExactly(
+                                "POST",
+                                SCHEDULER + "iso8601",
+                                shown.put("retries", 3).toString())
+                        .status())
+                .isEqualTo(409);
+    }
+
+    @Test
+    void shouldReportInvalidWorkAndAMissingFrameworkAtSubmission() {
+        var cycle = put("'kind':'workflow','steps':{'a':{'command':'x','after':'a'}},'schedule':'@daily'");
+        assertThat(cycle.status()).isEqualTo(422);
+        assertThat(cycle.body().toUtf8()).contains("/steps/a/after", "cycle");
+
+        losesResponses = true;
+        assertThat(put(ARRAY + "'schedule':'@daily'").body().toUtf8()).contains("needs the batch framework");
+        assertThat(cron.get(SCHEDULER + "jobs")).isEmpty();
+    }
+
+    @Test
+    void shouldRecordARunThatTheBatchFrameworkRejects() {
+        apply(ARRAY + EACH_MINUTE.formatted(""));
+        cron.io()
+                .serveKinds(request ->
+                        Optional.of(new Response(403, Map.of(), Blob.utf8("{\"message\":\"Not allowed.\"}"))));
+
+        after(65);
+
+        assertThat(history("message")).containsExactly("The batch framework rejected the run: Not allowed.");
+    }
+
+    @Test
+    void shouldGiveAConfinedTokenNoRightsBySchedulingWork() {
+        cron.actAs(TEAM);
+        var privileged = "'image':{'name':'i','privileged':true},'schedule':'* * * * *'";
+        assertThat(put("'kind':'job'," + privileged).status()).isEqualTo(403);
+        assertThat(put(ARRAY + privileged).status()).isEqualTo(403);
+        assertThat(
+                        put("'kind':'workflow','steps':{'a':{'command':'x'},'b':{'command':'x','user':'root'}},'schedule':'@daily'")
+                                .status())
+                .isEqualTo(403);
+        apply(ARRAY + EACH_MINUTE.formatted(""));
+
+        cron.actAs(Requester.UNRESTRICTED);
+        apply(ARRAY + "'cpus':1," + EACH_MINUTE.formatted(""));
+        cron.restart();
+
+        assertThat(after(65))
+                .hasSize(2)
+                .allSatisfy(
+                        task -> assertThat(task.info().command().user()).isEqualTo(TEAM.defaultUser(new Role("team"))));
+    }
+
+    @Test
+    void shouldTakeParametersOnlyFromATokenWithTheAuthorsRights() {
+        apply(ARRAY + "'role':'team','schedule':'0 12 * * *'");
+        var input = "{'parameters':{'DAY':'mon'}}";
+
+        cron.actAs(TEAM);
+        assertThat(cron.request("POST", SCHEDULER + "run/j", input).status()).isEqualTo(403);
+        cron.actAs(Requester.UNRESTRICTED);
+        cron.request("POST", SCHEDULER + "run/j", input);
+
+        assertThat(after(1))
+                .hasSize(2)
+                .allSatisfy(
+                        task -> assertThat(task.info().command().environment()).containsEntry("DAY", "mon"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"R1//PT1H", "R2//PT1M", "R//PT1H", "R1/2026-01-01T00:00:30Z/PT1H"})
+    void shouldChangeNothingForAnUnchangedFile(String schedule) {
+        var file = ARRAY + "'env':{'B':'1','A':'2'},'schedule':'%s'".formatted(schedule);
+        apply(file);
+        for (int round = 0; round < 4; round++) {
+            after(40);
+            finish(TaskState.TASK_FINISHED);
+        }
+        cron.restart();
+
+        assertThat(apply(file).path("changed").asBoolean()).isFalse();
+        assertThat(apply(file + ",'cpus':1").path("changed").asBoolean()).isTrue();
+        assertThat(after(5)).isEmpty();
+    }
+
+    @Test
+    void shouldChargeASingleTaskNoAttemptForADrainAndRetryItsTimeout() {
+        var agent = cron.addAgent("c1", 1);
+        apply("'kind':'job','command':'x','timeout':'10s','retries':1,'schedule':'R1//PT1H'");
+        after(1);
+
+        var other = cron.addAgent("c2", 1);
+        cron.drainAgent(agent);
+        after(2);
+        tasksHang = true;
+        after(10);
+        assertThat(cron.tasksOn(other))
+                .singleElement()
+                .matches(SimTask::killWanted)
+                .satisfies(
+                        task -> assertThat(task.info().command().environment()).containsEntry("MOORAGE_TRY", "1"));
+        cron.update(cron.live().getFirst().info().taskId(), TaskState.TASK_KILLED);
+        after(1);
+
+        assertThat(cron.live().getFirst().info().command().environment()).containsEntry("MOORAGE_TRY", "2");
+        assertThat(submissions).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"10m,LOST", "never,"})
+    void shouldGiveUpASingleTaskAfterTheStatedTime(String lostAfter, @Nullable String outcome) {
+        var agent = cron.addAgent("c1", 1);
+        apply("'kind':'job','command':'x','lostAfter':'%s','schedule':'R1//PT1H'".formatted(lostAfter));
+        after(1);
+
+        cron.agentDown(agent);
+        cron.advance(Duration.ofMinutes(11));
+
+        assertThat(history("outcome")).isEqualTo(Stream.ofNullable(outcome).toList());
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "'schedule':'* * * * *','scheduleTimeZone':'Asia/Tokyo','owner':'me','highPriority':true",
+                "'schedule':'R//PT1M','epsilon':'PT5M','maxCompletionTime':900",
+                "'schedule':'R9/2026-01-01T00:00:00Z/PT1M','retries':0,'retryUnreachable':true,'container':{'image':'i'},'outputs':{'paths':['o']}"
+            })
+    void shouldConvertOlderJobsWithoutLosingOrRepeatingARun(String fields) {
+        cron.addAgent("c1", 1);
+        var older = "{'name':'j','command':'x',%s}".formatted(fields);
+        cron.request("POST", SCHEDULER + "iso8601", older);
+        cron.request(
+                "POST", SCHEDULER + "dependency", "{'name':'child','command':'y','parents':['j'],'softError':true}");
+        after(5);
+        cron.update(cron.live("j").getFirst().info().taskId(), TaskState.TASK_FINISHED);
+        after(60);
+        var tasks = List.copyOf(cron.live());
+
+        var file = SchedulerHost.json(cron.request("PUT", KIND + "?convert=true", older));
+        for (var converted : List.of(file, cron.get(KIND + "/child?view=definition"))) {
+            assertThat(converted.path("lost")).isEmpty();
+            assertThat(cron.requestExactly(
+                                    "PUT", KIND, converted.path("definition").toString())
+                            .status())
+                    .isEqualTo(200);
+        }
+        cron.restart();
+        after(5);
+
+        assertThat(cron.live()).hasSize(2).containsExactlyElementsOf(tasks);
+        assertThat(history("outcome")).containsExactly("SUCCEEDED");
+        assertThat(cron.get(SCHEDULER + "job/j").path("successCount").asInt()).isEqualTo(1);
+        assertThat(SchedulerHost.json(cron.requestExactly(
+                                "PUT", KIND, file.path("definition").toString()))
+                        .path("changed")
+                        .asBoolean())
+                .isFalse();
+        cron.live().stream()
+                .map(task -> task.info().taskId())
+                .toList()
+                .reversed()
+                .forEach(id -> cron.update(id, TaskState.TASK_FINISHED));
+        after(5);
+        assertThat(cron.live("j")).isEmpty();
+    }
+
+    @Test
+    void shouldNameWhatItCannotConvert() {
+        var response = cron.request(
+                "PUT",
+                KIND + "?convert=true",
+                "{'name':'j','command':'x','async':true,'webhook':{'url':'http://hooks.invalid/'}}");
+
+        assertThat(SchedulerHost.json(response).path("lost").toString()).contains("'async'", "'webhook'");
+    }
+
+    /** Lets seconds pass, and returns the batch framework's tasks. */
+    private List<SimTask> after(int seconds) {
+        for (int second = 0; second < seconds; second++) {
+            for (var host : List.of(cron, batch)) {
+                host.advance(Duration.ofSeconds(1));
+                host.offer();
+                if (!tasksHang) {
+                    host.progress();
+                }
+            }
+        }
+        return List.copyOf(batch.live());
+    }
+
+    private void finish(TaskState state) {
+        List.copyOf(batch.live()).forEach(task -> batch.update(task.info().taskId(), state));
+    }
+
+    private static long minute(SimTask task) {
+        return Long.parseLong(task.info().command().environment().get("MOORAGE_RUN_TIME")) / 60_000 % 1440;
+    }
+
+    private JsonNode status() {
+        return cron.get(SCHEDULER + "status/j");
+    }
+
+    private List<String> history(String field) {
+        return status().path("history").findValuesAsText(field);
+    }
+
+    private JsonNode apply(String fields) {
+        var response = put(fields);
+        assertThat(response.status()).as(response.body().toUtf8()).isBetween(200, 201);
+        return SchedulerHost.json(response);
+    }
+
+    private Response put(String fields) {
+        return cron.request(
+                "PUT", KIND, "{'moorage':1,%s%s}".formatted(fields.startsWith("'id'") ? "" : "'id':'j',", fields));
+    }
+}

@@ -1,0 +1,240 @@
+package io.moorage.cron.engine;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.moorage.api.Blob;
+import io.moorage.api.TaskId;
+import io.moorage.api.scheduler.IoCall;
+import io.moorage.api.scheduler.IoEvent;
+import io.moorage.api.scheduler.Request;
+import io.moorage.api.scheduler.Response;
+import io.moorage.api.scheduler.SchedulerDescription;
+import io.moorage.api.tenancy.LaunchPolicy;
+import io.moorage.api.tenancy.Requester;
+import io.moorage.cron.engine.HistoryEntry.Ended;
+import io.moorage.cron.engine.HistoryEntry.Outcome;
+import io.moorage.workload.Turn;
+import io.moorage.workload.json.JsonText;
+import io.moorage.workload.json.Parsed;
+import io.moorage.workload.kind.ListEntry;
+import io.moorage.workload.launch.Alarms;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Runs the arrays, gangs and workflows of schedules as batch jobs, and polls their results. A run and the ID of its batch job are
+ * stored before the job is submitted, and a submission only creates. Repeating it after a failover therefore starts nothing twice.
+ */
+public final class BatchRuns {
+    public static final String PATH = SchedulerDescription.WORKLOADS_PATH + "/batch";
+
+    /** Of each schedule, the batch framework keeps the jobs of this many finished runs. */
+    static final int KEPT_MAX = 5;
+
+    private static final int IN_FLIGHT_MAX = 32;
+    private static final int STARTS_PER_TURN_MAX = 200;
+    private static final Duration POLL_PAUSE = Duration.ofSeconds(2);
+
+    private final CronState state;
+    private final Attempts attempts;
+    private final Alarms<TaskId> nextCalls = new Alarms<>();
+    private final Map<String, Action> inFlight = new HashMap<>();
+
+    /** The runs to stop whose batch jobs were unfinished at the last poll. */
+    private final Set<TaskId> removable = new HashSet<>();
+
+    private final Map<TaskId, String> messages = new HashMap<>();
+
+    private enum Action {
+        SUBMIT,
+        POLL,
+        REMOVE
+    }
+
+    BatchRuns(CronState state, Attempts attempts) {
+        this.state = state;
+        this.attempts = attempts;
+        state.batchRuns().all().forEach(run -> wake(run, Instant.EPOCH));
+    }
+
+    void settle(Turn turn) {
+        for (int count = 0;
+                count < STARTS_PER_TURN_MAX
+                        && state.outdatedRuns().isEmpty()
+                        && !state.dueForBatch().isEmpty();
+                count++) {
+            var run = state.dueForBatch().getFirst();
+            var instance = Instance.inBatch(run, turn.now());
+            state.remove(run);
+            state.put(instance);
+            wake(instance, turn.now());
+        }
+        for (var id = nextCalls.due(turn.now());
+                id.isPresent() && inFlight.size() < IN_FLIGHT_MAX;
+                id = nextCalls.due(turn.now())) {
+            nextCalls.set(id.get(), Optional.empty());
+            state.batchRuns().find(id.get()).ifPresent(run -> call(turn, run));
+        }
+    }
+
+    Optional<Instant> wakeAt() {
+        return state.dueForBatch().isEmpty()
+                ? nextCalls.first().filter(any -> inFlight.size() < IN_FLIGHT_MAX)
+                : Optional.of(Instant.EPOCH);
+    }
+
+    /** Returns the latest message of the batch framework about an active run, which may be empty. */
+    String message(Instance run) {
+        return messages.getOrDefault(run.taskId(), "");
+    }
+
+    private void wake(Instance run, Instant at) {
+        nextCalls.set(run.taskId(), Optional.of(at));
+    }
+
+    private void call(Turn turn, Instance run) {
+        var work = state.job(run.run().job())
+                .flatMap(job -> job.definition().batchWork())
+                .filter(any -> !run.running() && run.stopping().isEmpty() && !fromBackup(run));
+        if (work.isPresent()) {
+            var definition = work.get()
+                    .run(
+                            run.host(),
+                            run.run().due(),
+                            run.run().origin().rootTime(),
+                            run.run().input().parameters());
+            send(
+                    turn,
+                    run,
+                    Action.SUBMIT,
+                    new Request(
+                            "PUT",
+                            PATH,
+                            Map.of("revision", List.of("none")),
+                            Map.of(),
+                            Blob.utf8(definition.toString()),
+                            Requester.of(work.get().authorRoles(), LaunchPolicy.NONE)));
+        } else if (removable.remove(run.taskId())) {
+            send(turn, run, Action.REMOVE, removal(run.host()));
+        } else {
+            send(
+                    turn,
+                    run,
+                    Action.POLL,
+                    new Request(
+                            "GET",
+                            PATH,
+                            Map.of("view", List.of("rows"), "id", List.of(run.host())),
+                            Map.of(),
+                            Blob.EMPTY));
+        }
+    }
+
+    /** The lost masters may have submitted such a run after the backup. */
+    private boolean fromBackup(Instance run) {
+        return !run.stagedAt().isAfter(state.restoredAt());
+    }
+
+    private static Request removal(String batchJob) {
+        return new Request("DELETE", PATH + "/" + batchJob, Map.of(), Map.of(), Blob.EMPTY);
+    }
+
+    private void send(Turn turn, Instance run, Action action, Request request) {
+        inFlight.put(run.taskId().value(), action);
+        turn.io(new IoCall.CallKind(run.taskId().value(), request));
+    }
+
+    void on(Turn turn, IoEvent event) {
+        var id = switch (event) {
+            case IoEvent.HttpResponded responded -> responded.id();
+            case IoEvent.HttpFailed failed -> failed.id();
+            default -> "";
+        };
+        var action = inFlight.remove(id);
+        if (action == null) {
+            return;
+        }
+        var run = state.batchRuns().find(new TaskId(id)).orElseThrow();
+        wake(run, turn.now().plus(POLL_PAUSE));
+        if (event instanceof IoEvent.HttpResponded responded) {
+            responded(turn, run, action, responded.response());
+        } else if (event instanceof IoEvent.HttpFailed failed && failed.cause() == IoEvent.FailureCause.NOT_ALLOWED) {
+            end(turn, run, Outcome.FAILED, failed.message());
+        } else {
+            messages.put(run.taskId(), "The batch framework is not responding.");
+        }
+    }
+
+    private void responded(Turn turn, Instance run, Action action, Response response) {
+        var body = JsonText.parse(response.body().toUtf8()) instanceof Parsed.Document(var json)
+                ? json
+                : JsonText.object();
+        int status = response.status();
+        if (action == Action.POLL && status == 200) {
+            polled(turn, run, body.path("workloads").path(0));
+        } else if (action == Action.SUBMIT && (status < 300 || status == 412)) {
+            messages.remove(run.taskId());
+            state.put(run.startedAt(turn.now()));
+        } else if (action == Action.SUBMIT && status < 500) {
+            var details = body.findValues("errors").stream()
+                    .map(errors -> " " + errors.path(0).asText())
+                    .collect(Collectors.joining());
+            end(
+                    turn,
+                    run,
+                    Outcome.FAILED,
+                    "The batch framework rejected the run: "
+                            + body.path("message").asText() + details);
+        } else {
+            messages.put(run.taskId(), body.path("message").asText());
+        }
+    }
+
+    private void polled(Turn turn, Instance run, JsonNode row) {
+        var status = row.path("status").asText();
+        if (row.isMissingNode()) {
+            missing(turn, run);
+        } else if (status.equals(ListEntry.Status.SUCCEEDED.label())) {
+            end(turn, run, Outcome.SUCCEEDED, "");
+        } else if (status.equals(ListEntry.Status.FAILED.label())) {
+            end(turn, run, Outcome.FAILED, row.path("message").asText());
+        } else {
+            messages.put(run.taskId(), row.path("message").asText());
+            state.put(run.startedAt(turn.now()));
+            if (run.stopping().isPresent() && !status.equals(ListEntry.Status.STOPPING.label())) {
+                removable.add(run.taskId());
+                wake(run, turn.now());
+            }
+        }
+    }
+
+    private void missing(Turn turn, Instance run) {
+        if (run.running() || run.stopping().isPresent()) {
+            end(turn, run, Outcome.KILLED, run.stopping().isPresent() ? "" : "Its batch job was removed.");
+        } else if (fromBackup(run)) {
+            attempts.restored(turn, run);
+        } else {
+            // The job was changed to a single task before this run was submitted.
+            messages.remove(run.taskId());
+            state.remove(run);
+            state.put(run.run().anew(turn.entropy().hex()));
+        }
+    }
+
+    private void end(Turn turn, Instance run, Outcome outcome, String message) {
+        messages.remove(run.taskId());
+        attempts.endedInBatch(turn, run, outcome, message);
+        state.history(run.run().job()).entries().stream()
+                .flatMap(entry -> entry instanceof Ended ended ? ended.batchJob().stream() : Stream.empty())
+                .skip(KEPT_MAX)
+                .findFirst()
+                .ifPresent(old -> turn.io(new IoCall.CallKind("forget:" + old, removal(old))));
+    }
+}
