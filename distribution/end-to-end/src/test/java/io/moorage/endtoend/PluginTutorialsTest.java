@@ -35,6 +35,7 @@ class PluginTutorialsTest {
 
         try (var shell = new AuthorShell(project)) {
             shell.linkBuild();
+            Files.createSymbolicLink(shell.home().resolve("moorage/examples"), AuthorShell.ROOT.resolve("examples"));
             shell.follow(tutorial);
         }
     }

@@ -9,11 +9,13 @@ import io.moorage.api.scheduler.Response;
 import io.moorage.api.scheduler.SchedulerCall;
 import io.moorage.engines.template.Templates;
 import io.moorage.testkit.SchedulerHost;
+import io.moorage.workload.format.FieldTable;
 import io.moorage.workload.format.bundled.BundledFields;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Random;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -189,6 +191,60 @@ class FormatTest {
                         new EngineHost().put("'template': '%s'".formatted(name)).status())
                 .as(name)
                 .isEqualTo(201));
+    }
+
+    @Test
+    void everyRandomDefinitionIsRejectedOrStoredUnchanged() {
+        var names = BundledFields.engine().rows().stream()
+                .map(FieldTable.Row::path)
+                .filter(path -> !path.matches(".*\\..*|moorage|kind|id|template|notify|components"))
+                .toList();
+        var values = List.of(
+                "null",
+                "''",
+                "'head'",
+                "0",
+                "2",
+                "0.5",
+                "true",
+                "'1GiB'",
+                "'5m'",
+                "[]",
+                "['head']",
+                "['worker']",
+                "[['a', 'UNIQUE']]",
+                "{}",
+                "{'a': 1}",
+                "{'a': {'b': 'c'}}",
+                "{'max': 3}",
+                "{'data': {'size': '1GiB'}}",
+                "{'a': {'secret': 's'}}",
+                "{'worker': null}");
+        var random = new Random(1);
+        int accepted = 0;
+        for (int i = 0; i < 600; i++) {
+            var field = "'%s': %s"
+                    .formatted(names.get(random.nextInt(names.size())), values.get(random.nextInt(values.size())));
+            var fields = List.of(
+                            "'template': 'dask', %s",
+                            "'template': 'dask', 'components': {'worker': {%s}}",
+                            "'template': {%s, 'components': {'head': {'command': 'x'}}}",
+                            "'template': {%s}")
+                    .get(random.nextInt(4))
+                    .formatted(field);
+            var fresh = new EngineHost();
+            int status = fresh.put(fields).status();
+            assertThat(status).as(fields).isIn(201, 403, 422);
+            if (status == 201) {
+                accepted++;
+                fresh.host.restart();
+                fresh.host.settle(2);
+                assertThat(SchedulerHost.json(fresh.put(fields)).path("changed"))
+                        .as(fields)
+                        .hasToString("false");
+            }
+        }
+        assertThat(accepted).isGreaterThan(50);
     }
 
     @ParameterizedTest

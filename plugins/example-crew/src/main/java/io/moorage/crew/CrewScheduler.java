@@ -1,25 +1,31 @@
 package io.moorage.crew;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.moorage.api.FrameworkInfo;
 import io.moorage.api.scheduler.Request;
 import io.moorage.api.scheduler.Response;
 import io.moorage.api.scheduler.SchedulerEvent;
 import io.moorage.api.scheduler.Start;
 import io.moorage.workload.Turn;
+import io.moorage.workload.format.FieldTable;
+import io.moorage.workload.format.Values;
 import io.moorage.workload.json.Cursor;
 import io.moorage.workload.kind.Change;
+import io.moorage.workload.kind.KindFormat;
 import io.moorage.workload.kind.KindScheduler;
 import io.moorage.workload.kind.Workload;
 import io.moorage.workload.state.StateStore;
 import io.moorage.workload.state.StateTable;
 import io.moorage.workload.supervisor.GangSupervisor;
 import io.moorage.workload.supervisor.MemberTask;
+import io.moorage.workload.task.TaskEnd;
 import java.util.Collection;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
 /** Serves the workload kind {@code crew}. */
-final class CrewScheduler extends KindScheduler {
+final class CrewScheduler extends KindScheduler implements KindFormat {
     private final StateStore store;
     private final StateTable<Crew> crews;
     private final GangSupervisor gangs;
@@ -29,7 +35,15 @@ final class CrewScheduler extends KindScheduler {
         store = new StateStore(start.state());
         crews = store.table("crews", Crew.class);
         gangs = new GangSupervisor(framework, store, this::variables);
+        gangs.failWhen(this::failed);
         crews.all().forEach((id, crew) -> gangs.want(id, crew.members(id)));
+    }
+
+    /** In the format, a drain is no failure. */
+    private boolean failed(MemberTask task, TaskEnd end) {
+        return crews.get(task.workload()).flatMap(Crew::definition).isPresent()
+                ? !end.blameless()
+                : end.cause() != TaskEnd.Cause.PREEMPTION;
     }
 
     private Map<String, String> variables(MemberTask task) {
@@ -45,11 +59,35 @@ final class CrewScheduler extends KindScheduler {
     @Override
     public Optional<Workload> find(Turn turn, String id) {
         return crews.get(id).map(crew -> {
-            var report = gangs.report(id, crew.role()).definition(crews.toJson(crew));
+            ObjectNode older = crews.toJson(crew).withObject("").without("definition");
+            var report =
+                    gangs.report(id, crew.role()).definition(crew.definition().isPresent() ? crew.write(id) : older);
             gangs.tasks(id, "head").forEach(head -> report.endpoint("head", head.address()));
             return report.component("head", gangs.running(id, "head"), 1)
                     .scalableComponent("worker", gangs.running(id, "worker"), crew.workers());
         });
+    }
+
+    @Override
+    public Optional<KindFormat> format() {
+        return Optional.of(this);
+    }
+
+    @Override
+    public List<FieldTable> tables() {
+        return List.of(Crew.TABLE);
+    }
+
+    @Override
+    public Optional<Described> describe(Turn turn, String id) {
+        return crews.get(id)
+                .map(crew -> new Described(crew.write(id), crew.definition().isEmpty(), List.of()));
+    }
+
+    @Override
+    public Prepared prepare(Change change, Values definition) {
+        var crew = Crew.read(definition, change);
+        return new Prepared(crew.write(change.id()), update(change.turn(), change.id(), crew));
     }
 
     @Override
@@ -67,7 +105,7 @@ final class CrewScheduler extends KindScheduler {
         gangs.validate(crew.members(id));
         return () -> {
             var scaled = crews.get(id).orElse(crew).withWorkers(crew.workers());
-            if (!scaled.equals(crew)) {
+            if (!scaled.write(id).without("source").equals(crew.write(id).without("source"))) {
                 gangs.restart(turn, id);
             }
             crews.put(id, crew);
