@@ -198,7 +198,8 @@ sealed interface FieldType {
             if (fits(first, given) || fits(second, given)) {
                 return fits(first, given) ? first : second;
             }
-            return first instanceof Single && given.isContainerNode() ? second : first;
+            boolean oneElement = first instanceof Choice && second instanceof ListOf;
+            return oneElement || (first instanceof Single && given.isContainerNode()) ? second : first;
         }
 
         private static boolean fits(FieldType type, JsonNode given) {

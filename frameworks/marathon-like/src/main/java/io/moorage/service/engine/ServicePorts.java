@@ -4,7 +4,6 @@ import io.moorage.framework.model.Refusal;
 import io.moorage.service.model.AppDefinition;
 import io.moorage.service.model.AppLimits;
 import io.moorage.service.model.Networking;
-import io.moorage.service.model.ProxyLabels;
 import io.moorage.service.model.Refusals;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -68,18 +67,26 @@ public final class ServicePorts {
         for (int i = 0; i < networking.ports().size(); i++) {
             var port = networking.ports().get(i);
             if (port.servicePort() == 0) {
-                int number = kept(before, i, taken)
-                        .filter(old -> !wanted.isNative() || !ProxyLabels.isChosen(old))
-                        .orElseGet(() -> free(taken, from));
-                if (number == 0) {
-                    return Optional.empty();
+                var kept = kept(before, i, taken).filter(old -> !wanted.isNative() || (old >= FIRST && old <= LAST));
+                if (kept.isPresent() || needsNumber(port)) {
+                    int number = kept.orElseGet(() -> free(taken, from));
+                    if (number == 0) {
+                        return Optional.empty();
+                    }
+                    own.add(number);
+                    port = port.withServicePort(number);
                 }
-                own.add(number);
-                port = port.withServicePort(number);
             }
             ports.add(port);
         }
         return Optional.of(wanted.withNetworking(networking.withPorts(ports)));
+    }
+
+    /** A private port that has its own number needs no other. */
+    private static boolean needsNumber(Networking.Port port) {
+        return port.exposure()
+                .map(own -> own.published().isPresent() || own.number() + port.containerPort() == 0)
+                .orElse(true);
     }
 
     private static Optional<Integer> kept(Optional<AppDefinition> before, int index, IntPredicate taken) {
