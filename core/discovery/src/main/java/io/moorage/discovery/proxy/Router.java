@@ -53,7 +53,9 @@ interface Router {
             }
             var site = balancer.routes().byHost().get(host);
             if (site == null) {
-                throw new Rejection(404, "No service has this host name. Set the app's label HAPROXY_0_VHOST.");
+                throw new Rejection(
+                        404,
+                        "No service has this host name. Add it to a service's 'routes', or to an app's label HAPROXY_0_VHOST.");
             }
             if (tls.isPresent() && !site.hasTls()) {
                 throw new Rejection(421, "This host name no longer has a certificate.");

@@ -29,7 +29,7 @@ import picocli.CommandLine.Option;
         description = "Run a load balancer for services: TCP by service port, HTTP and HTTPS by host name and path.",
         footer = {
             "",
-            "Give an app a host name with the label HAPROXY_0_VHOST. The proxy learns the other masters by itself.",
+            "Give a service a host name with 'routes'. The proxy learns the other masters by itself.",
             "For HTTPS, the label MOORAGE_0_TLS_SECRET names a secret with the certificate and its key."
         })
 public final class ProxyVerb extends BalancerVerb {

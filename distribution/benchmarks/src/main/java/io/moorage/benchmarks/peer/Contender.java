@@ -14,6 +14,9 @@ interface Contender extends AutoCloseable {
     /** Submits a service of shell commands through the HTTP API. */
     void submit(int number, String command, int instances) throws IOException, InterruptedException;
 
+    /** Runs a web server from a file with the command-line client, which returns when the server passes its health check. */
+    void runServer(int number) throws IOException, InterruptedException;
+
     void remove(int number) throws IOException, InterruptedException;
 
     /** Lists the workloads with the command-line client, and returns its output. */

@@ -65,6 +65,18 @@ final class MoorageContender implements Contender {
     }
 
     @Override
+    public void runServer(int number) throws IOException, InterruptedException {
+        var file = Files.writeString(programs.home().resolve("web.yaml"), """
+                moorage: 1
+                kind: service
+                id: %s
+                command: exec busybox httpd -f -p $PORT
+                port: 8080
+                """.formatted(Apps.path(number)));
+        moor("run", file.toString());
+    }
+
+    @Override
     public void remove(int number) {
         apps.delete(number);
     }

@@ -154,6 +154,38 @@ final class NomadContender implements Contender {
         require(send("POST", "/jobs", body.toString()));
     }
 
+    /** Nomad's defaults would wait ten more seconds, so this sets the shortest times that it accepts. */
+    @Override
+    public void runServer(int number) throws IOException, InterruptedException {
+        var file = Files.writeString(programs.home().resolve("web.hcl"), """
+                job "bench-%d" {
+                  group "web" {
+                    update { min_healthy_time = "0s" }
+                    network {
+                      port "http" {}
+                    }
+                    service {
+                      provider = "nomad"
+                      port = "http"
+                      check {
+                        type = "tcp"
+                        interval = "1s"
+                        timeout = "1s"
+                      }
+                    }
+                    task "web" {
+                      driver = "raw_exec"
+                      config {
+                        command = "/bin/sh"
+                        args = ["-c", "exec busybox httpd -f -p $NOMAD_PORT_http"]
+                      }
+                    }
+                  }
+                }
+                """.formatted(number));
+        programs.run(nomad, "job", "run", file.toString());
+    }
+
     @Override
     public void remove(int number) throws IOException, InterruptedException {
         require(send("DELETE", "/job/bench-" + number, ""));

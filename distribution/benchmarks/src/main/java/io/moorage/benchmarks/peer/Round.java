@@ -15,12 +15,14 @@ final class Round {
     private static final int REPEATS = 7;
     private static final int FIRST = 0;
     private static final int MANY = REPEATS + 1;
+    private static final int SERVER = MANY + 1;
     private static final Duration GAP = Duration.ofMillis(300);
 
     enum Figure {
         STATUS("status", "list workloads", "ms"),
         START("start", "start until ready", "ms"),
         FIRST_LAUNCH("firstLaunch", "first launch", "ms"),
+        FIRST_RUN("firstRun", "first run of a service's file, until healthy", "ms"),
         IDLE_MEMORY("idleMemory", "idle memory", "MiB"),
         WARM_LAUNCH("warmLaunch", "warm launch", "ms"),
         TASK_MEMORY("taskMemory", "memory per task", "KiB");
@@ -58,6 +60,11 @@ final class Round {
         Thread.sleep(GAP);
         system.remove(FIRST);
         add(Figure.IDLE_MEMORY, settledMib());
+        from = System.nanoTime();
+        system.runServer(SERVER);
+        add(Figure.FIRST_RUN, (System.nanoTime() - from) / 1e6);
+        system.remove(SERVER);
+        Thread.sleep(GAP);
         for (int number = 1; number <= REPEATS; number++) {
             add(Figure.WARM_LAUNCH, launchMillis(number));
             Thread.sleep(GAP);
