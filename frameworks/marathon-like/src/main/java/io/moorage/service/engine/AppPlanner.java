@@ -219,7 +219,7 @@ final class AppPlanner {
     }
 
     private boolean hasWorkedFor(Instance instance, int seconds) {
-        var provenAt = instance.stableAt(seconds);
+        var provenAt = instance.provenAt(seconds);
         if (provenAt.isAfter(now) && provenAt.isBefore(reviewAt)) {
             reviewAt = provenAt;
         }
@@ -246,7 +246,7 @@ final class AppPlanner {
 
     private Instant availableAt(Instance instance) {
         int seconds = app.rollout().minHealthySeconds();
-        return Collections.max(List.of(instance.stableAt(seconds), observedSince.plusSeconds(seconds)));
+        return Collections.max(List.of(instance.provenAt(seconds), observedSince.plusSeconds(seconds)));
     }
 
     private boolean restarts(Instance instance) {

@@ -98,7 +98,7 @@ final class Diagnosis {
         return sentences;
     }
 
-    /** Returns a warning if instances run without a sidecar, which is not restarted after exit code 0. */
+    /** Returns a warning if instances run without a sidecar: one that is restarting, or that has exited with code 0 for good. */
     static Optional<String> exitedSidecars(App app, List<Instance> instances) {
         var sidecars = app.definition().pod().stream()
                 .flatMap(pod -> pod.containers().stream())
@@ -108,11 +108,12 @@ final class Diagnosis {
         return instances.stream()
                 .filter(one -> !sidecars.isEmpty() && one.running() && !one.stopping())
                 .flatMap(one -> one.details().containers().stream())
-                .filter(container ->
-                        container.state() == TaskState.TASK_FINISHED && sidecars.contains(container.name()))
+                .filter(container -> container.restarting()
+                        || (container.state() == TaskState.TASK_FINISHED && sidecars.contains(container.name())))
                 .findFirst()
-                .map(container ->
-                        "Degraded: sidecar '%s' has exited with code 0 and is not restarted. Run 'moor restart %s'."
+                .map(container -> container.restarting()
+                        ? "Degraded: " + container.restartSentence().orElseThrow()
+                        : "Degraded: sidecar '%s' has exited with code 0 and is not restarted. Run 'moor restart %s'."
                                 .formatted(container.name(), app.id()));
     }
 

@@ -57,7 +57,9 @@ final class InstanceFacts implements InstanceListener<Instance> {
         }
         if (reached.healthy().orElse(true) && reached.details().failed()) {
             reached = reached.withDetails(reached.details().withFailedAt(Optional.empty()));
-        } else if (!status.healthy().orElse(true) && exceedsFailures(instance, status)) {
+        } else if (!status.healthy().orElse(true)
+                && exceedsFailures(instance, status)
+                && !new LaunchedPod(state, instance).restartsAlone(status.taskId())) {
             reached = reached.withDetails(reached.details().withFailedAt(Optional.of(turn.now())));
         }
         if (status.check().isPresent()

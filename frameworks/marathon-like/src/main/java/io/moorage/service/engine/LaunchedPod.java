@@ -53,6 +53,10 @@ final class LaunchedPod {
         return kind(taskId) == GroupMemberKind.INIT;
     }
 
+    boolean restartsAlone(TaskId taskId) {
+        return container(taskId).filter(PodDefinition.Container::restartsAlone).isPresent();
+    }
+
     private GroupMemberKind kind(TaskId taskId) {
         return container(taskId).map(PodDefinition.Container::kind).orElse(GroupMemberKind.MAIN);
     }

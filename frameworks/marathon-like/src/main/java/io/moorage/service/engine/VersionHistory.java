@@ -54,7 +54,7 @@ record VersionHistory(ServiceState state) {
             return Instant.MAX;
         }
         return Collections.max(
-                working.stream().map(instance -> instance.stableAt(seconds)).toList());
+                working.stream().map(instance -> instance.provenAt(seconds)).toList());
     }
 
     void markHealthy(App app) {

@@ -102,6 +102,10 @@ final class PodStatusJson {
                                 .put("name", "healthy")
                                 .put("value", healthy.toString()),
                         container.since()));
+        container
+                .restarts()
+                .ifPresent(
+                        restarts -> json.put("restartCount", restarts.count()).put("message", restarts.cause()));
         if (container.state() == TaskState.TASK_FINISHED) {
             json.putObject("termination").put("exitCode", 0);
         }

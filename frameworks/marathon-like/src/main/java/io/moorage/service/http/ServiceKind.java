@@ -32,6 +32,7 @@ import java.util.Optional;
 public sealed class ServiceKind extends ForwardingKind permits PodKind {
     private static final String INSTANCES = "instances";
     private static final int FAILED_AFTER_EXITS = 3;
+    private static final int RESTART_NOTES_MAX = 10;
     private static final Duration EXIT_WINDOW = Duration.ofMinutes(5);
 
     final ServiceEngine engine;
@@ -86,6 +87,14 @@ public sealed class ServiceKind extends ForwardingKind permits PodKind {
                                     : AppWriter.write(app.definition()))
                     .waiting(engine.waitingWork(app, turn.now()));
             var instances = engine.state().instances(app.id());
+            instances.stream()
+                    .flatMap(instance -> instance.details()
+                            .live()
+                            .flatMap(container -> container.restartSentence().stream())
+                            .map(sentence ->
+                                    "On %s: %s".formatted(instance.place().host(), sentence)))
+                    .limit(RESTART_NOTES_MAX)
+                    .forEach(workload::note);
             for (var instance : instances) {
                 instance.taskIds()
                         .forEach(task -> workload.task(INSTANCES, task, instance.agentId(), instance.state(task)));

@@ -139,6 +139,13 @@ public final class InstanceTask {
         return check.isNative() && delay == 0 ? built.withQuickStart() : built;
     }
 
+    /** Returns the health checks of a sidecar that restarts alone. Its restart needs no budget, so the agent does not wait. */
+    static List<HealthCheck> enforcedByAgent(AppDefinition definition, List<Integer> ports, TaskBuilder task) {
+        return definition.healthChecks().stream()
+                .map(check -> healthCheck(check, definition, ports, task, check.failuresMax()))
+                .toList();
+    }
+
     /** The scheduler kills unhealthy instances within the service's budget, so the agent only enforces the deadline. */
     private static int failuresOnAgent(HealthCheckDefinition check) {
         long more = check.failuresMax() > 0

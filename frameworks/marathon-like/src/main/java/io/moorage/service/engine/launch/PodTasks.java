@@ -63,7 +63,11 @@ public record PodTasks(App app, Instance instance, List<Integer> hostPorts) {
                         InstanceTask.mappings(networking, hostPorts, container.ports()::contains));
         var ports = networking.reachable(hostPorts);
         var built = task.build(taskId, container.name(), instance.agentId());
-        return InstanceTask.configure(built, definition, ports, task)
+        var configured = InstanceTask.configure(built, definition, ports, task);
+        if (container.restartsAlone()) {
+            configured.healthChecks(InstanceTask.enforcedByAgent(definition, ports, task));
+        }
+        return configured
                 .discovery(InstanceTask.discovery(app, ports, container.ports()::contains))
                 .configFiles(withInitSecrets(container, built))
                 .sharedDirectories(container.directories())

@@ -9,12 +9,14 @@ import io.moorage.workload.LaunchedTask;
 import io.moorage.workload.offer.AgentOffer;
 import java.time.Instant;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.BinaryOperator;
 
 /**
  * One launch of an app, from its acceptance to its last status. The record is put beside the Accept.
@@ -153,6 +155,15 @@ public record Instance(
     /** Returns when a working instance has worked for the given time. */
     public Instant stableAt(int seconds) {
         return serving.workingSince().or(() -> startedAt).orElse(stagedAt).plusSeconds(seconds);
+    }
+
+    /** Like {@link #stableAt}, but a sidecar's restart begins the time again, so that one that keeps crashing stops an update. */
+    public Instant provenAt(int seconds) {
+        return details.live()
+                .filter(container -> container.restarts().isPresent())
+                .map(container ->
+                        container.restarting() ? Instant.MAX : container.since().plusSeconds(seconds))
+                .reduce(stableAt(seconds), BinaryOperator.maxBy(Comparator.naturalOrder()));
     }
 
     public Instance withServing(Serving changed) {

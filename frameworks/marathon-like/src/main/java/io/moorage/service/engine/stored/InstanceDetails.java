@@ -3,6 +3,7 @@ package io.moorage.service.engine.stored;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.moorage.api.CheckStatus;
+import io.moorage.api.ContainerStatus;
 import io.moorage.api.HealthResult;
 import io.moorage.api.TaskId;
 import io.moorage.api.TaskState;
@@ -144,6 +145,12 @@ public record InstanceDetails(
                     .put("checked", container.checked());
             container.healthy().ifPresent(healthy -> json.put("healthy", healthy));
             StoredJson.time(json, "since", container.since());
+            container
+                    .restarts()
+                    .ifPresent(restarts -> json.putObject("restarts")
+                            .put("count", restarts.count())
+                            .put("waiting", restarts.waiting())
+                            .put("cause", restarts.cause()));
         }
     }
 
@@ -157,7 +164,12 @@ public record InstanceDetails(
                                 TaskState.valueOf(StoredJson.text(json, "state")),
                                 json.get("checked").booleanValue(),
                                 Optional.ofNullable(json.get("healthy")).map(JsonNode::booleanValue),
-                                StoredJson.time(json, "since")))
+                                StoredJson.time(json, "since"),
+                                json.optional("restarts")
+                                        .map(restarts -> new ContainerStatus.Restarts(
+                                                restarts.path("count").intValue(),
+                                                restarts.path("waiting").booleanValue(),
+                                                restarts.path("cause").asText()))))
                         .toList(),
                 Optional.ofNullable(instance.get("checkResult")),
                 Optional.ofNullable(instance.get("bindingId")).map(JsonNode::asText),
