@@ -44,6 +44,18 @@ class ClusterTest(unittest.TestCase):
     def executor(self, **fields):
         return moorage.Executor(self.client, **{"python": sys.executable, **SMALL, **fields})
 
+    def test_job_in_the_format_runs_once_and_has_outputs(self):
+        (self.root / "input").write_text("42")
+        definition = {"moorage": 1, "kind": "job", "id": "native", "mem": "64MiB", "workdir": self.root}
+        definition.update(command=["cp", "input", "copy"], outputs="copy")
+        job = self.client.submit(**definition)
+        self.tearDown = job.cancel
+        job.wait(60)
+        self.assertFalse(self.client.apply(definition).changed)
+        self.assertEqual([file.read_text() for file in job.fetch_outputs(self.root)], ["42"])
+        with self.assertRaisesRegex(moorage.ApiError, "/mem: Must be a size with a unit"):
+            self.client.submit("true", moorage=1, mem=64)
+
     def test_directory_runs_and_has_the_bundle_of_the_cli(self):
         subprocess.run(TREE, shell=True, cwd=self.root, check=True)
         job = self.submit(["./run"], workdir=self.root, outputs=["out"])

@@ -141,6 +141,31 @@ class LocalTest(unittest.TestCase):
         with self.assertWarnsRegex(UserWarning, "'j.1' has ended. The command starts again"):
             self.assertEqual(list(lines), ["header\n"])
 
+    def test_format_goes_to_the_route_of_its_kind_with_uploaded_directories(self):
+        client = moorage.Client("127.0.0.1:1")
+        client._transport = mock.Mock()
+        client._transport.json.return_value = {"kind": "cron", "id": "w", "created": True, "changed": True}
+        client.upload = mock.Mock(return_value="sha256:x")
+        step = {"command": ("make",), "workdir": Path("src"), "outputs": "out"}
+        given = {"moorage": 1, "kind": "workflow", "id": "w", "schedule": "@daily", "steps": {"a": step}}
+        self.assertEqual(client.apply(given), moorage.Applied("cron", "w", True, True))
+        sent = {**given, "steps": {"a": {"command": ["make"], "workdir": "sha256:x", "outputs": "out"}}}
+        client._transport.json.assert_called_once_with("PUT", "/moorage/v1/workloads/cron", sent)
+        client.upload.assert_called_once_with("src", role=None, omit=["out"])
+        self.assertEqual(step["workdir"], Path("src"))
+        with self.assertRaisesRegex(moorage.MoorageError, "not a job that runs once"):
+            client.submit(**given)
+        with self.assertRaisesRegex(moorage.MoorageError, "has no 'moorage: 1'"):
+            client.apply({"id": "w", "kind": "service"})
+
+    def test_format_is_not_sent_another_way_to_an_older_master(self):
+        client = moorage.Client("127.0.0.1:1")
+        client._transport = mock.Mock()
+        client._transport.json.side_effect = moorage.ApiError("PUT failed", 405)
+        with self.assertRaisesRegex(moorage.ApiError, "master is too old for the format"):
+            client.submit("true", moorage=1, mem="64MiB")
+        self.assertEqual([call.args[0] for call in client._transport.mock_calls], ["PUT"])
+
     def test_hard_links_expand_only_to_a_limit(self):
         links = [(f"out/{name}", tarfile.LNKTYPE, "out/a") for name in "bc"]
         with mock.patch.object(_outputs, "EXPANDED_BYTES_MAX", 5):

@@ -3,10 +3,11 @@
 from ._client import Client, Job
 from ._errors import ApiError, JobFailedError, MoorageError, RemoteError, UnavailableError
 from ._executor import Executor
-from ._models import JobFields, Result, Status
+from ._models import Applied, JobFields, Result, Status
 
 __all__ = [
     "ApiError",
+    "Applied",
     "Client",
     "Executor",
     "Job",

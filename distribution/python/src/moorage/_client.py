@@ -14,13 +14,13 @@ import tempfile
 import time
 import uuid
 import warnings
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from pathlib import Path
-from typing import IO, TYPE_CHECKING, Any, Literal
+from typing import IO, TYPE_CHECKING, Any, Literal, overload
 
-from . import _bundle, _outputs
+from . import _bundle, _format, _outputs
 from ._errors import ApiError, JobFailedError, MoorageError, UnavailableError
-from ._models import JobFields, Result, Status, parse
+from ._models import Applied, JobFields, Result, Status, parse
 from ._transport import Response, Transport, url
 
 if TYPE_CHECKING:
@@ -42,12 +42,21 @@ class Client:
             raise MoorageError("Tasks import your script. Create the client under 'if __name__ == \"__main__\":'.")
         self._transport = Transport(master, token, patience)
 
-    def submit(self, command: str | Sequence[str] | None = None, **fields: Unpack[JobFields]) -> Job:
+    @overload
+    def submit(self, command: str | Sequence[str] | None = None, *, moorage: Literal[1], **fields: Any) -> Job: ...
+
+    @overload
+    def submit(self, command: str | Sequence[str] | None = None, **fields: Unpack[JobFields]) -> Job: ...
+
+    def submit(self, command: str | Sequence[str] | None = None, **fields: Any) -> Job:
         """Submits a shell command, or a program with its arguments.
 
         If an equal job with the same `id` exists, it is returned and nothing runs again.
+        With `moorage=1`, the command and fields are those of a job or workflow in that format.
         """
         definition: dict[str, Any] = {"id": f"py-{uuid.uuid4().hex[:12]}", **fields}
+        if "moorage" in fields:
+            return self.job(self.apply(_format.single_run(definition, command)).id)
         if command is not None:
             definition["command"] = command if isinstance(command, str) else "exec " + shlex.join(command)
         if "steps" in fields:
@@ -59,6 +68,13 @@ class Client:
                 work["workdir"] = self.upload(work["workdir"], role=fields.get("role"), omit=work.get("outputs", ()))
         self._transport.request("POST", url("batch", idempotent="true"), definition)
         return self.job(definition["id"])
+
+    def apply(self, definition: Mapping[str, Any], *, dry_run: bool = False) -> Applied:
+        """Creates or updates a workload of any kind from a definition with `moorage: 1`. Does not wait for it.
+
+        An omitted field has its default. Each `workdir` is uploaded, also in a dry run.
+        """
+        return _format.apply(self._transport, definition, self.upload, dry_run)
 
     def upload(self, directory: str | os.PathLike[str], *, role: str | None = None, omit: Sequence[str] = ()) -> str:
         """Uploads a directory without its ignored files, and returns an ID for `workdir`."""

@@ -98,7 +98,17 @@ class Result:
         return self.state not in ("waiting", "live")
 
 
-Model = TypeVar("Model", Status, Result)
+@dataclasses.dataclass(frozen=True)
+class Applied:
+    """The result of `Client.apply`. `kind` is that of the API, such as batch or cron."""
+
+    kind: str
+    id: str
+    created: bool
+    changed: bool
+
+
+Model = TypeVar("Model", Status, Result, Applied)
 
 
 def json_name(field: str) -> str:

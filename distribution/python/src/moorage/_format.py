@@ -1,0 +1,68 @@
+"""Sends definitions in the format `moorage: 1`. The master validates them."""
+
+from __future__ import annotations
+
+import os
+import warnings
+from collections.abc import Callable, Mapping, Sequence
+from typing import Any
+
+from ._errors import ApiError, MoorageError
+from ._models import Applied, parse
+from ._transport import Transport, url
+
+PARTS = ("steps", "containers", "components")
+
+
+def route(definition: Mapping[str, Any]) -> str:
+    """Returns the KIND of /moorage/v1/workloads/KIND, as the master's BundledFields chooses it."""
+    kind = definition.get("kind")
+    if not isinstance(kind, str) or not kind:
+        raise MoorageError("The definition has no 'kind'. Use 'service', 'job', 'workflow' or 'engine'.")
+    if kind in ("job", "workflow"):
+        return "batch" if definition.get("schedule") is None else "cron"
+    return kind
+
+
+def single_run(fields: Mapping[str, Any], command: str | Sequence[str] | None) -> dict[str, Any]:
+    """Returns the definition of a job or workflow that starts now, so that a `Job` can follow it."""
+    definition = {"kind": "workflow" if "steps" in fields else "job", **fields}
+    if route(definition) != "batch" or definition.get("parameters"):
+        raise MoorageError(f"Cannot follow '{definition['id']}': it is not a job that runs once. Call apply().")
+    return definition if command is None else {**definition, "command": command}
+
+
+def apply(transport: Transport, given: Mapping[str, Any], upload: Callable[..., str], dry_run: bool) -> Applied:
+    if "moorage" not in given:
+        raise MoorageError("The definition has no 'moorage: 1'. Convert it with 'moor convert FILE'.")
+    kind = route(given)
+    definition = _plain(given)
+    parts = [part for name in PARTS if isinstance(definition.get(name), dict) for part in definition[name].values()]
+    for work in (definition, *parts):
+        if isinstance(work, dict) and isinstance(work.get("workdir"), str):
+            outputs = work.get("outputs") or []
+            omit = [outputs] if isinstance(outputs, str) else outputs
+            work["workdir"] = upload(work["workdir"], role=definition.get("role"), omit=omit)
+    try:
+        # Releases that would misread the format reject PUT.
+        result = transport.json("PUT", url("workloads", kind, dryRun="true" if dry_run else None), definition)
+    except ApiError as error:
+        if error.status != 405:
+            raise
+        raise ApiError(
+            f"Cannot apply '{definition.get('id')}': the master is too old for the format 'moorage: 1'. "
+            "Upgrade it to 0.5 or later, or use the older syntax.",
+            error.status,
+        ) from None
+    for warning in result.get("warnings", ()):
+        warnings.warn(warning, stacklevel=3)
+    return parse(Applied, result)
+
+
+def _plain(value: Any) -> Any:
+    """Returns a copy that JSON can encode, with paths as text."""
+    if isinstance(value, Mapping):
+        return {key: _plain(element) for key, element in value.items()}
+    if isinstance(value, (list, tuple)):
+        return [_plain(element) for element in value]
+    return os.fspath(value) if isinstance(value, os.PathLike) else value
